@@ -29,7 +29,7 @@ class AdviceCommandsTest {
         db: {image: postgres, deploy: {placement: {constraints: [node.hostname==w1]}}}
       """;
 
-  private final Shell shell = new Shell(new WorldSimulator());
+  private final TestTerminal shell = new TestTerminal(new WorldSimulator());
   @TempDir private Path directory;
 
   @BeforeEach
@@ -49,7 +49,7 @@ class AdviceCommandsTest {
   }
 
   /** Runs a command line in which ~ is the test's directory. */
-  private Shell.Said type(String line) {
+  private TestTerminal.CommandResult type(String line) {
     return shell.type(
         DockerCommandLine.parse(line).stream()
             .map(word -> word.replace("~/", directory + "/"))
@@ -91,10 +91,10 @@ class AdviceCommandsTest {
           8 | rebalance ~/broken.yaml | Without a quorum
           """)
   void exitCodeAndMessageNameTheOutcome(int exitCode, String line, String message) {
-    Shell.Said said = type(line);
+    TestTerminal.CommandResult result = type(line);
 
-    assertEquals(exitCode, said.exitCode(), said.toString());
-    assertTrue((said.out() + said.err()).contains(message), said.toString());
+    assertEquals(exitCode, result.exitCode(), result.toString());
+    assertTrue((result.out() + result.err()).contains(message), result.toString());
   }
 
   @ParameterizedTest
@@ -108,8 +108,9 @@ class AdviceCommandsTest {
         "rebalance ~/s.yaml"
       })
   void printedCommandsShowTheSameRun(String line) {
-    Shell.Said shown = follow(line.replaceFirst(" ", " --format json "));
-    Shell.Said saved = follow(line.replaceFirst(" ", " --format json --save-run '~/a run.yaml' "));
+    TestTerminal.CommandResult shown = follow(line.replaceFirst(" ", " --format json "));
+    TestTerminal.CommandResult saved =
+        follow(line.replaceFirst(" ", " --format json --save-run '~/a run.yaml' "));
 
     assertEquals(0, saved.exitCode(), saved.toString());
     assertTrue(
@@ -117,7 +118,7 @@ class AdviceCommandsTest {
         shown + "\n" + saved);
   }
 
-  private Shell.Said follow(String line) {
+  private TestTerminal.CommandResult follow(String line) {
     return type(
         ((Map<?, ?>) Json.parseWhole(type(line).out()))
             .get("showRun")

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CompareCommandTest {
   private static final String WORKER_LOST = "../scenarios/worker-lost.yaml";
 
-  private final Shell shell = new Shell(new WorldSimulator());
+  private final TestTerminal shell = new TestTerminal(new WorldSimulator());
 
   @Test
   void tableContinuesUntilKubernetesReplacesThePods() {

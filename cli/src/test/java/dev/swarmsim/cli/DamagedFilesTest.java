@@ -35,14 +35,14 @@ class DamagedFilesTest {
   private static final int CHANGES = 150;
   private static final Path SCENARIOS = Path.of("src/test/resources/stored/70f2199");
 
-  @TempDir private static Path folder;
-  private static final Shell SHELL = new Shell(new WorldSimulator());
+  @TempDir private static Path directory;
+  private static final TestTerminal SHELL = new TestTerminal(new WorldSimulator());
   private static Path run;
   private static Path results;
 
   @BeforeAll
   static void write() {
-    run = folder.resolve("run");
+    run = directory.resolve("run");
     SHELL.type(
         "run",
         SCENARIOS.resolve("holds.yaml").toString(),
@@ -52,7 +52,7 @@ class DamagedFilesTest {
         "full",
         "--until",
         "4s");
-    String out = folder.resolve("out").toString();
+    String out = directory.resolve("out").toString();
     SHELL.type("fuzz", SCENARIOS.resolve("second.yaml").toString(), "--out", out);
     results = Path.of(out, "results.jsonl");
   }
@@ -71,7 +71,7 @@ class DamagedFilesTest {
 
   @ParameterizedTest
   @ValueSource(longs = 1)
-  void aChangedLockFileIsFound(long seed) throws IOException {
+  void changedLockFileIsDetected(long seed) throws IOException {
     byte[] sound = Files.readAllBytes(run.resolve("run.lock.yaml"));
 
     assertEquals(Checksum.Seal.SOUND, LockHeader.seal(sound));
@@ -82,7 +82,7 @@ class DamagedFilesTest {
 
   @ParameterizedTest
   @ValueSource(longs = 1)
-  void aChangedTraceIsFound(long seed) throws IOException, TraceException {
+  void changedTraceIsDetected(long seed) throws IOException, TraceException {
     byte[] sound = Files.readAllBytes(run.resolve("trace.txt"));
     List<String> lines = lines(new ByteArrayInputStream(sound));
 
@@ -90,13 +90,13 @@ class DamagedFilesTest {
     for (byte[] changed : changed(sound, seed)) {
       List<String> read = lines(new ByteArrayInputStream(changed));
       // Another line end is no other text.
-      assertTrue(read.equals(lines) || isRefused(read), text(changed));
+      assertTrue(read.equals(lines) || isRejected(read), text(changed));
     }
   }
 
   @ParameterizedTest
   @ValueSource(longs = 1)
-  void aChangedPackedTraceIsFound(long seed) throws IOException {
+  void changedCompressedTraceIsDetected(long seed) throws IOException {
     byte[] plain = Files.readAllBytes(run.resolve("trace.txt"));
     var packed = new ByteArrayOutputStream();
     try (var out = new GZIPOutputStream(packed)) {
@@ -108,7 +108,7 @@ class DamagedFilesTest {
       try {
         List<String> read = lines(new GZIPInputStream(new ByteArrayInputStream(changed)));
         // The header of the packed file has bytes without a meaning.
-        assertTrue(read.equals(lines) || isRefused(read));
+        assertTrue(read.equals(lines) || isRejected(read));
       } catch (IOException | UncheckedIOException found) {
         // Packed files have a checksum of their own.
       }
@@ -117,8 +117,8 @@ class DamagedFilesTest {
 
   @ParameterizedTest
   @ValueSource(longs = 1)
-  void aChangedLineOfResultsIsFound(long seed) throws IOException {
-    Path copy = folder.resolve("changed.jsonl");
+  void changedResultLineIsDetected(long seed) throws IOException {
+    Path copy = directory.resolve("changed.jsonl");
     List<String> runs = runs(results);
 
     assertEquals(8, runs.size());
@@ -144,24 +144,24 @@ class DamagedFilesTest {
   }
 
   @Test
-  void damagedResultsAloneDoNotHold() throws IOException {
-    String out = folder.resolve("held").toString();
+  void damagedResultsAloneDoNotPass() throws IOException {
+    String out = directory.resolve("held").toString();
     SHELL.type("fuzz", SCENARIOS.resolve("holds.yaml").toString(), "--seeds", "0..2", "--out", out);
     Path file = Path.of(out, "results.jsonl");
     Files.writeString(file, Files.readString(file).replace("\"seed\":\"1\"", "\"seed\":\"7\""));
 
-    var said = SHELL.type("fuzz", "--merge", out);
+    var result = SHELL.type("fuzz", "--merge", out);
 
-    assertEquals(ExitCode.UNDECIDED, said.exitCode());
-    assertTrue(said.out().contains("\nheld 2, broken 0"), said.out());
-    assertTrue(said.err().startsWith(file + ": line "), said.err());
+    assertEquals(ExitCode.UNDECIDED, result.exitCode());
+    assertTrue(result.out().contains("\nheld 2, broken 0"), result.out());
+    assertTrue(result.err().startsWith(file + ": line "), result.err());
   }
 
   @Test
-  void resultsThatWereCutOffInTheirLastLineAreNotDamaged() throws IOException {
+  void truncatedLastResultLineIsNotDamage() throws IOException {
     byte[] whole = Files.readAllBytes(results);
     int last = new String(whole, StandardCharsets.ISO_8859_1).lastIndexOf('\n', whole.length - 2);
-    Path copy = folder.resolve("cut.jsonl");
+    Path copy = directory.resolve("cut.jsonl");
 
     for (int length = last + 1; length < whole.length - 1; length += 7) {
       Files.write(copy, Arrays.copyOf(whole, length));
@@ -173,19 +173,20 @@ class DamagedFilesTest {
   }
 
   @Test
-  void aDamagedTraceBesideASoundRunIsNamed() throws IOException {
+  void damagedTraceBesideAnIntactRunIsReported() throws IOException {
     Path trace = run.resolve("trace.txt");
     String sound = Files.readString(trace);
     Files.writeString(trace, sound.replaceFirst("seed 42", "seed 43"));
 
-    var said = SHELL.type("replay", run.toString());
+    var result = SHELL.type("replay", run.toString());
     Files.writeString(trace, sound);
 
-    assertEquals(ExitCode.HELD, said.exitCode());
-    assertTrue(said.err().startsWith("warning: \"" + trace + "\" is damaged: line "), said.err());
+    assertEquals(ExitCode.HELD, result.exitCode());
+    assertTrue(
+        result.err().startsWith("warning: \"" + trace + "\" is damaged: line "), result.err());
   }
 
-  private static boolean isRefused(List<String> lines) {
+  private static boolean isRejected(List<String> lines) {
     try {
       TraceFile.read(lines.stream());
       return false;

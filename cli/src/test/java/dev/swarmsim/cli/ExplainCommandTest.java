@@ -7,49 +7,49 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import org.junit.jupiter.api.Test;
 
 class ExplainCommandTest {
-  private static final String STORIES = "../scenarios/";
-  private final Shell shell = new Shell(new WorldSimulator());
+  private static final String SCENARIOS = "../scenarios/";
+  private final TestTerminal shell = new TestTerminal(new WorldSimulator());
 
   @Test
-  void electionsNameWhoStoodWhyAndWhoVoted() {
-    var said = shell.type("explain", STORIES + "leader-crash.yaml", "elections");
+  void electionNamesCandidateReasonAndVoters() {
+    var result = shell.type("explain", SCENARIOS + "leader-crash.yaml", "elections");
 
-    assertEquals(0, said.exitCode());
-    assertTrue(said.out().contains("it received no heartbeat from leader m1 for "), said.out());
-    assertTrue(said.out().contains("votes yes: its log is the same as the candidate's"));
-    assertTrue(said.out().contains("m1 has not replied"), said.out());
+    assertEquals(0, result.exitCode());
+    assertTrue(result.out().contains("it received no heartbeat from leader m1 for "), result.out());
+    assertTrue(result.out().contains("votes yes: its log is the same as the candidate's"));
+    assertTrue(result.out().contains("m1 has not replied"), result.out());
   }
 
   @Test
-  void aTaskIsToldFromItsCreationToItsEnd() {
-    var said = shell.type("explain", STORIES + "worker-lost.yaml", "web.1");
+  void taskIsExplainedFromCreationToEnd() {
+    var result = shell.type("explain", SCENARIOS + "worker-lost.yaml", "web.1");
 
     assertTrue(
-        said.out().contains("is marked for shutdown: node w1 is down: heartbeat failure"),
-        said.out());
+        result.out().contains("is marked for shutdown: node w1 is down: heartbeat failure"),
+        result.out());
   }
 
   @Test
-  void nothingIsToldOfWhatComesAfterTheMomentAskedAbout() {
-    var said = shell.type("explain", STORIES + "leader-crash.yaml", "elections", "--at", "50s");
+  void eventsAfterTheRequestedTimeAreOmitted() {
+    var result = shell.type("explain", SCENARIOS + "leader-crash.yaml", "elections", "--at", "50s");
 
-    assertEquals(0, said.exitCode());
-    assertFalse(said.out().contains("term 3"), said.out());
+    assertEquals(0, result.exitCode());
+    assertFalse(result.out().contains("term 3"), result.out());
   }
 
   @Test
-  void aMistypedSubjectIsRefusedWithTheNearest() {
-    var said = shell.type("explain", STORIES + "worker-lost.yaml", "wbe");
+  void mistypedSubjectGetsASuggestion() {
+    var result = shell.type("explain", SCENARIOS + "worker-lost.yaml", "wbe");
 
-    assertEquals(2, said.exitCode());
-    assertTrue(said.err().contains("did you mean \"web\"? Name a service"), said.err());
+    assertEquals(2, result.exitCode());
+    assertTrue(result.err().contains("did you mean \"web\"? Name a service"), result.err());
   }
 
   @Test
-  void aTimeWithoutAUnitIsRefused() {
-    var said = shell.type("explain", STORIES + "worker-lost.yaml", "web", "--at", "20");
+  void timeWithoutAUnitIsRejected() {
+    var result = shell.type("explain", SCENARIOS + "worker-lost.yaml", "web", "--at", "20");
 
-    assertEquals(2, said.exitCode());
-    assertTrue(said.err().contains("has no unit"), said.err());
+    assertEquals(2, result.exitCode());
+    assertTrue(result.err().contains("has no unit"), result.err());
   }
 }

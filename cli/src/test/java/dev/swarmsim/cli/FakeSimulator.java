@@ -25,7 +25,7 @@ final class FakeSimulator implements Simulator {
       check("always log-matching", CheckResult.Outcome.BROKEN, "n1 and n2 <differ> at 4", 8);
   static final CheckResult UNDECIDED =
       check("at 20s: running(web) == 1", CheckResult.Outcome.UNDECIDED, "the run ended before", 10);
-  private static final List<StoryLine> STORY =
+  private static final List<StoryLine> LOG =
       List.of(
           new StoryLine(1_000_000, StoryLine.Kind.RAFT, "m1", "leads term 2"),
           new StoryLine(2_000_000_000, StoryLine.Kind.COMMAND, "m1", "service create nginx"),
@@ -74,10 +74,10 @@ final class FakeSimulator implements Simulator {
   }
 
   @Override
-  public RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> story) {
+  public RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
     asked.add(options);
     beforeRun.run();
-    STORY.forEach(story);
+    LOG.forEach(log);
     return new RunResult(
         scenario.name(),
         options.seed().orElse(scenario.seed()),
@@ -91,7 +91,7 @@ final class FakeSimulator implements Simulator {
   }
 
   @Override
-  public WorldStage stage(Scenario scenario, long seed, Consumer<StoryLine> story) {
+  public WorldStage stage(Scenario scenario, long seed, Consumer<StoryLine> log) {
     throw new UnsupportedOperationException("no stage in this world");
   }
 

@@ -34,7 +34,7 @@ final class FaultCommandTest {
     try {
       String line = "fault " + arguments + " --control 127.0.0.1:" + echo.getAddress().getPort();
 
-      assertEquals(step + "\n", new Shell(new WorldSimulator()).type(line.split(" ")).out());
+      assertEquals(step + "\n", new TestTerminal(new WorldSimulator()).type(line.split(" ")).out());
     } finally {
       echo.stop(0);
     }

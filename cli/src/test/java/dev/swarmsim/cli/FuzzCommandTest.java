@@ -14,10 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class FuzzCommandTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private Path holds;
   private Path breaks;
-  private final Shell shell = new Shell(new WorldSimulator());
+  private final TestTerminal shell = new TestTerminal(new WorldSimulator());
 
   @BeforeEach
   void writeScenarios() throws IOException {
@@ -27,7 +27,7 @@ class FuzzCommandTest {
 
   private Path scenario(String name, String that) throws IOException {
     return Files.writeString(
-        folder.resolve(name + ".yaml"),
+        directory.resolve(name + ".yaml"),
         """
         scenario: 1
         name: %s
@@ -43,64 +43,67 @@ class FuzzCommandTest {
   }
 
   @Test
-  void aCampaignThatHoldsSaysHowManyRunsAndWhatItNeverReached() {
-    var said = shell.type("fuzz", holds.toString());
+  void passingCampaignReportsRunsAndUnreachedMarks() {
+    var result = shell.type("fuzz", holds.toString());
 
-    assertEquals(ExitCode.HELD, said.exitCode());
-    assertTrue(said.out().startsWith("3 runs in "), said.out());
+    assertEquals(ExitCode.HELD, result.exitCode());
+    assertTrue(result.out().startsWith("3 runs in "), result.out());
     assertTrue(
-        said.out()
+        result
+            .out()
             .contains(
                 "held 3, broken 0, unknown 0, not deterministic 0 of 1 run twice, internal errors"
                     + " 0"),
-        said.out());
-    assertTrue(said.out().contains("           3  election\n"), said.out());
-    assertTrue(said.out().contains("  never       rollback (try more seeds"), said.out());
+        result.out());
+    assertTrue(result.out().contains("           3  election\n"), result.out());
+    assertTrue(result.out().contains("  never       rollback (try more seeds"), result.out());
   }
 
   @Test
-  void failuresAreGroupedAndEachGroupNamesTheCommandThatRepeatsIt() {
-    var said = shell.type("fuzz", breaks.toString(), "--seeds", "5..7");
+  void failuresAreGroupedWithACommandToRepeatEach() {
+    var result = shell.type("fuzz", breaks.toString(), "--seeds", "5..7");
 
-    assertEquals(ExitCode.CHECK_FAILED, said.exitCode());
-    assertTrue(said.out().contains("\n3 x at TIME: leader == none"), said.out());
-    assertTrue(said.out().contains("repeat with: swarmsim run " + breaks + " --seed "), said.out());
+    assertEquals(ExitCode.CHECK_FAILED, result.exitCode());
+    assertTrue(result.out().contains("\n3 x at TIME: leader == none"), result.out());
+    assertTrue(
+        result.out().contains("repeat with: swarmsim run " + breaks + " --seed "), result.out());
   }
 
   @Test
-  void resultsAreKeptAndACampaignGoesOnWhereTheyEnd() throws IOException {
-    String out = folder.resolve("results").toString();
+  void campaignResumesAfterItsStoredResults() throws IOException {
+    String out = directory.resolve("results").toString();
     shell.type("fuzz", holds.toString(), "--seeds", "0..1", "--out", out);
 
-    var said = shell.type("fuzz", holds.toString(), "--seeds", "0..3", "--out", out, "--resume");
+    var result = shell.type("fuzz", holds.toString(), "--seeds", "0..3", "--out", out, "--resume");
 
     List<String> lines = Files.readAllLines(Path.of(out, "results.jsonl"));
     assertEquals(6, lines.size(), "four runs, and a header for each range of seeds");
-    assertTrue(said.out().startsWith("2 runs in "), said.out());
-    assertTrue(said.out().contains("\nincluding 2 earlier runs: held 4, "), said.out());
+    assertTrue(result.out().startsWith("2 runs in "), result.out());
+    assertTrue(result.out().contains("\nincluding 2 earlier runs: held 4, "), result.out());
   }
 
   @Test
-  void mergedResultsCountARunOnceAndNameFilesAndWhatNoRunReached() {
-    String one = folder.resolve("one").toString();
-    String two = folder.resolve("two").toString();
+  void mergeCountsARunOnceAndListsFilesAndUnreachedMarks() {
+    String one = directory.resolve("one").toString();
+    String two = directory.resolve("two").toString();
     shell.type("fuzz", breaks.toString(), "--seeds", "0..1", "--out", one);
     shell.type("fuzz", breaks.toString(), "--seeds", "1..2", "--out", two);
 
-    var said = shell.type("fuzz", "--merge", one, two);
+    var result = shell.type("fuzz", "--merge", one, two);
 
-    assertEquals(ExitCode.CHECK_FAILED, said.exitCode());
-    assertTrue(said.out().startsWith("3 runs in "), said.out());
-    assertTrue(said.out().contains("repeat with: swarmsim run " + breaks + " --seed "), said.out());
-    assertTrue(said.out().contains("  never       rollback (try more seeds"), said.out());
+    assertEquals(ExitCode.CHECK_FAILED, result.exitCode());
+    assertTrue(result.out().startsWith("3 runs in "), result.out());
+    assertTrue(
+        result.out().contains("repeat with: swarmsim run " + breaks + " --seed "), result.out());
+    assertTrue(result.out().contains("  never       rollback (try more seeds"), result.out());
   }
 
   @Test
-  void whatHoldsNoResultsIsNotMerged() throws IOException {
-    String out = folder.resolve("one").toString();
+  void fileWithoutResultsIsNotMerged() throws IOException {
+    String out = directory.resolve("one").toString();
     shell.type("fuzz", holds.toString(), "--out", out);
     Files.writeString(holds, Files.readString(holds).replace("ends: 5s", "ends: 6s"));
-    String other = folder.resolve("other").toString();
+    String other = directory.resolve("other").toString();
     shell.type("fuzz", holds.toString(), "--out", other);
 
     var nothing = shell.type("fuzz", "--merge");
@@ -116,53 +119,53 @@ class FuzzCommandTest {
   }
 
   @Test
-  void aCampaignThatEndsBeforeItsLastSeedSaysWhy() {
-    var said = shell.type("fuzz", breaks.toString(), "--failures", "1", "--jobs", "1");
+  void campaignThatEndsBeforeItsLastSeedSaysWhy() {
+    var result = shell.type("fuzz", breaks.toString(), "--failures", "1", "--jobs", "1");
 
     assertTrue(
-        said.out().contains("\nstopped early: 1 runs failed; raise --failures to continue\n"),
-        said.out());
+        result.out().contains("\nstopped early: 1 runs failed; raise --failures to continue\n"),
+        result.out());
   }
 
   @Test
-  void eachFileOfAFolderIsRunWithItsOwnSeeds() throws IOException {
+  void eachFileOfADirectoryIsRunWithItsOwnSeeds() throws IOException {
     Files.writeString(breaks, Files.readString(breaks).replace("seeds: 0..2", "seeds: 7..8"));
 
-    var said = shell.type("fuzz", folder.toString());
+    var result = shell.type("fuzz", directory.toString());
 
-    assertTrue(said.out().contains("held 3, broken 2"), said.out());
+    assertTrue(result.out().contains("held 3, broken 2"), result.out());
   }
 
   @Test
-  void anEarlierCampaignIsNotWrittenOver() throws IOException {
-    Path out = folder.resolve("kept");
+  void earlierCampaignIsNotOverwritten() throws IOException {
+    Path out = directory.resolve("kept");
     shell.type("fuzz", holds.toString(), "--out", out.toString());
     String kept = Files.readString(out.resolve("results.jsonl"));
 
-    var said = shell.type("fuzz", holds.toString(), "--seeds", "7", "--out", out.toString());
+    var result = shell.type("fuzz", holds.toString(), "--seeds", "7", "--out", out.toString());
 
-    assertEquals(ExitCode.USAGE, said.exitCode());
-    assertTrue(said.err().contains("add --resume to continue it"), said.err());
+    assertEquals(ExitCode.USAGE, result.exitCode());
+    assertTrue(result.err().contains("add --resume to continue it"), result.err());
     assertEquals(kept, Files.readString(out.resolve("results.jsonl")));
   }
 
   @Test
   void resultsOfOtherScenariosAreNotMixed() {
-    String out = folder.resolve("mixed").toString();
+    String out = directory.resolve("mixed").toString();
     shell.type("fuzz", holds.toString(), "--out", out);
 
-    var said = shell.type("fuzz", breaks.toString(), "--out", out, "--resume");
+    var result = shell.type("fuzz", breaks.toString(), "--out", out, "--resume");
 
-    assertEquals(ExitCode.USAGE, said.exitCode());
-    assertTrue(said.err().contains("its results belong to different scenarios"), said.err());
+    assertEquals(ExitCode.USAGE, result.exitCode());
+    assertTrue(result.err().contains("its results belong to different scenarios"), result.err());
   }
 
   @Test
-  void machinesAndGithubAreToldTheSame() {
+  void jsonAndGithubReportsAgree() {
     String json = shell.type("fuzz", breaks.toString(), "--format", "json").out();
     String xml = shell.type("fuzz", breaks.toString(), "--format", "junit").out();
     String github =
-        new Shell(new WorldSimulator())
+        new TestTerminal(new WorldSimulator())
             .with("GITHUB_ACTIONS", "true")
             .type("fuzz", breaks.toString())
             .out();
@@ -174,17 +177,17 @@ class FuzzCommandTest {
   }
 
   @Test
-  void underGithubAReportForMachinesStillStandsAlone() {
-    var github = new Shell(new WorldSimulator()).with("GITHUB_ACTIONS", "true");
+  void machineReadableReportStaysCleanUnderGithub() {
+    var github = new TestTerminal(new WorldSimulator()).with("GITHUB_ACTIONS", "true");
 
-    var said = github.type("fuzz", breaks.toString(), "--format", "json");
+    var result = github.type("fuzz", breaks.toString(), "--format", "json");
 
-    assertTrue(said.out().endsWith("}\n"), said.out());
-    assertTrue(said.err().contains("::error file=" + breaks), said.err());
+    assertTrue(result.out().endsWith("}\n"), result.out());
+    assertTrue(result.err().contains("::error file=" + breaks), result.err());
   }
 
   @Test
-  void aCampaignThatWouldRunNothingIsRefusedAndDoesNotHold() {
+  void campaignWithoutRunsIsRejected() {
     var failures = shell.type("fuzz", holds.toString(), "--failures", "0");
     var time = shell.type("fuzz", holds.toString(), "--time", "0s");
 
@@ -194,40 +197,40 @@ class FuzzCommandTest {
   }
 
   @Test
-  void aFolderThatCannotBeMadeIsRefusedWithTheReason() {
-    var said = shell.type("fuzz", holds.toString(), "--out", breaks.toString());
-    var merged = shell.type("fuzz", "--merge", folder.toString());
+  void directoryThatCannotBeCreatedIsRejectedWithTheReason() {
+    var result = shell.type("fuzz", holds.toString(), "--out", breaks.toString());
+    var merged = shell.type("fuzz", "--merge", directory.toString());
     var recorded = shell.type("run", holds.toString(), "--record", "/proc/run");
 
-    assertEquals(ExitCode.USAGE, said.exitCode());
-    assertTrue(said.err().contains(": a file with that name already exists"), said.err());
+    assertEquals(ExitCode.USAGE, result.exitCode());
+    assertTrue(result.err().contains(": a file with that name already exists"), result.err());
     assertTrue(merged.err().contains(": no such file or directory"), merged.err());
     assertEquals(ExitCode.USAGE, recorded.exitCode());
     assertFalse(recorded.err().contains(": /proc/run\n"), recorded.err());
   }
 
   @Test
-  void aReportThatCannotBeWrittenIsAMistakeAndNotASuccess() throws IOException {
+  void unwritableReportIsAnError() throws IOException {
     assumeTrue(Files.exists(Path.of("/dev/full")));
-    Path earlier = Files.writeString(folder.resolve("earlier.txt"), "earlier");
+    Path earlier = Files.writeString(directory.resolve("earlier.txt"), "earlier");
 
     var full = shell.type("run", holds.toString(), "--format", "junit", "-o", "/dev/full");
     var wrong = shell.type("fuzz", holds.toString(), "-o", earlier + "/report", "--jobs", "1");
-    var refused =
+    var rejected =
         shell.type("report", holds.toString(), "-o", earlier.toString(), "--frame", "99h");
 
     assertEquals(ExitCode.USAGE, full.exitCode());
     assertTrue(full.err().contains("cannot write report \"/dev/full\": No space"), full.err());
     assertEquals(ExitCode.USAGE, wrong.exitCode());
-    assertEquals(ExitCode.USAGE, refused.exitCode());
+    assertEquals(ExitCode.USAGE, rejected.exitCode());
     assertEquals("earlier", Files.readString(earlier));
   }
 
   @Test
-  void aKnownFailureThatNoLongerComesIsSaidToHold() throws IOException {
-    Path mended =
+  void knownFailureThatIsGoneIsReportedAsPassed() throws IOException {
+    Path fixed =
         Files.writeString(
-            folder.resolve("mended.yaml"),
+            directory.resolve("mended.yaml"),
             """
             scenario: 1
             name: mended
@@ -237,8 +240,8 @@ class FuzzCommandTest {
             verdict: {breaks: one-leader-per-term}
             """);
 
-    var many = shell.type("fuzz", mended.toString(), "--seeds", "1");
-    var one = shell.type("run", mended.toString());
+    var many = shell.type("fuzz", fixed.toString(), "--seeds", "1");
+    var one = shell.type("run", fixed.toString());
 
     assertEquals(ExitCode.CHECK_FAILED, many.exitCode());
     assertTrue(many.out().contains("expected one-leader-per-term to break; it held"), many.out());
@@ -247,7 +250,7 @@ class FuzzCommandTest {
   }
 
   @Test
-  void mistakesAreNamed() {
+  void userErrorsAreReported() {
     assertTrue(
         shell.type("fuzz", "--seeds", "9..1").err().contains("\"9..1\" is not a seed range"));
     assertTrue(shell.type("fuzz", "--shard", "4/4").err().contains("is not a shard"));
@@ -257,16 +260,16 @@ class FuzzCommandTest {
   }
 
   @Test
-  void aCommitIsSeeds() {
+  void commitIdSelectsTheSeeds() {
     String commit = "85b2ee4000000000000000000000000000000000";
 
     assertEquals(0x85b2ee40000000L, new FuzzCommand.Ranges().convert(commit).first());
   }
 
   @Test
-  void theCampaignThatShipsRunsWithoutAFile() {
-    var said = shell.type("fuzz", "--seeds", "0..0", "--jobs", "1");
+  void builtInCampaignRunsWithoutAFile() {
+    var result = shell.type("fuzz", "--seeds", "0..0", "--jobs", "1");
 
-    assertTrue(said.out().startsWith("1 runs in "), said.out() + said.err());
+    assertTrue(result.out().startsWith("1 runs in "), result.out() + result.err());
   }
 }

@@ -24,14 +24,13 @@ class FuzzKilledTest {
   private static final int SEEDS = 60;
   private static final int ENOUGH = 8;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   @Timeout(120)
-  void aCampaignThatIsKilledLosesNoFinishedResultAndIsGoneOnWith()
-      throws IOException, InterruptedException {
+  void killedCampaignKeepsFinishedResultsAndResumes() throws IOException, InterruptedException {
     writeScenario();
-    Path results = folder.resolve("out").resolve("results.jsonl");
+    Path results = directory.resolve("out").resolve("results.jsonl");
 
     List<RunRecord> finished = new ArrayList<>();
     Process killed = fuzz();
@@ -57,24 +56,23 @@ class FuzzKilledTest {
   /** A limit on the size of files stands for a disk that is full. */
   @Test
   @Timeout(120)
-  void aCampaignWhoseResultsCannotBeKeptEndsAndStillReports()
-      throws IOException, InterruptedException {
+  void campaignThatCannotStoreResultsStopsAndReports() throws IOException, InterruptedException {
     writeScenario();
     var limited = new ArrayList<>(List.of("sh", "-c", "ulimit -f 8 && exec \"$@\"", "sh"));
     limited.addAll(command());
 
     Process process =
-        new ProcessBuilder(limited).directory(folder.toFile()).redirectErrorStream(true).start();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        new ProcessBuilder(limited).directory(directory.toFile()).redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-    assertEquals(ExitCode.USAGE, process.waitFor(), said);
-    assertTrue(said.contains(" runs in "), said);
-    assertTrue(said.contains("error: cannot save results in \"out/results.jsonl\": "), said);
+    assertEquals(ExitCode.USAGE, process.waitFor(), output);
+    assertTrue(output.contains(" runs in "), output);
+    assertTrue(output.contains("error: cannot save results in \"out/results.jsonl\": "), output);
   }
 
   private void writeScenario() throws IOException {
     Files.writeString(
-        folder.resolve("quick.yaml"),
+        directory.resolve("quick.yaml"),
         """
         scenario: 1
         name: quick
@@ -104,7 +102,7 @@ class FuzzKilledTest {
 
   private Process fuzz(String... more) throws IOException {
     return new ProcessBuilder(command(more))
-        .directory(folder.toFile())
+        .directory(directory.toFile())
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
         .start();

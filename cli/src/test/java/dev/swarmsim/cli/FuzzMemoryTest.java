@@ -24,12 +24,12 @@ import org.junit.jupiter.api.io.TempDir;
 class FuzzMemoryTest {
   private static final int RUNS = 200_000;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   @Timeout(120)
   void resultsOfManyRunsAreMergedInLittleMemory() throws IOException, InterruptedException {
-    Path results = folder.resolve("results.jsonl");
+    Path results = directory.resolve("results.jsonl");
     var source = LogHeader.Source.of(DefaultCampaign.NAME, DefaultCampaign.scenario());
     var header =
         new LogHeader(
@@ -40,7 +40,7 @@ class FuzzMemoryTest {
       }
     }
 
-    Path said = folder.resolve("said.txt");
+    Path output = directory.resolve("said.txt");
     int exit =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -51,13 +51,13 @@ class FuzzMemoryTest {
                 Main.class.getName(),
                 "fuzz",
                 "--merge",
-                folder.toString())
+                directory.toString())
             .redirectErrorStream(true)
-            .redirectOutput(said.toFile())
+            .redirectOutput(output.toFile())
             .start()
             .waitFor();
 
-    String text = Files.readString(said);
+    String text = Files.readString(output);
     assertEquals(ExitCode.HELD, exit, text);
     assertTrue(text.startsWith("200,000 runs in "), text);
   }

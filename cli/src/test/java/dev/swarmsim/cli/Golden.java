@@ -12,7 +12,7 @@ import java.nio.file.Path;
  * commit that was built and real times, which are not compared.
  */
 final class Golden {
-  private static final Path FOLDER = Path.of("src/test/resources/dev/swarmsim/cli/golden");
+  private static final Path DIRECTORY = Path.of("src/test/resources/dev/swarmsim/cli/golden");
 
   private Golden() {}
 
@@ -21,10 +21,10 @@ final class Golden {
         output
             .replaceAll("(\"commit\"(:| value=) ?)\"[^\"]*\"", "$1\"COMMIT\"")
             .replaceAll(" time=\"[0-9.]+\"", " time=\"SECONDS\"");
-    Path file = FOLDER.resolve(name);
+    Path file = DIRECTORY.resolve(name);
     try {
       if (Boolean.getBoolean("golden.rewrite")) {
-        Files.createDirectories(FOLDER);
+        Files.createDirectories(DIRECTORY);
         Files.writeString(file, actual);
       }
       assertEquals(Files.readString(file), actual);

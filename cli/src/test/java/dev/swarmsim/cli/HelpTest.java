@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class HelpTest {
   private static final int WIDEST = 100;
-  private final Shell shell = new Shell(FakeSimulator.held()).calling("./swarmsim");
+  private final TestTerminal shell = new TestTerminal(FakeSimulator.held()).calling("./swarmsim");
 
   static List<String> commands() {
     return needed();
@@ -54,7 +54,7 @@ class HelpTest {
 
   /** What the help says to type about a scenario that is there, and that writes no file. */
   static List<String> examples() {
-    var shell = new Shell(FakeSimulator.held());
+    var shell = new TestTerminal(FakeSimulator.held());
     return Stream.of("explain", "inspect", "replay", "run", "step", "validate")
         .flatMap(command -> shell.type(command, "--help").out().lines())
         .filter(
@@ -71,17 +71,17 @@ class HelpTest {
 
   @ParameterizedTest
   @MethodSource("examples")
-  void anExampleOfTheHelpCanBeTyped(String example) {
+  void helpExamplesCanBeRun(String example) {
     String[] words = example.replace("scenarios/", "../scenarios/").split(" ", -1);
 
-    var said = new Shell(new WorldSimulator()).type(words);
+    var result = new TestTerminal(new WorldSimulator()).type(words);
 
-    assertEquals(0, said.exitCode(), said.out() + said.err());
+    assertEquals(0, result.exitCode(), result.out() + result.err());
   }
 
   @Test
-  void theExamplesOfExplainShowWhatTheySay() {
-    var shell = new Shell(new WorldSimulator());
+  void examplesOfExplainShowWhatTheySay() {
+    var shell = new TestTerminal(new WorldSimulator());
 
     String moved = shell.type("explain", "../scenarios/worker-lost.yaml", "web").out();
 
@@ -104,8 +104,8 @@ class HelpTest {
   }
 
   @Test
-  void whatIsToBeTypedBeginsWithWhatStartsTheProgram() {
-    var shell = new Shell(new WorldSimulator()).calling("/opt/50%/swarmsim");
+  void printedCommandsStartWithTheLauncherName() {
+    var shell = new TestTerminal(new WorldSimulator()).calling("/opt/50%/swarmsim");
 
     assertTrue(shell.type("help").out().contains("\n  /opt/50%/swarmsim demo quorum-loss  "));
     assertTrue(shell.type("step", "--help").out().contains("| /opt/50%/swarmsim step scenarios/"));
@@ -123,10 +123,10 @@ class HelpTest {
 
   @Test
   void withoutACommandTheProgramShowsItsHelp() {
-    var said = shell.type();
+    var result = shell.type();
 
-    assertEquals(0, said.exitCode());
-    assertEquals(shell.type("help").out(), said.out());
-    assertTrue(said.out().contains("no command changes a real Docker"), said.out());
+    assertEquals(0, result.exitCode());
+    assertEquals(shell.type("help").out(), result.out());
+    assertTrue(result.out().contains("no command changes a real Docker"), result.out());
   }
 }

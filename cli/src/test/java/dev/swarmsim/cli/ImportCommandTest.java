@@ -71,7 +71,7 @@ class ImportCommandTest {
 
   @TempDir Path home;
 
-  private Shell.Said importFrom(String host) {
+  private TestTerminal.CommandResult importFrom(String host) {
     return shell(home).type("import", "-H", host, "-o", home.resolve("my.swarm").toString());
   }
 

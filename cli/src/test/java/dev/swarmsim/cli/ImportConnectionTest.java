@@ -116,7 +116,7 @@ class ImportConnectionTest {
             scenario("cluster: {managers: 1}"), ListenOptions.free().with(certificates))) {
       String host = served.host("m1");
       context(host);
-      Shell verifying =
+      TestTerminal verifying =
           shell(home)
               .with("DOCKER_HOST", host)
               .with("DOCKER_TLS_VERIFY", "1")
@@ -140,7 +140,7 @@ class ImportConnectionTest {
     }
   }
 
-  private Shell withFakeSsh(String script) throws IOException {
+  private TestTerminal withFakeSsh(String script) throws IOException {
     assertTrue(
         write("bin/ssh", "#!/bin/bash\nPATH=/usr/bin:/bin\n" + script + "\n")
             .toFile()
@@ -152,7 +152,7 @@ class ImportConnectionTest {
   void sshIsStartedOnceWithDialStdio() throws Exception {
     try (var served =
         new ServedForImport(scenario("cluster: {managers: 1}"), ListenOptions.free())) {
-      Shell shell =
+      TestTerminal shell =
           withFakeSsh(
               "echo \"$@\" >> \"$HOME/calls\"; exec 3<>/dev/tcp/127.0.0.1/"
                   + URI.create(served.host("m1")).getPort()
@@ -167,7 +167,7 @@ class ImportConnectionTest {
 
   @Test
   void sshErrorsAreShown() throws Exception {
-    Shell shell = withFakeSsh("echo 'Permission denied (publickey).' >&2; exit 255");
+    TestTerminal shell = withFakeSsh("echo 'Permission denied (publickey).' >&2; exit 255");
 
     assertRejected(
         "Permission denied (publickey)", shell.type("import", "-H", "ssh://box.invalid"));

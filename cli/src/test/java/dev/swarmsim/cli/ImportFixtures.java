@@ -31,8 +31,8 @@ final class ImportFixtures {
   private ImportFixtures() {}
 
   /** Returns a shell that cannot find the machine's own Docker. */
-  static Shell shell(Path home) {
-    return new Shell(new WorldSimulator())
+  static TestTerminal shell(Path home) {
+    return new TestTerminal(new WorldSimulator())
         .with("HOME", home.toString())
         .with("DOCKER_HOST", "unix://" + home.resolve("none.sock"));
   }
@@ -46,19 +46,19 @@ final class ImportFixtures {
         .read("test", "scenario: 1\nname: test\nnetwork: {wire: direct}\n" + yaml);
   }
 
-  static SwarmFile imported(Shell shell, String... arguments) {
-    Shell.Said said =
+  static SwarmFile imported(TestTerminal shell, String... arguments) {
+    TestTerminal.CommandResult result =
         shell.type(
             Stream.concat(Stream.of("import", "-o", "-"), Stream.of(arguments))
                 .toArray(String[]::new));
-    assertEquals(0, said.exitCode(), said.err());
-    return SwarmFile.parse(said.out());
+    assertEquals(0, result.exitCode(), result.err());
+    return SwarmFile.parse(result.out());
   }
 
-  static void assertRejected(String message, Shell.Said said) {
-    assertEquals(3, said.exitCode(), said.out() + said.err());
-    assertContains(message, said.err());
-    assertEquals(1, said.err().lines().count(), said.err());
+  static void assertRejected(String message, TestTerminal.CommandResult result) {
+    assertEquals(3, result.exitCode(), result.out() + result.err());
+    assertContains(message, result.err());
+    assertEquals(1, result.err().lines().count(), result.err());
   }
 
   static void assertContains(String part, Object whole) {

@@ -44,10 +44,10 @@ class ImportedSwarmTest {
   @TempDir Path home;
 
   private String type(int exitCode, Object... words) {
-    Shell.Said said =
+    TestTerminal.CommandResult output =
         shell(home).type(Stream.of(words).map(Object::toString).toArray(String[]::new));
-    assertEquals(exitCode, said.exitCode(), said.out() + said.err());
-    return said.out() + said.err();
+    assertEquals(exitCode, output.exitCode(), output.out() + output.err());
+    return output.out() + output.err();
   }
 
   @Test

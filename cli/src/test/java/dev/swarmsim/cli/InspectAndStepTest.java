@@ -10,67 +10,67 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class InspectAndStepTest {
-  private static final String STORY = "src/test/resources/dev/swarmsim/cli/record/crash.yaml";
+  private static final String SCENARIO = "src/test/resources/dev/swarmsim/cli/record/crash.yaml";
 
-  private final Shell shell = new Shell(new WorldSimulator());
+  private final TestTerminal shell = new TestTerminal(new WorldSimulator());
 
   @Test
-  void aNodeIsLaidOpenAtAMoment() {
-    var said = shell.type("inspect", STORY, "--at", "8s", "--node", "m1");
+  void inspectShowsANodeAtAGivenTime() {
+    var result = shell.type("inspect", SCENARIO, "--at", "8s", "--node", "m1");
 
-    assertEquals(0, said.exitCode(), said.err());
-    Golden.check("inspect-leader.txt", said.out());
+    assertEquals(0, result.exitCode(), result.err());
+    Golden.check("inspect-leader.txt", result.out());
   }
 
   @Test
-  void everyNodeIsLaidOpenWhenNoneIsNamed() {
-    var said = shell.type("inspect", STORY, "--at", "15s");
+  void inspectShowsAllNodesByDefault() {
+    var result = shell.type("inspect", SCENARIO, "--at", "15s");
 
-    assertEquals(0, said.exitCode(), said.err());
-    Golden.check("inspect-all.txt", said.out());
+    assertEquals(0, result.exitCode(), result.err());
+    Golden.check("inspect-all.txt", result.out());
   }
 
   @Test
-  void programsGetTheSameAsJson() {
-    var said = shell.type("inspect", STORY, "--at", "8s", "--node", "m2", "--format", "json");
+  void jsonHasTheSameContent() {
+    var result = shell.type("inspect", SCENARIO, "--at", "8s", "--node", "m2", "--format", "json");
 
-    assertEquals(0, said.exitCode(), said.err());
-    Golden.check("inspect.json", said.out());
+    assertEquals(0, result.exitCode(), result.err());
+    Golden.check("inspect.json", result.out());
   }
 
   @Test
-  void aMistypedNodeIsRefusedWithThoseThereAre() {
-    var said = shell.type("inspect", STORY, "--node", "m9");
+  void mistypedNodeIsRejectedWithTheKnownNodes() {
+    var result = shell.type("inspect", SCENARIO, "--node", "m9");
 
-    assertEquals(2, said.exitCode());
-    assertTrue(said.err().startsWith("error: unknown node \"m9\""), said.err());
-    assertTrue(said.err().contains("available: m1 m2 m3"), said.err());
+    assertEquals(2, result.exitCode());
+    assertTrue(result.err().startsWith("error: unknown node \"m9\""), result.err());
+    assertTrue(result.err().contains("available: m1 m2 m3"), result.err());
   }
 
   @Test
-  void aRunOfTheCampaignThatShipsIsLaidOpenByItsSeed() {
-    var said =
+  void builtInCampaignRunIsInspectedByItsSeed() {
+    var result =
         shell.type("inspect", "default-campaign", "--seed", "7", "--at", "1s", "--node", "m1");
     var other = shell.type("inspect", "default-campaing", "--at", "1s");
 
-    assertEquals(0, said.exitCode(), said.err());
-    assertTrue(said.out().startsWith("m1 at 0:01.000: up, manager"), said.out());
+    assertEquals(0, result.exitCode(), result.err());
+    assertTrue(result.out().startsWith("m1 at 0:01.000: up, manager"), result.out());
     assertTrue(other.err().contains("no such file or directory \"default-campaing\""), other.err());
   }
 
   @Test
-  void aRecordedRunIsLaidOpenLikeAScenario(@TempDir Path folder) {
-    String run = folder.resolve("run").toString();
-    shell.type("run", STORY, "--record", run);
+  void recordedRunIsInspectedLikeAScenario(@TempDir Path directory) {
+    String run = directory.resolve("run").toString();
+    shell.type("run", SCENARIO, "--record", run);
 
-    var said = shell.type("inspect", run, "--at", "8s", "--node", "m1");
+    var result = shell.type("inspect", run, "--at", "8s", "--node", "m1");
 
-    assertEquals(shell.type("inspect", STORY, "--at", "8s", "--node", "m1").out(), said.out());
+    assertEquals(shell.type("inspect", SCENARIO, "--at", "8s", "--node", "m1").out(), result.out());
   }
 
   @Test
-  void aWalkGoesOnAndBackAndShowsWhatItFinds() {
-    var said =
+  void stepMovesForwardAndBackAndShowsTheState() {
+    var result =
         shell
             .typing(
                 """
@@ -90,25 +90,25 @@ class InspectAndStepTest {
                 to 50s
                 next
                 """)
-            .type("step", STORY);
+            .type("step", SCENARIO);
 
-    assertEquals(0, said.exitCode(), said.err());
-    Golden.check("step.txt", said.out());
+    assertEquals(0, result.exitCode(), result.err());
+    Golden.check("step.txt", result.out());
   }
 
   @Test
-  void aWalkLeavesOutWhatATerminalShowsOnlyForAMoment() {
-    var said = shell.typing("to 40s\n").type("step", "../scenarios/quorum-loss.yaml");
+  void stepOmitsTransientTerminalOutput() {
+    var result = shell.typing("to 40s\n").type("step", "../scenarios/quorum-loss.yaml");
 
-    assertTrue(said.out().contains("verify: Service"), said.out());
-    assertFalse(said.out().contains("overall progress"), said.out());
+    assertTrue(result.out().contains("verify: Service"), result.out());
+    assertFalse(result.out().contains("overall progress"), result.out());
   }
 
   @Test
-  void goingBackComesToTheSameEvent() {
-    var there = shell.typing("to 9s\nstory\n").type("step", STORY).out();
+  void steppingBackReturnsToTheSameEvent() {
+    var there = shell.typing("to 9s\nstory\n").type("step", SCENARIO).out();
 
-    var back = shell.typing("story\nto 30s\nto 9s\n").type("step", STORY).out();
+    var back = shell.typing("story\nto 30s\nto 9s\n").type("step", SCENARIO).out();
 
     assertEquals(
         there.lines().filter(line -> line.startsWith("#")).reduce("", (a, b) -> b),
@@ -116,27 +116,27 @@ class InspectAndStepTest {
   }
 
   @Test
-  void whoeverLooksForWhatNeverComesStaysWhereTheyWere() {
-    var said =
+  void searchWithoutAMatchKeepsThePosition() {
+    var result =
         shell
             .typing("story\nto 9s\nstory\nfind violation\nfind docker\nnext\n")
-            .type("step", STORY);
+            .type("step", SCENARIO);
 
-    List<String> last = said.out().lines().toList().reversed();
+    List<String> last = result.out().lines().toList().reversed();
     assertEquals("no match before the end of the run; still at #247", last.get(1));
     assertEquals("no match before the end of the run; still at #247", last.get(2));
     assertTrue(last.getFirst().startsWith("#248  "), last.getFirst());
-    assertEquals(0, said.exitCode());
+    assertEquals(0, result.exitCode());
   }
 
   @Test
-  void whatIsNotUnderstoodIsAnsweredByWhatToType() {
-    var said =
+  void unknownInputGetsUsageHelp() {
+    var result =
         shell
             .typing("nxt\nto\nto 20\nnext x\nshow m7\nfind node\nfind elction\nquit\nnext\n")
-            .type("step", STORY);
+            .type("step", SCENARIO);
 
-    assertEquals(2, said.exitCode());
-    Golden.check("step-mistakes.txt", said.out());
+    assertEquals(2, result.exitCode());
+    Golden.check("step-mistakes.txt", result.out());
   }
 }

@@ -25,136 +25,137 @@ import org.junit.jupiter.api.io.TempDir;
 class LauncherTest {
   private static final String JAVA = "bin/java";
 
-  @TempDir private Path folder;
-  private LauncherHouse house;
+  @TempDir private Path directory;
+  private LauncherTree tree;
 
   @BeforeEach
   void build() throws Exception {
-    house = new LauncherHouse(folder.toRealPath());
+    tree = new LauncherTree(directory.toRealPath());
   }
 
   @Test
-  void theNewestJdkThatIsFoundIsTaken() throws Exception {
-    house.jdk("a", "21.0.4");
-    Path newest = house.jdk("b with a space", "25");
-    house.jdk("c", "23.0.1");
-    house.jdk("d", "1.8.0_402");
+  void newestJdkIsChosen() throws Exception {
+    tree.jdk("a", "21.0.4");
+    Path newest = tree.jdk("b with a space", "25");
+    tree.jdk("c", "23.0.1");
+    tree.jdk("d", "1.8.0_402");
 
     assertEquals(newest, chosen());
   }
 
   @Test
-  void aJdkInTheLayoutOfMacIsFound() throws Exception {
-    assertEquals(house.jdk("temurin-25.jdk/Contents/Home", "25.0.1"), chosen());
+  void jdkInTheMacLayoutIsFound() throws Exception {
+    assertEquals(tree.jdk("temurin-25.jdk/Contents/Home", "25.0.1"), chosen());
   }
 
   @Test
   void javaHomeComesFirst() throws Exception {
-    house.jdk("newer", "26");
-    Path wanted = house.jdk("../wanted", "21").normalize();
-    house.set("JAVA_HOME", wanted);
+    tree.jdk("newer", "26");
+    Path expected = tree.jdk("../wanted", "21").normalize();
+    tree.set("JAVA_HOME", expected);
 
-    assertEquals(wanted, chosen());
+    assertEquals(expected, chosen());
   }
 
   @Test
-  void aJavaHomeThatIsTooOldIsPassedOver() throws Exception {
-    Path fit = house.jdk("fit", "25");
-    house.set("JAVA_HOME", house.jdk("../old", "17.0.15").normalize());
+  void outdatedJavaHomeIsSkipped() throws Exception {
+    Path fit = tree.jdk("fit", "25");
+    tree.set("JAVA_HOME", tree.jdk("../old", "17.0.15").normalize());
 
     assertEquals(fit, chosen());
   }
 
   @Test
-  void aRuntimeWithoutACompilerIsPassedOver() throws Exception {
-    Path fit = house.jdk("fit", "21");
-    Path runtime = house.jdk("runtime", "25");
+  void runtimeWithoutACompilerIsSkipped() throws Exception {
+    Path fit = tree.jdk("fit", "21");
+    Path runtime = tree.jdk("runtime", "25");
     Files.delete(runtime.resolve("bin/javac"));
 
     assertEquals(fit, chosen());
   }
 
   @Test
-  void theJdkOnThePathComesBeforeThoseThatAreSearchedFor() throws Exception {
-    house.jdk("newer", "26");
-    Path onPath = house.jdk("../on-path", "21").normalize();
-    Files.createSymbolicLink(house.beside("bin").resolve("java"), onPath.resolve(JAVA));
+  void jdkOnThePathPrecedesSearchedDirectories() throws Exception {
+    tree.jdk("newer", "26");
+    Path onPath = tree.jdk("../on-path", "21").normalize();
+    Files.createSymbolicLink(tree.beside("bin").resolve("java"), onPath.resolve(JAVA));
 
     assertEquals(onPath, chosen());
   }
 
   @Test
   void withoutAJdkOneLineSaysWhatToDo() throws Exception {
-    var said = house.start("version");
+    var result = tree.start("version");
 
-    assertEquals(69, said.exitCode());
+    assertEquals(69, result.exitCode());
     assertEquals(
         "swarmsim: needs a JDK of 21 or newer and found none; install one or set JAVA_HOME to it\n",
-        said.err());
-    assertEquals(0, house.builds());
+        result.err());
+    assertEquals(0, tree.builds());
   }
 
   @Test
-  void theFirstStartBuildsAndTheNextOnesDoNot() throws Exception {
-    Path jdk = house.jdk("fit", "25");
+  void onlyTheFirstStartBuilds() throws Exception {
+    Path jdk = tree.jdk("fit", "25");
 
-    var first = house.start("run", "a file.yaml");
-    var second = house.start("run", "a file.yaml");
+    var first = tree.start("run", "a file.yaml");
+    var second = tree.start("run", "a file.yaml");
 
     assertTrue(first.err().startsWith("swarmsim: building (first use):"), first.err());
     assertEquals("", second.err());
-    assertEquals(1, house.builds());
+    assertEquals(1, tree.builds());
     assertTrue(second.out().startsWith(jdk.resolve(JAVA) + "\n"), second.out());
     assertTrue(
-        second.out().endsWith(house.file("cli/target/swarmsim.jar") + "\nrun\na file.yaml\n"),
+        second.out().endsWith(tree.file("cli/target/swarmsim.jar") + "\nrun\na file.yaml\n"),
         second.out());
   }
 
   @Test
-  void aChangedSourceIsBuiltAndAChangedTestIsNot() throws Exception {
-    house.jdk("fit", "25");
-    house.start("version");
+  void changedSourceTriggersABuildButAChangedTestDoesNot() throws Exception {
+    tree.jdk("fit", "25");
+    tree.start("version");
     FileTime later = FileTime.from(Instant.now().plusSeconds(60));
 
-    Path test = house.file("raft/src/test/RaftTest.java");
-    LauncherHouse.write(test, "");
+    Path test = tree.file("raft/src/test/RaftTest.java");
+    LauncherTree.write(test, "");
     Files.setLastModifiedTime(test, later);
-    house.start("version");
-    assertEquals(1, house.builds());
+    tree.start("version");
+    assertEquals(1, tree.builds());
 
     for (String module : List.of("raft", "scheduler", "simulator", "server", "cli")) {
-      Path source = house.file(module + "/src/main/Some.java");
-      LauncherHouse.write(source, "");
+      Path source = tree.file(module + "/src/main/Some.java");
+      LauncherTree.write(source, "");
       Files.setLastModifiedTime(source, later);
-      var changed = house.start("version");
+      var changed = tree.start("version");
       assertTrue(changed.err().startsWith("swarmsim: building (sources changed):"), module);
       Files.delete(source);
     }
   }
 
   @Test
-  void throughALinkTheTreeIsFound() throws Exception {
-    house.jdk("fit", "25");
-    Path near = Files.createSymbolicLink(house.beside("near"), Path.of("my tools", "swarmsim"));
-    Path far = Files.createSymbolicLink(house.beside("bin").resolve("swarmsim"), near);
+  void launcherWorksThroughASymlink() throws Exception {
+    tree.jdk("fit", "25");
+    Path near = Files.createSymbolicLink(tree.beside("near"), Path.of("my tools", "swarmsim"));
+    Path far = Files.createSymbolicLink(tree.beside("bin").resolve("swarmsim"), near);
 
-    var said = house.start(far, "version");
+    var result = tree.start(far, "version");
 
-    assertEquals(0, said.exitCode());
-    assertTrue(said.out().contains(house.file("cli/target/swarmsim.jar").toString()), said.out());
-    assertTrue(said.out().contains("-Dswarmsim.command=swarmsim\n"), said.out());
-    assertTrue(house.start(near, "version").out().contains("-Dswarmsim.command=" + near));
+    assertEquals(0, result.exitCode());
+    assertTrue(
+        result.out().contains(tree.file("cli/target/swarmsim.jar").toString()), result.out());
+    assertTrue(result.out().contains("-Dswarmsim.command=swarmsim\n"), result.out());
+    assertTrue(tree.start(near, "version").out().contains("-Dswarmsim.command=" + near));
   }
 
   @Test
   void searchGetsOtherCompilerOptionsThanARun() throws Exception {
-    house.jdk("fit", "25");
-    house.start("version");
-    LauncherHouse.write(house.file("cli/target/classes-fit.aot"), "classes");
-    house.set("SWARMSIM_JVM", "-XX:MaxInlineLevel=15");
+    tree.jdk("fit", "25");
+    tree.start("version");
+    LauncherTree.write(tree.file("cli/target/classes-fit.aot"), "classes");
+    tree.set("SWARMSIM_JVM", "-XX:MaxInlineLevel=15");
 
-    String search = house.start("fuzz").out();
-    String run = house.start("run").out();
+    String search = tree.start("fuzz").out();
+    String run = tree.start("run").out();
 
     assertFalse(search.contains("-XX:TieredStopAtLevel=1"), search);
     assertTrue(search.contains("-XX:MaxInlineLevel=8"), search);
@@ -167,12 +168,12 @@ class LauncherTest {
 
   @Test
   void usersJvmOptionsReplaceThoseThatConflict() throws Exception {
-    house.jdk("fit", "25");
-    house.start("version");
-    LauncherHouse.write(house.file("cli/target/classes-fit.aot"), "classes");
-    String usual = house.start("version").out();
-    house.set("SWARMSIM_JVM", "-XX:+UseG1GC -Xshare:off");
-    String changed = house.start("version").out();
+    tree.jdk("fit", "25");
+    tree.start("version");
+    LauncherTree.write(tree.file("cli/target/classes-fit.aot"), "classes");
+    String usual = tree.start("version").out();
+    tree.set("SWARMSIM_JVM", "-XX:+UseG1GC -Xshare:off");
+    String changed = tree.start("version").out();
 
     for (String option : List.of("-XX:+UseSerialGC", "-XX:AOTCache=")) {
       assertTrue(usual.contains(option), usual);
@@ -181,9 +182,9 @@ class LauncherTest {
   }
 
   @Test
-  void aFailedBuildShowsOnceWhatTheCompilerSaid() throws Exception {
-    house.jdk("fit", "25");
-    house.maven(
+  void failedBuildShowsCompilerErrorsOnce() throws Exception {
+    tree.jdk("fit", "25");
+    tree.maven(
         """
         for i in 1 2; do echo '[ERROR] /home/of/Raft.java:[3,5] cannot find symbol'; done
         echo '[ERROR]   symbol:   class Term'
@@ -192,9 +193,9 @@ class LauncherTest {
         exit 1
         """);
 
-    var said = house.start("version");
+    var result = tree.start("version");
 
-    assertEquals(70, said.exitCode());
+    assertEquals(70, result.exitCode());
     assertEquals(
         """
         swarmsim: building (first use):
@@ -202,69 +203,69 @@ class LauncherTest {
         [ERROR]   symbol:   class Term
         swarmsim: the build failed; all of it is in %s
         """
-            .formatted(house.file("cli/target/build.log")),
-        said.err());
-    assertFalse(Files.exists(house.lock()));
+            .formatted(tree.file("cli/target/build.log")),
+        result.err());
+    assertFalse(Files.exists(tree.lock()));
   }
 
   @Test
-  void aBuildThatFailsWithoutACompilersWordShowsItsEnd() throws Exception {
-    house.jdk("fit", "25");
-    house.maven("echo '[ERROR] no route to the repository'; exit 1");
+  void buildFailureWithoutCompilerErrorsShowsTheEndOfTheLog() throws Exception {
+    tree.jdk("fit", "25");
+    tree.maven("echo '[ERROR] no route to the repository'; exit 1");
 
-    var said = house.start("version");
+    var result = tree.start("version");
 
-    assertEquals(70, said.exitCode());
-    assertTrue(said.err().contains("\n[ERROR] no route to the repository\n"), said.err());
+    assertEquals(70, result.exitCode());
+    assertTrue(result.err().contains("\n[ERROR] no route to the repository\n"), result.err());
   }
 
   @Test
-  void whileAnotherStartBuildsThisOneWaitsAndThenUsesItsBuild() throws Exception {
-    house.jdk("fit", "25");
+  void concurrentStartWaitsForTheRunningBuild() throws Exception {
+    tree.jdk("fit", "25");
     lockHeldBy(ProcessHandle.current().pid());
 
-    Process waiting = house.begin(house.launcher(), "version");
-    String told = firstError(waiting);
-    LauncherHouse.write(house.file("cli/target/swarmsim.jar"), "");
-    LauncherHouse.write(house.file("cli/target/built"), "");
-    Files.delete(house.lock().resolve("holder"));
-    Files.delete(house.lock());
-    var said = LauncherHouse.end(waiting);
+    Process waiting = tree.begin(tree.launcher(), "version");
+    String output = firstError(waiting);
+    LauncherTree.write(tree.file("cli/target/swarmsim.jar"), "");
+    LauncherTree.write(tree.file("cli/target/built"), "");
+    Files.delete(tree.lock().resolve("holder"));
+    Files.delete(tree.lock());
+    var result = LauncherTree.end(waiting);
 
     assertEquals(
-        "swarmsim: another start is building; waiting for it (its lock: " + house.lock() + ")",
-        told);
-    assertEquals(0, said.exitCode());
-    assertEquals(0, house.builds());
-    assertFalse(Files.exists(house.lock()));
+        "swarmsim: another start is building; waiting for it (its lock: " + tree.lock() + ")",
+        output);
+    assertEquals(0, result.exitCode());
+    assertEquals(0, tree.builds());
+    assertFalse(Files.exists(tree.lock()));
   }
 
   @Test
-  void theLockOfAProcessThatIsGoneIsRemoved() throws Exception {
-    house.jdk("fit", "25");
+  void lockOfADeadProcessIsRemoved() throws Exception {
+    tree.jdk("fit", "25");
     Process gone = new ProcessBuilder("true").start();
     gone.waitFor();
     lockHeldBy(gone.pid());
 
-    var said = house.start("version");
+    var result = tree.start("version");
 
-    assertEquals(0, said.exitCode());
-    assertEquals(1, house.builds());
-    assertFalse(Files.exists(house.lock()));
+    assertEquals(0, result.exitCode());
+    assertEquals(1, tree.builds());
+    assertFalse(Files.exists(tree.lock()));
   }
 
   private Path chosen() throws Exception {
-    house.set("SWARMSIM_PRINT_JDK", "1");
-    var said = house.start("version");
-    assertEquals("", said.err());
-    assertEquals(0, house.builds());
-    return Path.of(said.out().stripTrailing());
+    tree.set("SWARMSIM_PRINT_JDK", "1");
+    var result = tree.start("version");
+    assertEquals("", result.err());
+    assertEquals(0, tree.builds());
+    return Path.of(result.out().stripTrailing());
   }
 
   private void lockHeldBy(long process) throws Exception {
     Process uname = new ProcessBuilder("uname", "-n").start();
-    String machine = LauncherHouse.end(uname).out();
-    LauncherHouse.write(house.lock().resolve("holder"), process + " " + machine);
+    String machine = LauncherTree.end(uname).out();
+    LauncherTree.write(tree.lock().resolve("holder"), process + " " + machine);
   }
 
   private static String firstError(Process process) throws Exception {

@@ -11,16 +11,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LessonCommandTest {
-  private final Shell shell = new Shell(new WorldSimulator());
+  private final TestTerminal shell = new TestTerminal(new WorldSimulator());
   @TempDir private Path directory;
 
   @Test
   void printedSourceBecomesAPage() throws IOException {
     Path page = directory.resolve("mine.html");
 
-    Shell.Said said = shell.type("lesson", file(source()), "-o", page.toString());
+    TestTerminal.CommandResult result = shell.type("lesson", file(source()), "-o", page.toString());
 
-    assertEquals(ExitCode.HELD, said.exitCode(), said.err());
+    assertEquals(ExitCode.HELD, result.exitCode(), result.err());
     assertTrue(Files.readString(page).contains("m1 COMMITS entry"));
   }
 
@@ -28,12 +28,12 @@ class LessonCommandTest {
   void contradictedLessonGetsNoPage() throws IOException {
     Path page = directory.resolve("mine.html");
 
-    Shell.Said said =
+    TestTerminal.CommandResult result =
         shell.type(
             "lesson", file(source().replace("delay: 5ms", "delay: 6ms")), "-o", page.toString());
 
-    assertEquals(ExitCode.CHECK_FAILED, said.exitCode());
-    assertTrue(said.err().contains("mine.yaml:12: no option came true"), said.err());
+    assertEquals(ExitCode.CHECK_FAILED, result.exitCode());
+    assertTrue(result.err().contains("mine.yaml:12: no option came true"), result.err());
     assertFalse(Files.exists(page));
   }
 
@@ -50,9 +50,9 @@ class LessonCommandTest {
     String example =
         Files.readString(Path.of("../docs/guides/writing-lessons.md")).split("```(yaml)?\n", -1)[1];
 
-    Shell.Said said = shell.type("lesson", file(example));
+    TestTerminal.CommandResult result = shell.type("lesson", file(example));
 
-    assertEquals(ExitCode.HELD, said.exitCode(), said.err());
+    assertEquals(ExitCode.HELD, result.exitCode(), result.err());
   }
 
   @Test

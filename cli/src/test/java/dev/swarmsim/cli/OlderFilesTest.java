@@ -31,13 +31,13 @@ class OlderFilesTest {
       Path.of("../scenarios/src/test/resources/recorded/session-6a13389");
   private static final String OTHER_VERSION = "recorded by another version: swarmsim 0.1.0";
 
-  @TempDir private Path folder;
-  private final Shell shell = new Shell(new WorldSimulator());
+  @TempDir private Path directory;
+  private final TestTerminal shell = new TestTerminal(new WorldSimulator());
 
   @BeforeEach
   void copy() throws IOException {
-    copy(STORED, folder);
-    copy(SESSION, folder.resolve("session"));
+    copy(STORED, directory);
+    copy(SESSION, directory.resolve("session"));
   }
 
   private static void copy(Path from, Path to) throws IOException {
@@ -51,7 +51,7 @@ class OlderFilesTest {
   }
 
   private String at(String name) {
-    return folder.resolve(name).toString();
+    return directory.resolve(name).toString();
   }
 
   static Stream<String> runs() {
@@ -78,20 +78,20 @@ class OlderFilesTest {
 
   @ParameterizedTest
   @MethodSource("runs")
-  void aRecordedRunIsReplayed(String run) throws IOException {
+  void recordedRunIsReplayed(String run) throws IOException {
     boolean same = repeats(run);
 
-    var said = shell.type("replay", at(run));
+    var result = shell.type("replay", at(run));
 
-    assertEquals(same ? ExitCode.HELD : ExitCode.REPLAY_DIFFERED, said.exitCode(), said.out());
-    assertTrue(said.out().startsWith(OTHER_VERSION), said.out());
-    assertTrue(said.out().contains(same ? "\nreplayed  " : "first difference: "), said.out());
-    assertEquals("", said.err());
+    assertEquals(same ? ExitCode.HELD : ExitCode.REPLAY_DIFFERED, result.exitCode(), result.out());
+    assertTrue(result.out().startsWith(OTHER_VERSION), result.out());
+    assertTrue(result.out().contains(same ? "\nreplayed  " : "first difference: "), result.out());
+    assertEquals("", result.err());
   }
 
   @ParameterizedTest
   @MethodSource("runs")
-  void otherCommandsSayThatTheyShowANewRunAndCompareItsTrace(String run) throws IOException {
+  void otherCommandsAnnounceANewRunAndCompareItsTrace(String run) throws IOException {
     String comparison = comparison(run);
     var commands =
         List.of(
@@ -102,17 +102,17 @@ class OlderFilesTest {
             List.of("shrink", at(run), "--wall", "1s", "-o", at("small.yaml")));
 
     for (List<String> command : commands) {
-      var said = shell.type(command.toArray(String[]::new));
+      var result = shell.type(command.toArray(String[]::new));
 
-      assertTrue(said.exitCode() <= ExitCode.CHECK_FAILED, command + said.err());
-      assertTrue(said.err().startsWith(OTHER_VERSION), command + said.err());
-      assertTrue(said.err().contains(comparison), said.err());
+      assertTrue(result.exitCode() <= ExitCode.CHECK_FAILED, command + result.err());
+      assertTrue(result.err().startsWith(OTHER_VERSION), command + result.err());
+      assertTrue(result.err().contains(comparison), result.err());
     }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"70f2199/run", "6a13389/run"})
-  void aWalkComparesTheTracesAtItsEnd(String run) throws IOException {
+  void stepComparesTheTracesAtItsEnd(String run) throws IOException {
     String comparison = comparison(run);
 
     var whole = shell.typing("to 1m\nquit\n").type("step", at(run));
@@ -125,7 +125,7 @@ class OlderFilesTest {
 
   @ParameterizedTest
   @MethodSource("runs")
-  void aLockFileIsStillAScenario(String run) {
+  void lockFileIsStillAScenario(String run) {
     String lock = at(run + "/run.lock.yaml");
 
     var ran = shell.type("run", lock, "--failures", "off");
@@ -139,7 +139,7 @@ class OlderFilesTest {
   }
 
   @Test
-  void aSessionIsReplayedAndShown() {
+  void sessionIsReplayedAndShown() {
     var replayed = shell.type("replay", at("session"));
     var report = shell.type("report", at("session"), "-o", at("page.html"));
     var explained = shell.type("explain", at("session"), "web");
@@ -155,17 +155,17 @@ class OlderFilesTest {
   }
 
   @Test
-  void aLessonStillHolds() {
-    var said = shell.type("lesson", at("6a13389/lesson.yaml"), "-o", at("lesson.html"));
+  void lessonStillHolds() {
+    var result = shell.type("lesson", at("6a13389/lesson.yaml"), "-o", at("lesson.html"));
 
-    assertEquals(ExitCode.HELD, said.exitCode(), said.out() + said.err());
-    assertTrue(Files.exists(folder.resolve("lesson.html")));
+    assertEquals(ExitCode.HELD, result.exitCode(), result.out() + result.err());
+    assertTrue(Files.exists(directory.resolve("lesson.html")));
   }
 
   @Test
-  void aSwarmFileAnswersEveryQuestion() throws IOException {
+  void swarmFileWorksWithEveryAdviceCommand() throws IOException {
     String swarm = at("6a13389/small.swarm");
-    Files.writeString(folder.resolve("new.yml"), "services: {api: {image: nginx}}\n");
+    Files.writeString(directory.resolve("new.yml"), "services: {api: {image: nginx}}\n");
     var expected =
         Map.of(
             List.of("survive", swarm), "db",
@@ -177,15 +177,16 @@ class OlderFilesTest {
 
     expected.forEach(
         (command, text) -> {
-          var said = shell.type(command.toArray(String[]::new));
+          var result = shell.type(command.toArray(String[]::new));
 
-          assertEquals("", said.err(), command.toString());
-          assertTrue(!said.out().isEmpty() && said.out().contains(text), command + said.out());
+          assertEquals("", result.err(), command.toString());
+          assertTrue(
+              !result.out().isEmpty() && result.out().contains(text), command + result.out());
         });
   }
 
   @Test
-  void theStatusOfShardsIsRead() {
+  void statusOfShardsIsRead() {
     var status = shell.type("fuzz", "--status", at("6a13389/night"));
     var merged = shell.type("fuzz", "--merge", at("6a13389/night"));
 
@@ -196,9 +197,9 @@ class OlderFilesTest {
   }
 
   @Test
-  void aRunWithAnElectionDiffersButFailsAgainUnderThePapersRules() throws IOException {
+  void runWithAnElectionDiffersButFailsAgainUnderThePapersRules() throws IOException {
     var replayed = shell.type("replay", at("70f2199/failed"));
-    Path lock = folder.resolve("70f2199/failed/run.lock.yaml");
+    Path lock = directory.resolve("70f2199/failed/run.lock.yaml");
     Files.writeString(lock, Files.readString(lock) + "settings: {election-rules: paper}\n");
     var ran = shell.type("run", lock.toString());
 
@@ -210,8 +211,8 @@ class OlderFilesTest {
 
   /** The recorded hash stands for a version that behaves otherwise. */
   @Test
-  void aRunThatIsAnotherByNowIsSaidToBeOne() throws IOException {
-    Path lock = folder.resolve("70f2199/run/run.lock.yaml");
+  void runThatNowDiffersIsReportedAsDifferent() throws IOException {
+    Path lock = directory.resolve("70f2199/run/run.lock.yaml");
     Files.writeString(
         lock, Files.readString(lock).replaceFirst("(# hash: +)[0-9a-f]+", "$10123456789abcdef"));
 
@@ -229,48 +230,50 @@ class OlderFilesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"70f2199", "6a13389"})
-  void aKilledCampaignIsResumed(String commit) throws IOException {
+  void killedCampaignIsResumed(String commit) throws IOException {
     String killed = at(commit + "/killed");
 
-    var said = shell.type("fuzz", at(commit + "/second.yaml"), "--out", killed, "--resume");
+    var result = shell.type("fuzz", at(commit + "/second.yaml"), "--out", killed, "--resume");
     var merged = shell.type("fuzz", "--merge", killed);
 
-    assertEquals(ExitCode.CHECK_FAILED, said.exitCode(), said.err());
-    assertEquals("", said.err());
+    assertEquals(ExitCode.CHECK_FAILED, result.exitCode(), result.err());
+    assertEquals("", result.err());
     Matcher counts =
-        Pattern.compile("including 3 earlier runs: (held (\\d), broken (\\d))").matcher(said.out());
-    assertTrue(counts.find(), said.out());
+        Pattern.compile("including 3 earlier runs: (held (\\d), broken (\\d))")
+            .matcher(result.out());
+    assertTrue(counts.find(), result.out());
     assertEquals(8, Integer.parseInt(counts.group(2)) + Integer.parseInt(counts.group(3)));
-    assertTrue(said.out().contains("3 by swarmsim 0.1.0"), said.out());
+    assertTrue(result.out().contains("3 by swarmsim 0.1.0"), result.out());
     assertEquals(10, Files.readAllLines(Path.of(killed, "results.jsonl")).size());
     assertTrue(merged.out().contains("\n" + counts.group(1)), merged.out());
   }
 
   @Test
-  void theShardsOfACampaignAreMerged() {
-    var said = shell.type("fuzz", "--merge", at("70f2199/shard0"), at("70f2199/shard1"));
+  void shardsOfACampaignAreMerged() {
+    var result = shell.type("fuzz", "--merge", at("70f2199/shard0"), at("70f2199/shard1"));
 
-    assertEquals(ExitCode.CHECK_FAILED, said.exitCode(), said.err());
-    assertTrue(said.out().contains("\nheld 2, broken 6"), said.out());
-    assertTrue(said.out().contains("\nruns by build: 8 by swarmsim 0.1.0-SNAPSHOT. "), said.out());
+    assertEquals(ExitCode.CHECK_FAILED, result.exitCode(), result.err());
+    assertTrue(result.out().contains("\nheld 2, broken 6"), result.out());
+    assertTrue(
+        result.out().contains("\nruns by build: 8 by swarmsim 0.1.0-SNAPSHOT. "), result.out());
   }
 
   @Test
   void resultsWhoseScenarioCannotBeComparedCountOnlyOnDemand() throws IOException {
-    Path scenario = folder.resolve("70f2199/second.yaml");
+    Path scenario = directory.resolve("70f2199/second.yaml");
     Files.writeString(scenario, Files.readString(scenario).replace("After the", "When the"));
     String[] resume = {
       "fuzz", scenario.toString(), "--out", at("70f2199/killed"), "--resume", "--seeds", "0..2"
     };
 
-    var refused = shell.type(resume);
-    var told =
+    var rejected = shell.type(resume);
+    var output =
         shell.type(
             Stream.concat(Stream.of(resume), Stream.of("--same-scenarios")).toArray(String[]::new));
 
-    assertEquals(ExitCode.USAGE, refused.exitCode());
-    assertTrue(refused.err().contains("if it was not changed, add --same-scenarios"));
-    assertEquals(ExitCode.CHECK_FAILED, told.exitCode(), told.err());
-    assertTrue(told.out().startsWith("0 runs in "), told.out());
+    assertEquals(ExitCode.USAGE, rejected.exitCode());
+    assertTrue(rejected.err().contains("if it was not changed, add --same-scenarios"));
+    assertEquals(ExitCode.CHECK_FAILED, output.exitCode(), output.err());
+    assertTrue(output.out().startsWith("0 runs in "), output.out());
   }
 }

@@ -9,13 +9,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class OtherCommandsTest {
-  private final Shell shell = new Shell(FakeSimulator.held());
+  private final TestTerminal shell = new TestTerminal(FakeSimulator.held());
 
   @Test
-  void validateSaysAllThatIsWrongAndCounts() {
-    var said = shell.type("validate", Shell.STORIES, Shell.MISTAKEN);
+  void validateReportsAndCountsAllErrors() {
+    var result = shell.type("validate", TestTerminal.SCENARIOS, TestTerminal.MISTAKEN);
 
-    assertEquals(3, said.exitCode());
+    assertEquals(3, result.exitCode());
     assertEquals(
         """
         valid    %1$s/one.yaml
@@ -23,85 +23,85 @@ class OtherCommandsTest {
         invalid  %2$s
         3 scenarios: 2 valid, 1 invalid
         """
-            .formatted(Shell.STORIES, Shell.MISTAKEN),
-        said.out());
-    assertEquals(3, said.err().lines().filter(line -> line.startsWith("error: ")).count());
+            .formatted(TestTerminal.SCENARIOS, TestTerminal.MISTAKEN),
+        result.out());
+    assertEquals(3, result.err().lines().filter(line -> line.startsWith("error: ")).count());
   }
 
   @Test
   void validateOfAValidFileIsOneLine() {
-    var said = shell.type("validate", Shell.ONE);
+    var result = shell.type("validate", TestTerminal.ONE);
 
-    assertEquals(0, said.exitCode());
-    assertEquals("valid    " + Shell.ONE + "\n", said.out());
-    assertEquals("", said.err());
+    assertEquals(0, result.exitCode());
+    assertEquals("valid    " + TestTerminal.ONE + "\n", result.out());
+    assertEquals("", result.err());
   }
 
   @Test
-  void listedScenariosComeWithTheFirstSentenceAboutThem() {
-    var said = shell.type("list", "scenarios", "--in", Shell.STORIES);
+  void scenarioListShowsTheFirstSentenceOfEach() {
+    var result = shell.type("list", "scenarios", "--in", TestTerminal.SCENARIOS);
 
-    assertEquals(0, said.exitCode());
+    assertEquals(0, result.exitCode());
     assertEquals(
         """
         %1$s/one.yaml  One manager runs for a while.
         %1$s/two.yaml  Two managers run for a while.
         """
-            .formatted(Shell.STORIES),
-        said.out());
+            .formatted(TestTerminal.SCENARIOS),
+        result.out());
   }
 
   @Test
-  void anInvalidScenarioIsListedAsSuch() {
-    String folder = "src/test/resources/dev/swarmsim/cli/mistaken";
+  void invalidScenarioIsListedAsSuch() {
+    String directory = "src/test/resources/dev/swarmsim/cli/mistaken";
 
-    var said = shell.type("list", "scenarios", "--in", folder);
+    var result = shell.type("list", "scenarios", "--in", directory);
 
-    assertEquals(0, said.exitCode());
-    assertTrue(said.out().contains("(not valid; see: swarmsim validate"), said.out());
+    assertEquals(0, result.exitCode());
+    assertTrue(result.out().contains("(not valid; see: swarmsim validate"), result.out());
   }
 
   @Test
-  void listedFaultsAreTheCatalogues() {
-    var said = shell.type("list", "FAULTS");
+  void faultListMatchesTheCatalogue() {
+    var result = shell.type("list", "FAULTS");
 
-    assertEquals(0, said.exitCode());
-    assertEquals(ScenarioCatalogue.actions().size(), said.out().lines().count());
+    assertEquals(0, result.exitCode());
+    assertEquals(ScenarioCatalogue.actions().size(), result.out().lines().count());
   }
 
   @Test
-  void listedChecksAreTheWorlds() {
+  void checkListMatchesTheSimulator() {
     assertEquals("one-leader-per-term  one leader in a term\n", shell.type("list", "checks").out());
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"targets", "facts"})
-  void otherTopicsAreListedALineEach(String topic) {
-    var said = shell.type("list", topic);
+  void otherTopicsListOneEntryPerLine(String topic) {
+    var result = shell.type("list", topic);
 
-    assertEquals(0, said.exitCode());
-    assertTrue(said.out().lines().count() > 3, said.out());
-    assertTrue(said.out().lines().noneMatch(String::isBlank), said.out());
+    assertEquals(0, result.exitCode());
+    assertTrue(result.out().lines().count() > 3, result.out());
+    assertTrue(result.out().lines().noneMatch(String::isBlank), result.out());
   }
 
   @Test
-  void withoutATopicEverythingIsListedUnderItsName() {
-    var said = shell.type("list", "--in", Shell.STORIES);
+  void listWithoutATopicShowsAllTopics() {
+    var result = shell.type("list", "--in", TestTerminal.SCENARIOS);
 
-    assertEquals(0, said.exitCode());
+    assertEquals(0, result.exitCode());
     for (String topic : new String[] {"scenarios", "faults", "targets", "checks", "facts"}) {
-      assertTrue(said.out().lines().anyMatch(topic::equals), topic);
+      assertTrue(result.out().lines().anyMatch(topic::equals), topic);
     }
   }
 
   @Test
-  void versionSaysAlsoOnWhatItRuns() {
-    var said = shell.type("version");
+  void versionNamesTheRuntime() {
+    var result = shell.type("version");
 
-    assertEquals(0, said.exitCode());
-    assertTrue(said.out().startsWith("swarmsim "), said.out());
-    assertTrue(said.out().contains("java " + System.getProperty("java.version")), said.out());
-    assertEquals(said.out(), shell.type("--version").out());
+    assertEquals(0, result.exitCode());
+    assertTrue(result.out().startsWith("swarmsim "), result.out());
+    assertTrue(result.out().contains("java " + System.getProperty("java.version")), result.out());
+    assertEquals(result.out(), shell.type("--version").out());
   }
 
   @Test
@@ -110,16 +110,17 @@ class OtherCommandsTest {
   }
 
   @Test
-  void fourManagersAreToldWhyHalfOfThemIsNoMajority() {
-    var said = new Shell(new WorldSimulator()).type("quorum", "4");
+  void fourManagersLessonExplainsThatHalfIsNoMajority() {
+    var result = new TestTerminal(new WorldSimulator()).type("quorum", "4");
 
     assertTrue(
-        said.out()
+        result
+            .out()
             .startsWith(
                 """
                 4 managers: majority 4/2 + 1 = 3, so 1 may fail.
                 The often-quoted (N+1)/2 = 2 is one short: two halves of 2 could both commit.
                 """),
-        said.out());
+        result.out());
   }
 }

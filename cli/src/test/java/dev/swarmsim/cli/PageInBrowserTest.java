@@ -15,9 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class PageInBrowserTest {
   @Test
-  void thePageDrawsTheMomentItIsAskedFor(@TempDir Path folder) throws Exception {
-    Path page = folder.resolve("run.html");
-    new Shell(new WorldSimulator())
+  void pageDrawsTheRequestedTime(@TempDir Path dir) throws Exception {
+    Path page = dir.resolve("run.html");
+    new TestTerminal(new WorldSimulator())
         .type("report", "../scenarios/quorum-loss.yaml", "-o", page.toString());
 
     String seen = seen(page.toUri() + "#t=125&letters=1&pick=band:0");
@@ -29,10 +29,10 @@ class PageInBrowserTest {
   }
 
   @Test
-  void thePageTellsWhatLedToTheFailure(@TempDir Path folder) throws Exception {
-    Path story =
+  void pageShowsWhatLedToTheFailure(@TempDir Path dir) throws Exception {
+    Path file =
         Files.writeString(
-            folder.resolve("late.yaml"),
+            dir.resolve("late.yaml"),
             """
             scenario: 1
             name: late-election
@@ -44,10 +44,9 @@ class PageInBrowserTest {
               eventually: [{after: loss, within: 10s, that: leader exists}]
             ends: 40s
             """);
-    Path page = folder.resolve("run.html");
-    new Shell(new WorldSimulator())
-        .type(
-            "cause", story.toString(), "--rolls", "2", "--points", "2", "--html", page.toString());
+    Path page = dir.resolve("run.html");
+    new TestTerminal(new WorldSimulator())
+        .type("cause", file.toString(), "--rolls", "2", "--points", "2", "--html", page.toString());
 
     String seen = seen(page.toUri() + "#pick=failure:0");
 
@@ -61,7 +60,7 @@ class PageInBrowserTest {
   @Test
   void reportOpensAtTheLossOfQuorumAndShowsAnElection(@TempDir Path directory) {
     Path page = directory.resolve("run.html");
-    new Shell(new WorldSimulator())
+    new TestTerminal(new WorldSimulator())
         .type("report", "../scenarios/quorum-loss.yaml", "-o", page.toString());
 
     try (Browser browser = Browser.open(page.toUri().toString(), Browser.WIDE)) {

@@ -30,20 +30,20 @@ class RaftTlsTest {
   private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
   @TempDir private Path directory;
-  private final Shell shell = new Shell(FakeSimulator.held());
+  private final TestTerminal shell = new TestTerminal(FakeSimulator.held());
 
   @Test
-  void onlyWhoShowsACertificateIsServed() throws Exception {
+  void onlyClientsWithACertificateAreServed() throws Exception {
     X509Bundle authority = authority();
     List<String> tls = files("node", issued(authority, Instant.now()), authority);
-    List<String> stranger = files("stranger", issued(authority(), Instant.now()), authority);
+    List<String> untrusted = files("stranger", issued(authority(), Instant.now()), authority);
     int port = LoopbackPorts.free();
     int clients = LoopbackPorts.free();
     var stop = new AtomicBoolean();
     var node =
         CompletableFuture.supplyAsync(
             () ->
-                new Shell(FakeSimulator.held())
+                new TestTerminal(FakeSimulator.held())
                     .interruptedWhen(stop::get)
                     .type(
                         words(
@@ -59,20 +59,20 @@ class RaftTlsTest {
 
     assertEquals("ok\n", client(tls, clients, "30", "put", "colour", "red").out());
     assertEquals("red\n", client(tls, clients, "30", "get", "colour").out());
-    var refused = client(stranger, clients, "2", "get", "colour");
+    var rejected = client(untrusted, clients, "2", "get", "colour");
     var inTheClear = client(List.of(), clients, "2", "get", "colour");
     stop.set(true);
 
     assertEquals(0, node.get(30, TimeUnit.SECONDS).exitCode());
-    assertEquals(1, refused.exitCode());
+    assertEquals(1, rejected.exitCode());
     assertTrue(
-        refused.err().contains("TLS: the other side rejected this side's certificate"),
-        refused.err());
+        rejected.err().contains("TLS: the other side rejected this side's certificate"),
+        rejected.err());
     assertEquals(1, inTheClear.exitCode());
   }
 
   @Test
-  void certificatesThatAreIncompleteOrMissingAreAMistake() throws Exception {
+  void incompleteOrMissingCertificatesAreAUserError() throws Exception {
     List<String> two = files("node", issued(authority(), NOW), authority()).subList(0, 4);
     String member = "1=127.0.0.1:7101/127.0.0.1:7201";
 
@@ -94,7 +94,7 @@ class RaftTlsTest {
   }
 
   @Test
-  void aNodeWarnsOfTheEndOfItsCertificateAndTakesANewOne() throws Exception {
+  void nodeWarnsOfCertificateExpiryAndLoadsANewOne() throws Exception {
     X509Bundle authority = authority();
     files("node", issued(authority, NOW.minus(Duration.ofDays(1))), authority);
     TlsFiles files =
@@ -102,35 +102,36 @@ class RaftTlsTest {
             directory.resolve("node.pem"),
             directory.resolve("node.key"),
             directory.resolve("node.ca"));
-    List<String> said = new ArrayList<>();
+    List<String> output = new ArrayList<>();
     try (var wiring = new TcpWiring(files)) {
-      var watch = new CertificateWatch(wiring, Optional.of(files), said::add, said::add);
+      var watch = new CertificateWatch(wiring, Optional.of(files), output::add, output::add);
 
       watch.warnAt(NOW.minus(Duration.ofDays(30)));
-      assertEquals(List.of(), said);
+      assertEquals(List.of(), output);
       watch.warnAt(NOW.minus(Duration.ofDays(2)));
-      assertTrue(said.removeFirst().contains(" expires at 2029-12-31T"), said.toString());
+      assertTrue(output.removeFirst().contains(" expires at 2029-12-31T"), output.toString());
       watch.warnAt(NOW);
-      assertTrue(said.removeFirst().contains(" expired at 2029-12-31T"), said.toString());
+      assertTrue(output.removeFirst().contains(" expired at 2029-12-31T"), output.toString());
 
       watch.poll(NOW);
-      assertEquals(List.of(), said, "nothing new");
+      assertEquals(List.of(), output, "nothing new");
       files("node", issued(authority, NOW.plus(Duration.ofDays(90))), authority);
       Files.setLastModifiedTime(files.privateKey(), FileTime.fromMillis(1));
       watch.poll(NOW);
-      assertEquals(List.of("reloaded the certificates; new connections use them"), said);
+      assertEquals(List.of("reloaded the certificates; new connections use them"), output);
 
       Files.writeString(files.privateKey(), "half");
       watch.poll(NOW);
       watch.poll(NOW);
-      assertEquals(2, said.size(), said.toString());
+      assertEquals(2, output.size(), output.toString());
       assertTrue(
-          said.getLast().startsWith("warning: still using the previous certificates: TLS: "),
-          said.getLast());
+          output.getLast().startsWith("warning: still using the previous certificates: TLS: "),
+          output.getLast());
     }
   }
 
-  private Shell.Said client(List<String> tls, int port, String seconds, String... what) {
+  private TestTerminal.CommandResult client(
+      List<String> tls, int port, String seconds, String... what) {
     List<String> line = new ArrayList<>(List.of("raft-client", "--nodes", "127.0.0.1:" + port));
     line.addAll(List.of("--timeout-seconds", seconds));
     line.addAll(tls);

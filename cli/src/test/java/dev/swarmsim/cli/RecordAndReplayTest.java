@@ -17,16 +17,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RecordAndReplayTest {
-  private static final String STORY = "src/test/resources/dev/swarmsim/cli/record/crash.yaml";
+  private static final String SCENARIO = "src/test/resources/dev/swarmsim/cli/record/crash.yaml";
 
-  @TempDir private Path folder;
-  private final Shell shell = new Shell(new WorldSimulator());
+  @TempDir private Path directory;
+  private final TestTerminal shell = new TestTerminal(new WorldSimulator());
 
   @Test
-  void aRecordedRunIsRepeatedToTheLastEvent() {
-    Path run = folder.resolve("run");
+  void recordedRunIsRepeatedToTheLastEvent() {
+    Path run = directory.resolve("run");
 
-    var recorded = shell.type("run", STORY, "--record", run.toString());
+    var recorded = shell.type("run", SCENARIO, "--record", run.toString());
     var replayed = shell.type("replay", run.toString());
 
     assertEquals(0, recorded.exitCode());
@@ -41,19 +41,19 @@ class RecordAndReplayTest {
   }
 
   @Test
-  void recordingChangesNothingOfWhatIsPrinted() {
-    var plain = shell.type("run", STORY);
+  void recordingDoesNotChangeTheOutput() {
+    var plain = shell.type("run", SCENARIO);
 
-    var recorded = shell.type("run", STORY, "--record", folder.resolve("run").toString());
+    var recorded = shell.type("run", SCENARIO, "--record", directory.resolve("run").toString());
 
     assertEquals(plain.out(), recorded.out());
   }
 
   @Test
-  void theResultOfARunIsWrittenForPrograms() throws IOException {
-    Path run = folder.resolve("run");
+  void resultIsWrittenAsJson() throws IOException {
+    Path run = directory.resolve("run");
 
-    shell.type("run", STORY, "--record", run.toString(), "--until", "30s");
+    shell.type("run", SCENARIO, "--record", run.toString(), "--until", "30s");
 
     String result = Files.readString(run.resolve("result.json"));
     Golden.check(
@@ -66,7 +66,7 @@ class RecordAndReplayTest {
   }
 
   @Test
-  void aRunThatIsNotTheRecordedOneIsNamedByItsFirstEvent() throws IOException {
+  void divergingReplayNamesTheFirstDifferentEvent() throws IOException {
     Path run = recorded("--trace", "events");
     Path lock = run.resolve("run.lock.yaml");
     String recorded = Files.readString(lock);
@@ -78,27 +78,27 @@ class RecordAndReplayTest {
             .replaceFirst("# checksum: .*\n", "")
             .replaceFirst("docker: [^,}]*", "docker: node ls"));
 
-    var said = shell.type("replay", run.toString());
+    var output = shell.type("replay", run.toString());
 
-    assertEquals(5, said.exitCode(), said.out());
-    assertTrue(said.out().contains("\ndiffers   crash: trace "), said.out());
-    assertTrue(said.out().contains("\n  first difference: event "), said.out());
-    assertTrue(said.out().contains("\n    recorded:  "), said.out());
-    assertTrue(said.out().contains("\n    now:       "), said.out());
+    assertEquals(5, output.exitCode(), output.out());
+    assertTrue(output.out().contains("\ndiffers   crash: trace "), output.out());
+    assertTrue(output.out().contains("\n  first difference: event "), output.out());
+    assertTrue(output.out().contains("\n    recorded:  "), output.out());
+    assertTrue(output.out().contains("\n    now:       "), output.out());
   }
 
   @Test
-  void aLockFileAloneIsEnoughToReplay() throws IOException {
-    Path lock = folder.resolve("alone.lock.yaml");
+  void lockFileAloneIsEnoughToReplay() throws IOException {
+    Path lock = directory.resolve("alone.lock.yaml");
     Files.copy(recorded().resolve("run.lock.yaml"), lock);
 
-    var said = shell.type("replay", lock.toString());
+    var output = shell.type("replay", lock.toString());
 
-    assertEquals(0, said.exitCode(), said.out() + said.err());
+    assertEquals(0, output.exitCode(), output.out() + output.err());
   }
 
   @Test
-  void anEditedLockFileIsNotReplayedButRun() throws IOException {
+  void editedLockFileIsNotReplayedButRun() throws IOException {
     Path run = recorded();
     Path lock = run.resolve("run.lock.yaml");
     Files.writeString(lock, Files.readString(lock).replaceFirst("seed: .*", "seed: 43"));
@@ -117,9 +117,9 @@ class RecordAndReplayTest {
   }
 
   @Test
-  void aScenarioIsReplayedAgainstAHash() {
-    var wrong = shell.type("replay", STORY, "--hash", "0123456789abcdef");
-    var without = shell.type("replay", STORY);
+  void scenarioIsReplayedAgainstAHash() {
+    var wrong = shell.type("replay", SCENARIO, "--hash", "0123456789abcdef");
+    var without = shell.type("replay", SCENARIO);
 
     assertEquals(5, wrong.exitCode());
     assertTrue(wrong.out().contains(" instead of 0123456789abcdef\n"), wrong.out());
@@ -127,88 +127,97 @@ class RecordAndReplayTest {
     assertEquals(
         ("error: \"%s\" is not a lock file and has no trace hash; add"
                 + " --hash, or record the run first with: swarmsim run FILE --record DIR\n")
-            .formatted(STORY),
+            .formatted(SCENARIO),
         without.err());
   }
 
   @Test
-  void eachOfSeveralFilesGetsAFolder() {
-    shell.type("run", STORY, STORY, "--until", "5s", "--record", folder.resolve("all").toString());
+  void eachOfSeveralFilesGetsADirectory() {
+    shell.type(
+        "run",
+        SCENARIO,
+        SCENARIO,
+        "--until",
+        "5s",
+        "--record",
+        directory.resolve("all").toString());
 
-    assertEquals(List.of("crash", "crash-2"), names(folder.resolve("all")));
+    assertEquals(List.of("crash", "crash-2"), names(directory.resolve("all")));
   }
 
   @Test
-  void aFolderOfSomebodyElseIsLeftAlone() throws IOException {
-    Files.writeString(folder.resolve("thesis.txt"), "mine");
+  void foreignDirectoryIsLeftAlone() throws IOException {
+    Files.writeString(directory.resolve("thesis.txt"), "mine");
 
-    var said = shell.type("run", STORY, "--record", folder.toString());
+    var output = shell.type("run", SCENARIO, "--record", directory.toString());
 
-    assertEquals(2, said.exitCode());
+    assertEquals(2, output.exitCode());
     assertEquals(
         ("error: cannot record in \"%s\": it contains \"thesis.txt\"; choose an empty or new"
                 + " directory\n")
-            .formatted(folder),
-        said.err());
+            .formatted(directory),
+        output.err());
   }
 
   @Test
-  void aFolderWithoutARunCannotBeReplayed() {
-    var said = shell.type("replay", folder.toString());
+  void directoryWithoutARunCannotBeReplayed() {
+    var output = shell.type("replay", directory.toString());
 
-    assertEquals(3, said.exitCode());
-    assertTrue(said.err().contains("contains no run.lock.yaml"), said.err());
+    assertEquals(3, output.exitCode());
+    assertTrue(output.err().contains("contains no run.lock.yaml"), output.err());
   }
 
   @Test
-  void aFileThatIsNoTextIsNoLockFile() throws IOException {
-    Path photo = Files.write(folder.resolve("photo"), new byte[] {(byte) 0xff, (byte) 0xd8});
+  void binaryFileIsNotALockFile() throws IOException {
+    Path photo = Files.write(directory.resolve("photo"), new byte[] {(byte) 0xff, (byte) 0xd8});
 
-    var said = shell.type("replay", photo.toString());
+    var output = shell.type("replay", photo.toString());
 
-    assertEquals(2, said.exitCode());
-    assertTrue(said.err().contains("photo\" is not a lock file"), said.err());
+    assertEquals(2, output.exitCode());
+    assertTrue(output.err().contains("photo\" is not a lock file"), output.err());
   }
 
   @Test
-  void aTraceWithoutAFolderIsRefused() {
-    var said = shell.type("run", STORY, "--trace", "full");
+  void traceWithoutADirectoryIsRejected() {
+    var output = shell.type("run", SCENARIO, "--trace", "full");
 
-    assertEquals(2, said.exitCode());
-    assertEquals("error: --trace needs --record DIR\n", said.err());
+    assertEquals(2, output.exitCode());
+    assertEquals("error: --trace needs --record DIR\n", output.err());
   }
 
   @Test
-  void aRunIsMadeTwiceAndCompared() {
-    var said = shell.type("run", STORY, "--check-determinism");
+  void runIsExecutedTwiceAndCompared() {
+    var output = shell.type("run", SCENARIO, "--check-determinism");
 
-    assertEquals(0, said.exitCode());
+    assertEquals(0, output.exitCode());
     assertTrue(
-        said.err().startsWith("deterministic: two runs of crash produced the same "), said.err());
+        output.err().startsWith("deterministic: two runs of crash produced the same "),
+        output.err());
   }
 
   @Test
-  void whatIsNotTheSameTwiceEndsWithFive() {
-    var said = new Shell(new FickleSimulator()).type("run", STORY, "--check-determinism");
+  void nondeterministicRunExitsWithFive() {
+    var output =
+        new TestTerminal(new FickleSimulator()).type("run", SCENARIO, "--check-determinism");
 
-    assertEquals(5, said.exitCode());
-    assertTrue(said.err().startsWith("not deterministic: two runs of crash"), said.err());
-    assertTrue(said.err().contains("  first difference: event "), said.err());
+    assertEquals(5, output.exitCode());
+    assertTrue(output.err().startsWith("not deterministic: two runs of crash"), output.err());
+    assertTrue(output.err().contains("  first difference: event "), output.err());
   }
 
   @Test
-  void anUnknownLevelIsRefusedWithThoseThereAre() {
-    var said = shell.type("run", STORY, "--record", folder.toString(), "--trace", "event");
+  void unknownLevelIsRejectedWithTheKnownLevels() {
+    var output = shell.type("run", SCENARIO, "--record", directory.toString(), "--trace", "event");
 
-    assertEquals(2, said.exitCode());
-    assertTrue(said.err().contains("did you mean: events"), said.err());
+    assertEquals(2, output.exitCode());
+    assertTrue(output.err().contains("did you mean: events"), output.err());
   }
 
   @Test
-  void aRunWithUntilStopsThere() {
-    var said = shell.type("run", STORY, "--until", "20s");
+  void runWithUntilStopsThere() {
+    var output = shell.type("run", SCENARIO, "--until", "20s");
 
-    assertTrue(said.out().matches("(?s).*trace [0-9a-f]{16}, 0:(20.000|19.[0-9]{3}) virtual.*"));
+    assertTrue(output.out().matches("(?s).*trace [0-9a-f]{16}, 0:(20.000|19.[0-9]{3}) virtual.*"));
   }
 
   /** The second run has another seed than it was told. */
@@ -220,22 +229,23 @@ class RecordAndReplayTest {
     }
 
     @Override
-    public RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> story) {
+    public RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
       runs++;
-      return super.run(scenario, runs == 1 ? options : options.withSeed(5), story);
+      return super.run(scenario, runs == 1 ? options : options.withSeed(5), log);
     }
   }
 
   private Path recorded(String... more) {
-    Path run = folder.resolve("run");
-    var words = Stream.concat(Stream.of("run", STORY, "--record", run.toString()), Stream.of(more));
-    var said = shell.type(words.toArray(String[]::new));
-    assertEquals(0, said.exitCode(), said.err());
+    Path run = directory.resolve("run");
+    var words =
+        Stream.concat(Stream.of("run", SCENARIO, "--record", run.toString()), Stream.of(more));
+    var output = shell.type(words.toArray(String[]::new));
+    assertEquals(0, output.exitCode(), output.err());
     return run;
   }
 
-  private static List<String> names(Path folder) {
-    try (Stream<Path> files = Files.list(folder)) {
+  private static List<String> names(Path directory) {
+    try (Stream<Path> files = Files.list(directory)) {
       return files.map(file -> file.getFileName().toString()).sorted().toList();
     } catch (IOException e) {
       throw new AssertionError(e);

@@ -28,7 +28,7 @@ class ReplacedFileTest {
   }
 
   @Test
-  void anUnfinishedFileLeavesOnlyTheOldOne() throws IOException {
+  void unfinishedFileLeavesOnlyTheOldOne() throws IOException {
     Path old = Files.writeString(directory.resolve("report"), "old");
 
     write(old, false);
@@ -41,7 +41,7 @@ class ReplacedFileTest {
   }
 
   @Test
-  void aLinkAndThePermissionsOfItsTargetStay() throws IOException {
+  void linkAndThePermissionsOfItsTargetStay() throws IOException {
     Path old = Files.writeString(directory.resolve("report"), "old");
     var permissions = PosixFilePermissions.fromString("rw-r-----");
     Files.setPosixFilePermissions(old, permissions);
@@ -55,7 +55,7 @@ class ReplacedFileTest {
   }
 
   @Test
-  void aLinkMayNameAFileThatDoesNotExistYet() throws IOException {
+  void linkMayNameAFileThatDoesNotExistYet() throws IOException {
     write(Files.createSymbolicLink(directory.resolve("link"), Path.of("report")), true);
 
     assertEquals("n", Files.readString(directory.resolve("report")));

@@ -6,38 +6,39 @@ import org.junit.jupiter.api.Test;
 
 /** Whole reports, as people and machines get them. */
 class ReportsTest {
-  private static final String[] MIXED = {Shell.ONE, Shell.MISTAKEN};
+  private static final String[] MIXED = {TestTerminal.ONE, TestTerminal.MISTAKEN};
 
   @Test
-  void aHeldRunSaysTimesOnlyWhereTheySaySomething() {
+  void passingRunPrintsOnlyRelevantTimes() {
     var world = FakeSimulator.held(FakeSimulator.HELD, FakeSimulator.HELD_SOON);
 
-    Golden.check("held.txt", new Shell(world).type("run", Shell.ONE).out());
+    Golden.check("held.txt", new TestTerminal(world).type("run", TestTerminal.ONE).out());
   }
 
   @Test
-  void aBrokenRunSaysWhenAndWhatAndHowToRepeatIt() {
-    Golden.check("broken.txt", new Shell(mixed()).type("run", Shell.ONE).out());
+  void failingRunReportsTimeCauseAndRepeatCommand() {
+    Golden.check("broken.txt", new TestTerminal(mixed()).type("run", TestTerminal.ONE).out());
   }
 
   @Test
-  void verboseTellsEveryLineOfTheStory() {
-    Golden.check("verbose.txt", new Shell(mixed()).type("run", "-v", Shell.ONE).out());
+  void verbosePrintsTheWholeLog() {
+    Golden.check(
+        "verbose.txt", new TestTerminal(mixed()).type("run", "-v", TestTerminal.ONE).out());
   }
 
   @Test
-  void ofSeveralFilesOnlyWhatDidNotHoldIsExplained() {
+  void onlyFailingFilesOfSeveralAreExplained() {
     Golden.check("several.txt", run(MIXED[0], MIXED[1]).out());
   }
 
   @Test
-  void jsonHasTheSameFactsForPrograms() {
+  void jsonHasTheSameFacts() {
     Golden.check("several.json", run(MIXED[0], MIXED[1], "--format", "json").out());
   }
 
   @Test
-  void verboseJsonHoldsTheStory() {
-    Golden.check("verbose.json", run(Shell.ONE, "-v", "--format", "json").out());
+  void verboseJsonContainsTheLog() {
+    Golden.check("verbose.json", run(TestTerminal.ONE, "-v", "--format", "json").out());
   }
 
   @Test
@@ -49,30 +50,36 @@ class ReportsTest {
   void junitHasACaseForAVerdictThatNoCheckExplains() {
     var world = FakeSimulator.broken(FakeSimulator.HELD);
 
-    Golden.check("verdict.xml", new Shell(world).type("run", Shell.ONE, "--format", "junit").out());
+    Golden.check(
+        "verdict.xml",
+        new TestTerminal(world).type("run", TestTerminal.ONE, "--format", "junit").out());
   }
 
   @Test
-  void junitExcusesWhatHadToBreak() {
+  void junitAcceptsExpectedFailures() {
     var world = FakeSimulator.held(FakeSimulator.BROKEN);
 
-    Golden.check("excused.xml", new Shell(world).type("run", Shell.ONE, "--format", "junit").out());
+    Golden.check(
+        "excused.xml",
+        new TestTerminal(world).type("run", TestTerminal.ONE, "--format", "junit").out());
   }
 
   @Test
-  void progressOfAMachineReportGoesToTheErrorOutput() {
-    var said =
-        new Shell(FakeSimulator.held(FakeSimulator.HELD)).type("run", Shell.ONE, "--format=JSON");
+  void progressGoesToStderrForMachineReadableFormats() {
+    var result =
+        new TestTerminal(FakeSimulator.held(FakeSimulator.HELD))
+            .type("run", TestTerminal.ONE, "--format=JSON");
 
     assertEquals(
-        "held       " + Shell.ONE + "  1 of 1 check held, seed 42, 0:10.000 virtual\n", said.err());
+        "held       " + TestTerminal.ONE + "  1 of 1 check held, seed 42, 0:10.000 virtual\n",
+        result.err());
   }
 
-  private static Shell.Said run(String... arguments) {
+  private static TestTerminal.CommandResult run(String... arguments) {
     String[] all = new String[arguments.length + 1];
     all[0] = "run";
     System.arraycopy(arguments, 0, all, 1, arguments.length);
-    return new Shell(mixed()).type(all);
+    return new TestTerminal(mixed()).type(all);
   }
 
   private static FakeSimulator mixed() {

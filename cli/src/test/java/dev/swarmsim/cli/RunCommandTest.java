@@ -16,18 +16,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RunCommandTest {
   @Test
-  void aScenarioThatHoldsEndsWithZero() {
-    var said = new Shell(FakeSimulator.held(FakeSimulator.HELD)).type("run", Shell.ONE);
+  void passingScenarioExitsWithZero() {
+    var result =
+        new TestTerminal(FakeSimulator.held(FakeSimulator.HELD)).type("run", TestTerminal.ONE);
 
-    assertEquals(0, said.exitCode());
-    assertEquals("", said.err());
+    assertEquals(0, result.exitCode());
+    assertEquals("", result.err());
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {Shell.ONE, "nowhere.yaml", "", "nul\0"})
+  @ValueSource(strings = {TestTerminal.ONE, "nowhere.yaml", "", "nul\0"})
   void lineWithoutOptionsGetsPicocliDefaults(String operand) {
-    var plain = new Shell(FakeSimulator.broken(FakeSimulator.BROKEN)).type("run", operand);
-    var parsed = new Shell(FakeSimulator.broken(FakeSimulator.BROKEN)).type("run", "--", operand);
+    var plain = new TestTerminal(FakeSimulator.broken(FakeSimulator.BROKEN)).type("run", operand);
+    var parsed =
+        new TestTerminal(FakeSimulator.broken(FakeSimulator.BROKEN)).type("run", "--", operand);
 
     assertEquals(parsed.exitCode(), plain.exitCode());
     assertEquals(parsed.out(), plain.out());
@@ -35,68 +37,74 @@ class RunCommandTest {
   }
 
   @Test
-  void aBrokenCheckEndsWithOneAndTheCommandThatRepeatsTheRun() {
-    var said = new Shell(FakeSimulator.broken(FakeSimulator.BROKEN)).type("run", Shell.ONE);
+  void violatedCheckExitsWithOneAndPrintsTheRepeatCommand() {
+    var result =
+        new TestTerminal(FakeSimulator.broken(FakeSimulator.BROKEN)).type("run", TestTerminal.ONE);
 
-    assertEquals(1, said.exitCode());
-    assertEquals("repeat with: swarmsim run " + Shell.ONE + " --seed 42", said.line("repeat"));
+    assertEquals(1, result.exitCode());
+    assertEquals(
+        "repeat with: swarmsim run " + TestTerminal.ONE + " --seed 42", result.line("repeat"));
   }
 
   @Test
-  void aRunThatBrokeNothingButLeftACheckUndecidedEndsWithSix() {
-    var said = new Shell(FakeSimulator.broken(FakeSimulator.UNDECIDED)).type("run", Shell.ONE);
+  void undecidedCheckExitsWithSix() {
+    var result =
+        new TestTerminal(FakeSimulator.broken(FakeSimulator.UNDECIDED))
+            .type("run", TestTerminal.ONE);
 
-    assertEquals(6, said.exitCode());
+    assertEquals(6, result.exitCode());
   }
 
   @Test
-  void aRunThatBrokeWhatItMustEndsWithZero() {
-    var said = new Shell(FakeSimulator.held(FakeSimulator.BROKEN)).type("run", Shell.ONE);
+  void expectedViolationExitsWithZero() {
+    var result =
+        new TestTerminal(FakeSimulator.held(FakeSimulator.BROKEN)).type("run", TestTerminal.ONE);
 
-    assertEquals(0, said.exitCode());
-    assertTrue(said.out().contains("a check broke, as the scenario expects"), said.out());
+    assertEquals(0, result.exitCode());
+    assertTrue(result.out().contains("a check broke, as the scenario expects"), result.out());
   }
 
   @Test
-  void aMissingFileIsAnInvalidScenario() {
-    var said = new Shell(FakeSimulator.held()).type("run", "nowhere.yaml");
+  void missingFileIsAnInvalidScenario() {
+    var result = new TestTerminal(FakeSimulator.held()).type("run", "nowhere.yaml");
 
-    assertEquals(3, said.exitCode());
-    assertEquals("error: no such file or directory \"nowhere.yaml\"\n", said.err());
+    assertEquals(3, result.exitCode());
+    assertEquals("error: no such file or directory \"nowhere.yaml\"\n", result.err());
   }
 
   @Test
-  void aFileThatIsNearlyCalledSoIsSuggested() {
-    var said = new Shell(new WorldSimulator()).type("run", "../scenarios/quorumloss.yaml");
+  void similarFileNameIsSuggested() {
+    var result = new TestTerminal(new WorldSimulator()).type("run", "../scenarios/quorumloss.yaml");
 
     assertEquals(
         """
         error: no such file or directory "../scenarios/quorumloss.yaml"
           did you mean: ../scenarios/quorum-loss.yaml
         """,
-        said.err());
+        result.err());
   }
 
   @Test
-  void aFolderWithoutScenariosIsAnInvalidScenario(@TempDir Path folder) {
-    var said = new Shell(FakeSimulator.held()).type("run", folder.toString());
+  void directoryWithoutScenariosIsAnInvalidScenario(@TempDir Path directory) {
+    var result = new TestTerminal(FakeSimulator.held()).type("run", directory.toString());
 
-    assertEquals(3, said.exitCode());
-    assertEquals("error: no scenario files (*.yaml, *.yml) in \"" + folder + "\"\n", said.err());
+    assertEquals(3, result.exitCode());
+    assertEquals(
+        "error: no scenario files (*.yaml, *.yml) in \"" + directory + "\"\n", result.err());
   }
 
   @Test
-  void aMistakeInAScenarioIsShownWithItsPlaceAndWithoutAStackTrace() {
-    var said = new Shell(FakeSimulator.held()).type("run", Shell.MISTAKEN);
+  void scenarioErrorHasAPositionAndNoStackTrace() {
+    var result = new TestTerminal(FakeSimulator.held()).type("run", TestTerminal.MISTAKEN);
 
-    assertEquals(3, said.exitCode());
-    assertTrue(said.err().contains("mistaken.yaml:7:12"), said.err());
-    assertTrue(said.err().contains("did you mean: one-leader-per-term"), said.err());
-    assertFalse(said.err().contains("\tat "), said.err());
+    assertEquals(3, result.exitCode());
+    assertTrue(result.err().contains("mistaken.yaml:7:12"), result.err());
+    assertTrue(result.err().contains("did you mean: one-leader-per-term"), result.err());
+    assertFalse(result.err().contains("\tat "), result.err());
   }
 
   @Test
-  void aMistakeOfOursShowsItsStackTraceAndAsksForAReport() {
+  void internalErrorHasAStackTraceAndAsksForAReport() {
     var world =
         FakeSimulator.held()
             .before(
@@ -104,19 +112,20 @@ class RunCommandTest {
                   throw new IllegalStateException("the world ended");
                 });
 
-    var said = new Shell(world).type("run", Shell.ONE, "--seed", "0x7f3a");
+    var result = new TestTerminal(world).type("run", TestTerminal.ONE, "--seed", "0x7f3a");
 
-    assertEquals(4, said.exitCode());
+    assertEquals(4, result.exitCode());
     assertAll(
-        () -> assertTrue(said.err().startsWith("java.lang.IllegalStateException: the world ended")),
-        () -> assertTrue(said.err().contains("\tat ")),
-        () -> assertTrue(said.err().contains("internal error in swarmsim")),
-        () -> assertTrue(said.err().contains("please report it")),
-        () -> assertTrue(said.err().contains("command: swarmsim run " + Shell.ONE)));
+        () ->
+            assertTrue(result.err().startsWith("java.lang.IllegalStateException: the world ended")),
+        () -> assertTrue(result.err().contains("\tat ")),
+        () -> assertTrue(result.err().contains("internal error in swarmsim")),
+        () -> assertTrue(result.err().contains("please report it")),
+        () -> assertTrue(result.err().contains("command: swarmsim run " + TestTerminal.ONE)));
   }
 
   @Test
-  void aRunThatNeedsMoreMemoryThanThereIsBreaksNoCheck() {
+  void outOfMemoryIsNotACheckViolation() {
     FakeSimulator world =
         FakeSimulator.held()
             .before(
@@ -124,17 +133,19 @@ class RunCommandTest {
                   throw new OutOfMemoryError("Java heap space");
                 });
 
-    var said = new Shell(world).type("run", Shell.ONE);
+    var result = new TestTerminal(world).type("run", TestTerminal.ONE);
 
-    assertEquals(ExitCode.OUR_ERROR, said.exitCode());
-    assertTrue(said.err().startsWith("error: out of memory"), said.err());
+    assertEquals(ExitCode.OUR_ERROR, result.exitCode());
+    assertTrue(result.err().startsWith("error: out of memory"), result.err());
   }
 
   @Test
-  void ofAFolderEveryScenarioIsRunByName() {
-    var said = new Shell(FakeSimulator.held(FakeSimulator.HELD)).type("run", Shell.STORIES);
+  void scenariosOfADirectoryRunInNameOrder() {
+    var result =
+        new TestTerminal(FakeSimulator.held(FakeSimulator.HELD))
+            .type("run", TestTerminal.SCENARIOS);
 
-    assertEquals(0, said.exitCode());
+    assertEquals(0, result.exitCode());
     assertEquals(
         """
         held       %1$s/one.yaml  1 of 1 check held, seed 42, 0:10.000 virtual
@@ -142,29 +153,29 @@ class RunCommandTest {
 
         2 scenarios: 2 held, 0 broken, 0 invalid
         """
-            .formatted(Shell.STORIES),
-        said.out());
+            .formatted(TestTerminal.SCENARIOS),
+        result.out());
   }
 
   @Test
-  void oneInvalidScenarioAmongOthersEndsWithThreeAfterAllWereLookedAt() {
+  void invalidScenarioExitsWithThreeAfterTheOthersRan() {
     var world = FakeSimulator.held(FakeSimulator.HELD);
 
-    var said = new Shell(world).type("run", Shell.MISTAKEN, Shell.STORIES);
+    var result = new TestTerminal(world).type("run", TestTerminal.MISTAKEN, TestTerminal.SCENARIOS);
 
-    assertEquals(3, said.exitCode());
-    assertEquals("3 scenarios: 2 held, 0 broken, 1 invalid", said.lastLine());
+    assertEquals(3, result.exitCode());
+    assertEquals("3 scenarios: 2 held, 0 broken, 1 invalid", result.lastLine());
     assertEquals(2, world.asked().size());
   }
 
   @Test
-  void aSeedIsDecimalOrHexadecimal() {
+  void seedIsDecimalOrHexadecimal() {
     var world = FakeSimulator.held();
-    var shell = new Shell(world);
+    var shell = new TestTerminal(world);
 
-    shell.type("run", Shell.ONE, "--seed", "7");
-    shell.type("run", Shell.ONE, "--seed=0xFFFFFFFFFFFFFFFF");
-    shell.type("run", Shell.ONE);
+    shell.type("run", TestTerminal.ONE, "--seed", "7");
+    shell.type("run", TestTerminal.ONE, "--seed=0xFFFFFFFFFFFFFFFF");
+    shell.type("run", TestTerminal.ONE);
 
     assertEquals(OptionalLong.of(7), world.asked().get(0).seed());
     assertEquals(OptionalLong.of(-1), world.asked().get(1).seed());
@@ -172,95 +183,106 @@ class RunCommandTest {
   }
 
   @Test
-  void aLargeSeedIsRepeatedAsItCanBeTyped() {
-    var said =
-        new Shell(FakeSimulator.broken()).type("run", Shell.ONE, "--seed", "0x1f00000000000000");
+  void largeSeedIsPrintedInAFormThatCanBeTyped() {
+    var result =
+        new TestTerminal(FakeSimulator.broken())
+            .type("run", TestTerminal.ONE, "--seed", "0x1f00000000000000");
 
     assertEquals(
-        "repeat with: swarmsim run " + Shell.ONE + " --seed 0x1f00000000000000",
-        said.line("repeat"));
+        "repeat with: swarmsim run " + TestTerminal.ONE + " --seed 0x1f00000000000000",
+        result.line("repeat"));
   }
 
   @Test
-  void theRepeatCommandCanBePastedIntoAShell(@TempDir Path folder) throws IOException {
-    Path file = folder.resolve("it's one.yaml");
-    Files.copy(Path.of(Shell.ONE), file);
+  void repeatCommandCanBePastedIntoAShell(@TempDir Path directory) throws IOException {
+    Path file = directory.resolve("it's one.yaml");
+    Files.copy(Path.of(TestTerminal.ONE), file);
 
-    var said =
-        new Shell(FakeSimulator.broken()).calling("my tools/swarmsim").type("run", file.toString());
+    var result =
+        new TestTerminal(FakeSimulator.broken())
+            .calling("my tools/swarmsim")
+            .type("run", file.toString());
 
     assertEquals(
-        "repeat with: 'my tools/swarmsim' run '" + folder + "/it'\\''s one.yaml' --seed 42",
-        said.line("repeat"));
+        "repeat with: 'my tools/swarmsim' run '" + directory + "/it'\\''s one.yaml' --seed 42",
+        result.line("repeat"));
   }
 
   @Test
-  void aReportInAFileLeavesTheOutputEmptyAndIsNotColoured(@TempDir Path folder) throws IOException {
-    Path report = folder.resolve("report.txt");
+  void reportInAFileLeavesTheOutputEmptyAndIsNotColoured(@TempDir Path directory)
+      throws IOException {
+    Path report = directory.resolve("report.txt");
 
-    var said =
-        new Shell(FakeSimulator.held(FakeSimulator.HELD))
+    var result =
+        new TestTerminal(FakeSimulator.held(FakeSimulator.HELD))
             .inTerminal()
-            .type("run", Shell.ONE, "-o", report.toString());
+            .type("run", TestTerminal.ONE, "-o", report.toString());
 
-    assertEquals(0, said.exitCode());
-    assertEquals("", said.out());
+    assertEquals(0, result.exitCode());
+    assertEquals("", result.out());
     assertTrue(Files.readString(report).contains("held       one: 1 of 1 check held\n"));
     assertFalse(Files.readString(report).contains("\u001b"));
   }
 
   @Test
   void failuresAreAnnotatedAtTheirLineUnderGitHubActions() {
-    var actions = new Shell(new WorldSimulator()).with("GITHUB_ACTIONS", "true");
+    var actions = new TestTerminal(new WorldSimulator()).with("GITHUB_ACTIONS", "true");
     String failing = "../docs/examples/slow-failover.yaml";
 
-    var said = actions.type("run", failing, Shell.MISTAKEN, "--format", "junit");
+    var result = actions.type("run", failing, TestTerminal.MISTAKEN, "--format", "junit");
 
-    assertFalse(said.out().contains("::error"));
-    assertTrue(said.err().contains("\n::error file=" + failing + ",line="), said.err());
-    assertTrue(said.err().contains(",title=invalid scenario::"), said.err());
-    assertFalse(said.err().contains(",line=1,"), said.err());
+    assertFalse(result.out().contains("::error"));
+    assertTrue(result.err().contains("\n::error file=" + failing + ",line="), result.err());
+    assertTrue(result.err().contains(",title=invalid scenario::"), result.err());
+    assertFalse(result.err().contains(",line=1,"), result.err());
   }
 
   @Test
-  void aReportThatCannotBeWrittenIsRefusedBeforeAnythingRuns(@TempDir Path folder) {
+  void reportThatCannotBeWrittenIsRejectedBeforeAnythingRuns(@TempDir Path directory) {
     var world = FakeSimulator.held();
-    String report = folder.toString();
+    String report = directory.toString();
 
-    var said = new Shell(world).type("run", Shell.ONE, "--output", report);
+    var result = new TestTerminal(world).type("run", TestTerminal.ONE, "--output", report);
 
-    assertEquals(2, said.exitCode());
-    assertEquals("error: cannot write report \"" + report + "\": it is a directory\n", said.err());
+    assertEquals(2, result.exitCode());
+    assertEquals(
+        "error: cannot write report \"" + report + "\": it is a directory\n", result.err());
     assertTrue(world.asked().isEmpty());
   }
 
   @Test
-  void aReportDoesNotReplaceAFolder(@TempDir Path folder) {
-    var said = new Shell(FakeSimulator.held()).type("run", Shell.ONE, "-o", folder.toString());
+  void reportDoesNotReplaceADirectory(@TempDir Path directory) {
+    var result =
+        new TestTerminal(FakeSimulator.held())
+            .type("run", TestTerminal.ONE, "-o", directory.toString());
 
-    assertEquals(2, said.exitCode());
-    assertTrue(said.err().endsWith("it is a directory\n"), said.err());
+    assertEquals(2, result.exitCode());
+    assertTrue(result.err().endsWith("it is a directory\n"), result.err());
   }
 
   @Test
-  void interruptedItFinishesTheCurrentRunAndStartsNoOther() {
+  void interruptFinishesTheCurrentRunAndStartsNoOther() {
     var world = FakeSimulator.broken(FakeSimulator.BROKEN);
 
-    var said =
-        new Shell(world).interruptedWhen(() -> !world.asked().isEmpty()).type("run", Shell.STORIES);
+    var result =
+        new TestTerminal(world)
+            .interruptedWhen(() -> !world.asked().isEmpty())
+            .type("run", TestTerminal.SCENARIOS);
 
-    assertEquals(130, said.exitCode());
+    assertEquals(130, result.exitCode());
     assertEquals(1, world.asked().size());
-    assertEquals("interrupted; 1 not run\n", said.err());
-    assertEquals("1 scenario: 0 held, 1 broken, 0 invalid", said.lastLine());
+    assertEquals("interrupted; 1 not run\n", result.err());
+    assertEquals("1 scenario: 0 held, 1 broken, 0 invalid", result.lastLine());
   }
 
   @Test
-  void aFailureSaysWhatCanBeDoneNextWithoutAFolder() {
-    var said = new Shell(FakeSimulator.broken(FakeSimulator.BROKEN)).type("run", Shell.ONE);
+  void failureSuggestsNextStepsWithoutADirectory() {
+    var result =
+        new TestTerminal(FakeSimulator.broken(FakeSimulator.BROKEN)).type("run", TestTerminal.ONE);
 
     assertTrue(
-        said.out()
+        result
+            .out()
             .endsWith(
                 """
                 repeat with: swarmsim run %1$s --seed 42
@@ -268,7 +290,7 @@ class RunCommandTest {
                   swarmsim shrink %1$s --seed 42              reduce it to a smaller scenario
                   swarmsim cause %1$s --seed 42               find when the failure became inevitable
                 """
-                    .formatted(Shell.ONE)),
-        said.out());
+                    .formatted(TestTerminal.ONE)),
+        result.out());
   }
 }

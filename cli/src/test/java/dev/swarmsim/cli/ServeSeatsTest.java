@@ -8,19 +8,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ServeSeatsTest {
-  private final Shell shell = new Shell(new WorldSimulator()).interruptedWhen(() -> true);
+  private final TestTerminal shell =
+      new TestTerminal(new WorldSimulator()).interruptedWhen(() -> true);
 
   @Test
   void terminalSaysWhatIsOpenToWhom() {
-    var said = shell.type("serve", "--seats", "30", "--port", "0", "--control-port", "0");
+    var result = shell.type("serve", "--seats", "30", "--port", "0", "--control-port", "0");
 
-    assertEquals(130, said.exitCode(), said.err());
+    assertEquals(130, result.exitCode(), result.err());
     assertTrue(
-        said.out()
+        result
+            .out()
             .matches(
                 "(?s)students: +http://127.0.0.1:\\d+/\\s+open to this machine only.*join code:"
                     + " \\w{4}-\\w{4}.*/\\p{XDigit}{32}/.*"),
-        said.out());
+        result.out());
   }
 
   @ParameterizedTest
@@ -34,9 +36,9 @@ class ServeSeatsTest {
     "2 --speed 101, at most 100"
   })
   void unsuitableOptionIsRejectedWithItsReason(String options, String reason) {
-    var said = shell.type(("serve --port 0 --control-port 0 --seats " + options).split(" "));
+    var result = shell.type(("serve --port 0 --control-port 0 --seats " + options).split(" "));
 
-    assertEquals(2, said.exitCode());
-    assertTrue(said.err().contains(reason), said.err());
+    assertEquals(2, result.exitCode());
+    assertTrue(result.err().contains(reason), result.err());
   }
 }

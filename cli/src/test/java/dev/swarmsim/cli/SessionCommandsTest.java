@@ -22,16 +22,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A served swarm's session on the command line: acted on, recorded, repeated. */
 class SessionCommandsTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
-  private final List<Shell.Said> answers = new ArrayList<>();
+  private final List<TestTerminal.CommandResult> results = new ArrayList<>();
   private String input = "";
 
   @Test
-  void whatWasDoneToAServedSwarmIsRepeatedOffline() throws IOException {
-    Path session = folder.resolve("session");
+  void sessionIsReplayedOffline() throws IOException {
+    Path session = directory.resolve("session");
 
-    Shell.Said served =
+    TestTerminal.CommandResult served =
         served(
             session,
             new String[] {"live", "pause"},
@@ -42,14 +42,15 @@ class SessionCommandsTest {
             new String[] {"live", "speed", "20"},
             new String[] {"live", "resume"},
             new String[] {"live"});
-    Shell.Said replayed = new Shell(new WorldSimulator()).type("replay", session.toString());
+    TestTerminal.CommandResult replayed =
+        new TestTerminal(new WorldSimulator()).type("replay", session.toString());
 
     assertEquals(130, served.exitCode(), served.err());
-    answers.forEach(answer -> assertEquals(0, answer.exitCode(), answer.err()));
-    assertEquals("time stands still", answers.get(0).lastLine());
-    assertEquals("crash m2", answers.get(1).lastLine());
-    assertTrue(answers.get(4).out().contains("starts an election"), answers.get(4).out());
-    assertTrue(answers.get(7).out().contains("m2     manager  down"), answers.get(7).out());
+    results.forEach(result -> assertEquals(0, result.exitCode(), result.err()));
+    assertEquals("time stands still", results.get(0).lastLine());
+    assertEquals("crash m2", results.get(1).lastLine());
+    assertTrue(results.get(4).out().contains("starts an election"), results.get(4).out());
+    assertTrue(results.get(7).out().contains("m2     manager  down"), results.get(7).out());
     assertTrue(served.out().contains("page:    http://127.0.0.1:"), served.out());
     assertEquals("recorded 6 requests", served.line("recorded"));
     assertEquals("replay:  swarmsim replay " + session, served.lastLine());
@@ -60,49 +61,51 @@ class SessionCommandsTest {
   }
 
   @Test
-  void aServedSwarmThatStoodStillAndWentOnIsRepeatedOffline() throws IOException {
-    Path session = folder.resolve("session");
+  void pausedAndResumedSessionIsReplayedOffline() throws IOException {
+    Path session = directory.resolve("session");
 
     served(
         List.of("--speed", "3", "--record", session.toString()),
         new String[] {"live", "pause"},
         new String[] {"live", "resume"});
-    Shell.Said replayed = new Shell(new WorldSimulator()).type("replay", session.toString());
+    TestTerminal.CommandResult replayed =
+        new TestTerminal(new WorldSimulator()).type("replay", session.toString());
 
-    assertEquals("3 virtual seconds for each real one", answers.get(1).lastLine());
+    assertEquals("3 virtual seconds for each real one", results.get(1).lastLine());
     assertEquals(0, replayed.exitCode(), replayed.out());
   }
 
   @Test
-  void aSessionGoesOnInItsFolder() throws IOException {
-    Path session = folder.resolve("session");
+  void sessionResumesInItsDirectory() throws IOException {
+    Path session = directory.resolve("session");
     served(
         session,
         new String[] {"docker", "service", "create", "--detach", "--name", "web", "nginx"},
         new String[] {"live", "pause"},
         new String[] {"fault", "crash", "m2"});
 
-    Shell.Said resumed =
+    TestTerminal.CommandResult resumed =
         served(
             List.of("--resume", session.toString()),
             new String[] {"live", "step", "1s"},
             new String[] {"docker", "service", "ls", "--format", "{{.Name}}"},
             new String[] {"live"});
-    Shell.Said replayed = new Shell(new WorldSimulator()).type("replay", session.toString());
+    TestTerminal.CommandResult replayed =
+        new TestTerminal(new WorldSimulator()).type("replay", session.toString());
 
     assertTrue(resumed.line("resumed:").matches("resumed: at 0:0\\d.*"), resumed.out());
     assertEquals(
         "the swarm is paused; continue with: swarmsim live resume", resumed.line("the swarm is"));
-    assertEquals("web\n", answers.get(4).out());
-    assertTrue(answers.get(5).out().contains("m2     manager  down"), answers.get(5).out());
+    assertEquals("web\n", results.get(4).out());
+    assertTrue(results.get(5).out().contains("m2     manager  down"), results.get(5).out());
     assertEquals("recorded 5 requests", resumed.line("recorded"));
     assertTrue(replayed.out().contains("5 requests, 5 responses"), replayed.out());
     assertEquals(0, replayed.exitCode(), replayed.out());
   }
 
   @Test
-  void aSessionIsLookedAtLikeARun() throws IOException {
-    Path session = folder.resolve("session");
+  void sessionIsInspectedLikeARun() throws IOException {
+    Path session = directory.resolve("session");
     served(
         session,
         new String[] {"docker", "service", "create", "--detach", "--name", "web", "nginx"},
@@ -110,15 +113,17 @@ class SessionCommandsTest {
         new String[] {"live", "step", "10s"},
         new String[] {"fault", "crash", "m1"},
         new String[] {"live", "step", "1m"});
-    var shell = new Shell(new WorldSimulator());
-    Path page = folder.resolve("session.html");
+    var shell = new TestTerminal(new WorldSimulator());
+    Path page = directory.resolve("session.html");
 
-    Shell.Said report = shell.type("report", session.toString(), "-o", page.toString());
-    Shell.Said elections = shell.type("explain", session.toString(), "elections");
-    Shell.Said before = shell.type("inspect", session.toString(), "--at", "3s", "--node", "m1");
-    Shell.Said after = shell.type("inspect", session.toString(), "--node", "m1");
-    Shell.Said frame =
-        shell.type("report", session.toString(), "--frame", "20s", "-o", folder + "/ring.svg");
+    TestTerminal.CommandResult report =
+        shell.type("report", session.toString(), "-o", page.toString());
+    TestTerminal.CommandResult elections = shell.type("explain", session.toString(), "elections");
+    TestTerminal.CommandResult before =
+        shell.type("inspect", session.toString(), "--at", "3s", "--node", "m1");
+    TestTerminal.CommandResult after = shell.type("inspect", session.toString(), "--node", "m1");
+    TestTerminal.CommandResult frame =
+        shell.type("report", session.toString(), "--frame", "20s", "-o", directory + "/ring.svg");
 
     String compared = shell.type("compare", session.toString()).out();
     assertTrue(compared.contains("+373 s  Kubernetes  new pods replace those on m1"), compared);
@@ -132,19 +137,20 @@ class SessionCommandsTest {
     assertTrue(before.out().startsWith("m1 at 0:03.000: up, manager"), before.out());
     assertTrue(after.out().startsWith("m1 at 1:1"), after.out());
     assertTrue(after.out().lines().findFirst().orElse("").contains("off"), after.out());
-    assertTrue(Files.readString(folder.resolve("ring.svg")).contains(">0:20.000</text>"));
+    assertTrue(Files.readString(directory.resolve("ring.svg")).contains(">0:20.000</text>"));
     assertEquals("", frame.err());
   }
 
   @Test
-  void whatASessionCannotDoIsSaid() throws IOException {
-    Path session = folder.resolve("session");
+  void unsupportedOperationOnASessionIsReported() throws IOException {
+    Path session = directory.resolve("session");
     served(session, new String[] {"live", "pause"});
-    var shell = new Shell(new WorldSimulator());
+    var shell = new TestTerminal(new WorldSimulator());
 
-    Shell.Said stepped = shell.type("step", session.toString());
-    Shell.Said late = shell.type("inspect", session.toString(), "--at", "3h");
-    Shell.Said other = shell.type("explain", session.toString(), "elections", "--seed", "7");
+    TestTerminal.CommandResult stepped = shell.type("step", session.toString());
+    TestTerminal.CommandResult late = shell.type("inspect", session.toString(), "--at", "3h");
+    TestTerminal.CommandResult other =
+        shell.type("explain", session.toString(), "elections", "--seed", "7");
 
     assertEquals(3, stepped.exitCode());
     assertTrue(stepped.err().contains("explain or serve --resume"), stepped.err());
@@ -156,14 +162,14 @@ class SessionCommandsTest {
   }
 
   @Test
-  void ctrlCEndsTheRepetitionOfASession() throws IOException {
-    Path session = folder.resolve("session");
+  void ctrlCEndsTheReplayOfASession() throws IOException {
+    Path session = directory.resolve("session");
     served(session, new String[] {"live", "pause"});
     String before = Files.readString(session.resolve("session.jsonl"));
-    var impatient = new Shell(new WorldSimulator()).interruptedWhen(() -> true);
+    var impatient = new TestTerminal(new WorldSimulator()).interruptedWhen(() -> true);
 
-    Shell.Said replayed = impatient.type("replay", session.toString());
-    Shell.Said resumed = impatient.type("serve", "--resume", session.toString());
+    TestTerminal.CommandResult replayed = impatient.type("replay", session.toString());
+    TestTerminal.CommandResult resumed = impatient.type("serve", "--resume", session.toString());
 
     assertEquals(130, replayed.exitCode(), replayed.out());
     assertEquals("error: interrupted; the recording is unchanged\n", replayed.err());
@@ -172,13 +178,14 @@ class SessionCommandsTest {
   }
 
   @Test
-  void aSessionIsNeverWrittenOver() throws IOException {
-    Path session = folder.resolve("session");
+  void sessionIsNeverOverwritten() throws IOException {
+    Path session = directory.resolve("session");
     served(session, new String[] {"live", "pause"});
     String before = Files.readString(session.resolve("session.jsonl"));
 
-    Shell.Said again = served(session);
-    served(List.of("--resume", session.toString(), "--record", folder.resolve("other").toString()));
+    TestTerminal.CommandResult again = served(session);
+    served(
+        List.of("--resume", session.toString(), "--record", directory.resolve("other").toString()));
     served(List.of("--resume", session.toString(), "--at", "0s"));
     served(List.of("--resume", session.toString(), "--no-record"));
 
@@ -186,13 +193,13 @@ class SessionCommandsTest {
     assertTrue(
         again.err().contains("it contains a session; continue it with --resume"), again.err());
     assertEquals(before, Files.readString(session.resolve("session.jsonl")));
-    assertTrue(Files.exists(folder.resolve("other/session.jsonl")));
+    assertTrue(Files.exists(directory.resolve("other/session.jsonl")));
   }
 
   @Test
-  void aFolderInWhichAnotherSwarmBeginsIsLeftToIt() throws Exception {
-    Path session = folder.resolve("session");
-    Path fresh = Files.createDirectory(folder.resolve("fresh"));
+  void directoryOfAnotherStartingSwarmIsLeftAlone() throws Exception {
+    Path session = directory.resolve("session");
+    Path fresh = Files.createDirectory(directory.resolve("fresh"));
     served(session, new String[] {"live", "pause"});
     SessionHeader header = SessionFile.read(session.resolve("session.jsonl")).header();
 
@@ -200,10 +207,10 @@ class SessionCommandsTest {
       Path next = place.resolve("session.jsonl.next");
       try (var other = SessionJournal.begin(next, header, Long.MAX_VALUE)) {
         String option = place.equals(fresh) ? "--record" : "--resume";
-        Shell.Said refused = served(List.of(option, place.toString()));
+        TestTerminal.CommandResult rejected = served(List.of(option, place.toString()));
 
-        assertEquals(2, refused.exitCode());
-        assertTrue(refused.err().contains("a running swarm is recording there"), refused.err());
+        assertEquals(2, rejected.exitCode());
+        assertTrue(rejected.err().contains("a running swarm is recording there"), rejected.err());
         assertEquals("", other.stopped());
         assertTrue(Files.exists(next));
       }
@@ -211,8 +218,8 @@ class SessionCommandsTest {
   }
 
   @Test
-  void whatCannotBeGoneOnWithIsNamed() throws IOException {
-    Path session = folder.resolve("session");
+  void sessionThatCannotBeResumedIsReported() throws IOException {
+    Path session = directory.resolve("session");
     served(session, new String[] {"live", "pause"});
 
     assertEquals(
@@ -221,8 +228,8 @@ class SessionCommandsTest {
         served(List.of("--resume", session.toString(), "--workers", "3")).err());
     assertEquals(
         "error: \"%s\" is not a recorded session; record one with: swarmsim serve --record DIR\n"
-            .formatted(folder),
-        served(List.of("--resume", folder.toString())).err());
+            .formatted(directory),
+        served(List.of("--resume", directory.toString())).err());
     assertTrue(
         served(List.of("--resume", session.toString(), "--at", "2h"))
             .err()
@@ -231,8 +238,8 @@ class SessionCommandsTest {
   }
 
   @Test
-  void aSessionThatLeadsToOtherEventsIsResumedAndTheEarlierRecordingKept() throws IOException {
-    Path session = folder.resolve("session");
+  void divergingSessionIsResumedAndTheOldRecordingKept() throws IOException {
+    Path session = directory.resolve("session");
     served(
         session,
         new String[] {"live", "pause"},
@@ -242,10 +249,10 @@ class SessionCommandsTest {
     String changed = unsealed(journal).replace("pause: m2", "pause: m3");
     Files.writeString(journal, changed);
 
-    Shell.Said resumed = served(List.of("--resume", session.toString()));
-    Path page = folder.resolve("session.html");
-    Shell.Said drawn =
-        new Shell(new WorldSimulator())
+    TestTerminal.CommandResult resumed = served(List.of("--resume", session.toString()));
+    Path page = directory.resolve("session.html");
+    TestTerminal.CommandResult drawn =
+        new TestTerminal(new WorldSimulator())
             .type("report", session.resolve("session.1.jsonl").toString(), "-o", page.toString());
 
     assertTrue(
@@ -253,14 +260,15 @@ class SessionCommandsTest {
         resumed.err());
     assertTrue(resumed.err().contains("the earlier recording is kept: "), resumed.err());
     assertEquals(changed, Files.readString(session.resolve("session.1.jsonl")));
-    assertEquals(0, new Shell(new WorldSimulator()).type("replay", session.toString()).exitCode());
+    assertEquals(
+        0, new TestTerminal(new WorldSimulator()).type("replay", session.toString()).exitCode());
     assertEquals(0, drawn.exitCode());
     assertTrue(drawn.err().startsWith("replayed 3 requests;"), drawn.err());
   }
 
   @Test
-  void aChangedLineIsNamedAndWhatIsBeforeItCanBeUsed() throws IOException {
-    Path session = folder.resolve("session");
+  void changedLineIsReportedAndEarlierLinesStayUsable() throws IOException {
+    Path session = directory.resolve("session");
     served(
         session,
         new String[] {"live", "pause"},
@@ -268,11 +276,12 @@ class SessionCommandsTest {
         new String[] {"live", "step", "40s"});
     Path journal = session.resolve("session.jsonl");
     Files.writeString(journal, Files.readString(journal).replace("40s", "41s"));
-    var shell = new Shell(new WorldSimulator());
+    var shell = new TestTerminal(new WorldSimulator());
 
-    Shell.Said replayed = shell.type("replay", session.toString());
-    Shell.Said late = shell.type("inspect", session.toString(), "--node", "m1");
-    Shell.Said early = shell.type("inspect", session.toString(), "--node", "m1", "--at", "20s");
+    TestTerminal.CommandResult replayed = shell.type("replay", session.toString());
+    TestTerminal.CommandResult late = shell.type("inspect", session.toString(), "--node", "m1");
+    TestTerminal.CommandResult early =
+        shell.type("inspect", session.toString(), "--node", "m1", "--at", "20s");
 
     assertEquals(3, replayed.exitCode());
     assertTrue(
@@ -289,7 +298,7 @@ class SessionCommandsTest {
   }
 
   @Test
-  void aFaultThatHitsNothingFails() throws IOException {
+  void faultThatHitsNothingFails() throws IOException {
     served(
         List.of("--no-record"),
         new String[] {"fault", "die", "wbe.1"},
@@ -303,11 +312,11 @@ class SessionCommandsTest {
             "2 error: the fault had no effect: nothing to restart: m2 runs already\n",
             "0 ",
             "0 "),
-        answers.stream().map(answer -> answer.exitCode() + " " + answer.err()).toList());
+        results.stream().map(result -> result.exitCode() + " " + result.err()).toList());
   }
 
   @Test
-  void whoHasNoDockerTypesItsCommandsHere() throws IOException {
+  void dockerCommandsWorkWithoutADockerClient() throws IOException {
     served(
         List.of("--no-record"),
         new String[] {"docker", "service", "create", "--detach", "--name", "web", "nginx"},
@@ -315,17 +324,17 @@ class SessionCommandsTest {
         new String[] {"docker", "service", "create", "--nme", "web", "nginx"},
         new String[] {"docker", "--on", "m9", "node", "ls"});
 
-    assertEquals(0, answers.get(0).exitCode(), answers.get(0).err());
-    assertEquals(new Shell.Said(0, "web \"it's\"\n", ""), answers.get(1));
-    assertEquals(125, answers.get(2).exitCode());
-    assertTrue(answers.get(2).err().startsWith("unknown flag: --nme\n"), answers.get(2).err());
+    assertEquals(0, results.get(0).exitCode(), results.get(0).err());
+    assertEquals(new TestTerminal.CommandResult(0, "web \"it's\"\n", ""), results.get(1));
+    assertEquals(125, results.get(2).exitCode());
+    assertTrue(results.get(2).err().startsWith("unknown flag: --nme\n"), results.get(2).err());
     assertEquals(
-        new Shell.Said(2, "", "error: unknown node \"m9\"; the first node is m1\n"),
-        answers.get(3));
+        new TestTerminal.CommandResult(2, "", "error: unknown node \"m9\"; the first node is m1\n"),
+        results.get(3));
   }
 
   @Test
-  void aFileComesToADockerCommandByStandardInput() throws IOException {
+  void dockerCommandReadsAFileFromStandardInput() throws IOException {
     input = "it's\nhere\n";
 
     served(
@@ -334,44 +343,45 @@ class SessionCommandsTest {
         new String[] {"docker", "config", "inspect", "--pretty", "site"},
         new String[] {"docker", "config", "create", "build", "pom.xml"});
 
-    assertTrue(answers.get(1).out().contains("Data:\nit's\nhere\n"), answers.get(1).out());
+    assertTrue(results.get(1).out().contains("Data:\nit's\nhere\n"), results.get(1).out());
     assertTrue(
-        answers.get(2).err().endsWith("replace pom.xml with - and append < pom.xml\n"),
-        answers.get(2).err());
+        results.get(2).err().endsWith("replace pom.xml with - and append < pom.xml\n"),
+        results.get(2).err());
   }
 
   @Test
-  void nobodyWaitsForAnAnswerAfterCtrlC() throws IOException {
+  void ctrlCDoesNotWaitForTheResponse() throws IOException {
     try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      var said =
-          new Shell(new WorldSimulator())
+      var output =
+          new TestTerminal(new WorldSimulator())
               .interruptedWhen(() -> true)
               .type("docker", "--control", "127.0.0.1:" + silent.getLocalPort(), "node", "ls");
 
-      assertEquals(130, said.exitCode());
-      assertTrue(said.err().contains("the swarm still executes the command"), said.err());
+      assertEquals(130, output.exitCode());
+      assertTrue(output.err().contains("the swarm still executes the command"), output.err());
     }
   }
 
   @Test
-  void aScenariosStepsComeAtTheirTimesAndAreRepeated() throws IOException {
-    Path session = folder.resolve("session");
+  void scenarioStepsRunOnTimeAndAreReplayed() throws IOException {
+    Path session = directory.resolve("session");
 
     served(
         List.of("../scenarios/leader-crash.yaml", "--steps", "--record", session.toString()),
         new String[] {"live", "pause"},
         new String[] {"live", "step", "3m"},
         new String[] {"live", "explain", "elections"});
-    Shell.Said replayed = new Shell(new WorldSimulator()).type("replay", session.toString());
+    TestTerminal.CommandResult replayed =
+        new TestTerminal(new WorldSimulator()).type("replay", session.toString());
 
     assertTrue(
-        answers.get(2).out().contains("starts an election for term 3"), answers.get(2).out());
+        results.get(2).out().contains("starts an election for term 3"), results.get(2).out());
     assertEquals(0, replayed.exitCode(), replayed.out());
   }
 
   @Test
-  void theVeryEventThatDiffersIsNamed() throws IOException {
-    Path session = folder.resolve("session");
+  void firstDifferentEventIsReported() throws IOException {
+    Path session = directory.resolve("session");
     served(
         session,
         new String[] {"live", "pause"},
@@ -380,7 +390,8 @@ class SessionCommandsTest {
     Path journal = session.resolve("session.jsonl");
     Files.writeString(journal, unsealed(journal).replace("pause: m2", "pause: m3"));
 
-    Shell.Said replayed = new Shell(new WorldSimulator()).type("replay", journal.toString());
+    TestTerminal.CommandResult replayed =
+        new TestTerminal(new WorldSimulator()).type("replay", journal.toString());
 
     assertEquals(5, replayed.exitCode(), replayed.out());
     assertTrue(replayed.out().startsWith("differs"), replayed.out());
@@ -390,8 +401,8 @@ class SessionCommandsTest {
   }
 
   @Test
-  void aSessionThatNothingWasToldLeavesNoFolderBehind() throws IOException {
-    Shell.Said served = served(List.of());
+  void sessionWithoutRequestsLeavesNoDirectory() throws IOException {
+    TestTerminal.CommandResult served = served(List.of());
 
     assertEquals(130, served.exitCode(), served.err());
     Path place =
@@ -409,54 +420,56 @@ class SessionCommandsTest {
   }
 
   @Test
-  void aFolderThatHoldsOtherThingsIsNotRecordedIn() throws IOException {
-    Files.writeString(folder.resolve("thesis.txt"), "mine");
+  void directoryWithOtherFilesIsNotUsedForRecording() throws IOException {
+    Files.writeString(directory.resolve("thesis.txt"), "mine");
 
-    var said = new Shell(new WorldSimulator()).type("serve", "--record", folder.toString());
+    var output =
+        new TestTerminal(new WorldSimulator()).type("serve", "--record", directory.toString());
 
-    assertEquals(2, said.exitCode());
-    assertTrue(said.err().contains("it contains \"thesis.txt\""), said.err());
+    assertEquals(2, output.exitCode());
+    assertTrue(output.err().contains("it contains \"thesis.txt\""), output.err());
   }
 
   @Test
-  void aFileThatIsNoSessionIsNamed() throws IOException {
-    Files.writeString(folder.resolve("session.jsonl"), "{}\n");
+  void fileThatIsNoSessionIsNamed() throws IOException {
+    Files.writeString(directory.resolve("session.jsonl"), "{}\n");
 
-    var said = new Shell(new WorldSimulator()).type("replay", folder.toString());
+    var output = new TestTerminal(new WorldSimulator()).type("replay", directory.toString());
 
-    assertEquals(3, said.exitCode());
-    assertTrue(said.err().contains("line 1: not a session journal"), said.err());
+    assertEquals(3, output.exitCode());
+    assertTrue(output.err().contains("line 1: not a session journal"), output.err());
   }
 
   @Test
-  void aVerbThatLiveDoesNotKnowIsNamed() {
-    var said = new Shell(new WorldSimulator()).type("live", "stop");
+  void unknownLiveSubcommandIsReported() {
+    var output = new TestTerminal(new WorldSimulator()).type("live", "stop");
 
-    assertEquals(2, said.exitCode());
+    assertEquals(2, output.exitCode());
     assertTrue(
-        said.err().contains("unknown action \"stop\"; expected one of: nodes, pause, resume"),
-        said.err());
+        output.err().contains("unknown action \"stop\"; expected one of: nodes, pause, resume"),
+        output.err());
   }
 
   /** Serves a swarm, types the commands at it one after the other, and presses ctrl-C. */
-  private Shell.Said served(Path session, String[]... commands) throws IOException {
+  private TestTerminal.CommandResult served(Path session, String[]... commands) throws IOException {
     return served(List.of("--record", session.toString()), commands);
   }
 
   /** Whether the swarm can be told something: before that its past is lived again. */
   private static boolean isServed(int control) {
-    try (var door = new Socket(InetAddress.getLoopbackAddress(), control)) {
-      return door.isConnected();
+    try (var address = new Socket(InetAddress.getLoopbackAddress(), control)) {
+      return address.isConnected();
     } catch (IOException notYet) {
       return false;
     }
   }
 
-  private Shell.Said served(List<String> options, String[]... commands) throws IOException {
+  private TestTerminal.CommandResult served(List<String> options, String[]... commands)
+      throws IOException {
     int control = LoopbackPorts.free();
     var next = new AtomicInteger();
     var shell =
-        new Shell(new WorldSimulator())
+        new TestTerminal(new WorldSimulator())
             .interruptedWhen(
                 () -> {
                   if (!isServed(control)) {
@@ -468,8 +481,8 @@ class SessionCommandsTest {
                   }
                   var words = new ArrayList<>(List.of(commands[number]));
                   words.addAll(1, List.of("--control", "127.0.0.1:" + control));
-                  answers.add(
-                      new Shell(new WorldSimulator())
+                  results.add(
+                      new TestTerminal(new WorldSimulator())
                           .typing(input)
                           .type(words.toArray(String[]::new)));
                   return false;

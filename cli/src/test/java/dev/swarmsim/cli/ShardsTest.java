@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ShardsTest {
   @TempDir private Path directory;
-  private final Shell shell = new Shell(new WorldSimulator());
+  private final TestTerminal shell = new TestTerminal(new WorldSimulator());
   private String condition = "leader exists";
 
   private String scenario() throws IOException {
@@ -32,7 +32,7 @@ class ShardsTest {
         .toString();
   }
 
-  private Shell.Said shard(String shard, String... more) throws IOException {
+  private TestTerminal.CommandResult shard(String shard, String... more) throws IOException {
     var words =
         new ArrayList<>(
             List.of("fuzz", scenario(), "-j1", "--shard", shard, "--shared", directory.toString()));
@@ -40,7 +40,7 @@ class ShardsTest {
     return shell.type(words.toArray(String[]::new));
   }
 
-  private Shell.Said merge(String format) {
+  private TestTerminal.CommandResult merge(String format) {
     return shell.type("fuzz", "--merge", directory.toString(), "--format", format);
   }
 

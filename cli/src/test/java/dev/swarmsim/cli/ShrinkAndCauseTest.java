@@ -25,45 +25,47 @@ class ShrinkAndCauseTest {
         - {at: 8s, pause: m3, for: 1s}
       """;
 
-  private final Shell shell = new Shell(new WorldSimulator());
-  @TempDir private Path folder;
+  private final TestTerminal shell = new TestTerminal(new WorldSimulator());
+  @TempDir private Path directory;
   private String failing;
   private String holding;
 
   @BeforeEach
   void writeScenarios() throws IOException {
-    failing = Files.writeString(folder.resolve("failing.yaml"), FAILING).toString();
+    failing = Files.writeString(directory.resolve("failing.yaml"), FAILING).toString();
     holding =
         Files.writeString(
-                folder.resolve("holding.yaml"), FAILING.replace("shows: no-such-service", "as: A"))
+                directory.resolve("holding.yaml"),
+                FAILING.replace("shows: no-such-service", "as: A"))
             .toString();
   }
 
   @Test
-  void theShrunkScenarioIsPrintedAndItsWayIsTold() {
-    var said = shell.type("shrink", failing, "--jobs", "1");
+  void shrunkScenarioAndProgressArePrinted() {
+    var result = shell.type("shrink", failing, "--jobs", "1");
 
-    assertEquals(1, said.exitCode());
-    assertTrue(said.out().startsWith("scenario: 1\nname: failing-shrunk\n"), said.out());
-    assertTrue(said.out().contains("docker: service ls, shows: no-such-service}"), said.out());
-    assertTrue(said.out().contains("verdict: {fails: \"at TIME: docker service ls"), said.out());
-    assertFalse(said.out().contains("slow"), said.out());
-    assertTrue(said.err().contains("before  2 faults, 2 commands, 4 nodes"), said.err());
-    assertTrue(said.err().contains("3 of 3 reruns produced the same trace"), said.err());
+    assertEquals(1, result.exitCode());
+    assertTrue(result.out().startsWith("scenario: 1\nname: failing-shrunk\n"), result.out());
+    assertTrue(result.out().contains("docker: service ls, shows: no-such-service}"), result.out());
+    assertTrue(
+        result.out().contains("verdict: {fails: \"at TIME: docker service ls"), result.out());
+    assertFalse(result.out().contains("slow"), result.out());
+    assertTrue(result.err().contains("before  2 faults, 2 commands, 4 nodes"), result.err());
+    assertTrue(result.err().contains("3 of 3 reruns produced the same trace"), result.err());
   }
 
   @Test
-  void whatIsWrittenToAFileHoldsWhenItIsRun() {
-    String small = folder.resolve("small.yaml").toString();
+  void writtenScenarioPassesWhenItIsRun() {
+    String small = directory.resolve("small.yaml").toString();
 
-    var said = shell.calling("swarmsim").type("shrink", failing, "-o", small, "--jobs", "1");
+    var result = shell.calling("swarmsim").type("shrink", failing, "-o", small, "--jobs", "1");
 
-    assertTrue(said.err().contains("replay: swarmsim run " + small), said.err());
+    assertTrue(result.err().contains("replay: swarmsim run " + small), result.err());
     assertEquals(0, shell.type("run", small).exitCode());
   }
 
   @Test
-  void whatHoldsIsNotShrunkAndHasNoCause() {
+  void passingScenarioIsNotShrunkAndHasNoCause() {
     var shrink = shell.type("shrink", holding);
     var cause = shell.type("cause", holding, "--seed", "7");
 
@@ -74,47 +76,48 @@ class ShrinkAndCauseTest {
   }
 
   @Test
-  void whoInterruptsHasTheBestSoFar() {
-    var said = shell.interruptedWhen(() -> true).type("shrink", failing);
+  void interruptReturnsTheBestResultSoFar() {
+    var result = shell.interruptedWhen(() -> true).type("shrink", failing);
 
-    assertEquals(130, said.exitCode());
-    assertTrue(said.out().contains("docker: service ls, shows: no-such-service"), said.out());
+    assertEquals(130, result.exitCode());
+    assertTrue(result.out().contains("docker: service ls, shows: no-such-service"), result.out());
     assertTrue(
-        said.err().contains("interrupted: this is the smallest scenario found so far"), said.err());
+        result.err().contains("interrupted: this is the smallest scenario found so far"),
+        result.err());
   }
 
   @Test
-  void whoInterruptsIsNotToldThatTimeWasUp() {
-    var said = shell.interruptedWhen(() -> true).type("cause", failing);
+  void interruptIsNotReportedAsATimeout() {
+    var result = shell.interruptedWhen(() -> true).type("cause", failing);
 
-    assertEquals(130, said.exitCode());
-    assertTrue(said.out().contains("stopped early"), said.out());
-    assertFalse(said.out().contains("time limit"), said.out());
+    assertEquals(130, result.exitCode());
+    assertTrue(result.out().contains("stopped early"), result.out());
+    assertFalse(result.out().contains("time limit"), result.out());
   }
 
   @Test
-  void aFailureThatTheScenarioDecidesIsSaidToComeWhateverTheDiceDo() {
-    var said = shell.type("cause", failing, "--rolls", "2", "--points", "4", "--jobs", "1");
+  void deterministicFailureIsReportedAsIndependentOfTheSeed() {
+    var result = shell.type("cause", failing, "--rolls", "2", "--points", "4", "--jobs", "1");
 
-    assertEquals(1, said.exitCode());
-    assertTrue(said.out().contains("2 of 2"), said.out());
-    assertTrue(said.out().contains("the scenario alone causes it"), said.out());
+    assertEquals(1, result.exitCode());
+    assertTrue(result.out().contains("2 of 2"), result.out());
+    assertTrue(result.out().contains("the scenario alone causes it"), result.out());
   }
 
   @Test
-  void theCauseIsAlsoToldToMachines() {
-    var said =
+  void causeIsAvailableAsJson() {
+    var result =
         shell.type(
             "cause", failing, "--rolls", "2", "--points", "2", "--jobs", "1", "--format", "json");
 
-    assertEquals(1, said.exitCode());
-    assertTrue(said.out().contains("\"inevitableNanos\": 0"), said.out());
-    assertTrue(said.out().contains("\"failedOtherwise\": 0"), said.out());
+    assertEquals(1, result.exitCode());
+    assertTrue(result.out().contains("\"inevitableNanos\": 0"), result.out());
+    assertTrue(result.out().contains("\"failedOtherwise\": 0"), result.out());
   }
 
   @Test
-  void aMistypedScenarioIsRefusedByBoth() {
-    assertEquals(3, shell.type("shrink", Shell.MISTAKEN).exitCode());
-    assertEquals(3, shell.type("cause", Shell.MISTAKEN).exitCode());
+  void mistypedScenarioIsRejectedByBoth() {
+    assertEquals(3, shell.type("shrink", TestTerminal.MISTAKEN).exitCode());
+    assertEquals(3, shell.type("cause", TestTerminal.MISTAKEN).exitCode());
   }
 }

@@ -20,24 +20,24 @@ import org.junit.jupiter.api.condition.OS;
 @Tag("slow")
 class StandardOutputTest {
   @Test
-  void aResultThatFindsNoRoomFailsInWords() throws Exception {
+  void fullOutputDeviceIsReported() throws Exception {
     Process writer = begin(Redirect.to(new File("/dev/full")));
 
-    String said = errors(writer);
+    String printed = errors(writer);
 
     assertEquals(2, writer.waitFor());
-    assertTrue(said.startsWith("error: cannot write all of the output: "), said);
+    assertTrue(printed.startsWith("error: cannot write all of the output: "), printed);
   }
 
   @Test
-  void aReaderWhoHasHadEnoughIsNoFailure() throws Exception {
+  void closedPipeIsNotAFailure() throws Exception {
     Process writer = begin(Redirect.PIPE);
     writer.getInputStream().close();
 
-    String said = errors(writer);
+    String printed = errors(writer);
 
     assertEquals(0, writer.waitFor());
-    assertEquals("", said);
+    assertEquals("", printed);
   }
 
   private static String errors(Process process) throws IOException {

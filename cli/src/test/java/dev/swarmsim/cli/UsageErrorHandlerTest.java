@@ -10,7 +10,7 @@ class UsageErrorHandlerTest {
   void invalidNumberIsDescribedWithoutJavaTypes() {
     assertEquals(
         "error: invalid value for N: 'x' is not a valid integer\n  see: swarmsim quorum --help\n",
-        new Shell(FakeSimulator.held()).type("quorum", "x").err());
+        new TestTerminal(FakeSimulator.held()).type("quorum", "x").err());
   }
 
   @Test
@@ -19,50 +19,50 @@ class UsageErrorHandlerTest {
         "error: unknown lesson \"x\"\n  available: "
             + String.join(", ", LessonLibrary.names())
             + "\n",
-        new Shell(FakeSimulator.held()).type("demo", "x").err());
+        new TestTerminal(FakeSimulator.held()).type("demo", "x").err());
   }
 
   @Test
-  void aMistypedCommandIsRecognised() {
-    assertRefused(
+  void mistypedCommandIsRecognised() {
+    assertRejected(
         """
         error: unknown command "rnu"
           did you mean: run
           see: swarmsim --help
         """,
         "rnu",
-        Shell.ONE);
+        TestTerminal.ONE);
   }
 
   @Test
-  void aMistypedOptionIsRecognised() {
-    assertRefused(
+  void mistypedOptionIsRecognised() {
+    assertRejected(
         """
         error: unknown option "--sede"
           did you mean: --seed
           see: swarmsim run --help
         """,
         "run",
-        Shell.ONE,
+        TestTerminal.ONE,
         "--sede",
         "7");
   }
 
   @Test
-  void anOptionIsNotGuessedFromItsBeginning() {
-    assertRefused(
+  void optionIsNotGuessedFromItsPrefix() {
+    assertRejected(
         """
         error: unknown option "--verb"
           see: swarmsim run --help
         """,
         "run",
-        Shell.ONE,
+        TestTerminal.ONE,
         "--verb");
   }
 
   @Test
-  void aWordThatShouldBeOneOfAFewIsAnsweredWithThem() {
-    assertRefused(
+  void invalidChoiceListsTheValidValues() {
+    assertRejected(
         """
         error: invalid value "fault"; expected one of: scenarios, faults, targets, checks, marks, facts
           did you mean: faults
@@ -73,48 +73,48 @@ class UsageErrorHandlerTest {
   }
 
   @Test
-  void anOptionsWordThatShouldBeOneOfAFewIsAnsweredWithThem() {
-    assertRefused(
+  void invalidOptionValueListsTheValidValues() {
+    assertRejected(
         """
         error: --format: invalid value "jsno"; expected one of: text, json, junit
           did you mean: json
           see: swarmsim run --help
         """,
         "run",
-        Shell.ONE,
+        TestTerminal.ONE,
         "--format",
         "jsno");
   }
 
   @Test
-  void aWordNearNothingGetsNoSuggestion() {
-    assertRefused(
+  void unrelatedWordGetsNoSuggestion() {
+    assertRejected(
         """
         error: --color: invalid value "purple"; expected one of: auto, always, never
           see: swarmsim run --help
         """,
         "run",
-        Shell.ONE,
+        TestTerminal.ONE,
         "--color",
         "purple");
   }
 
   @Test
-  void aSeedThatIsNoNumberIsRefused() {
-    assertRefused(
+  void seedThatIsNoNumberIsRejected() {
+    assertRejected(
         """
         error: invalid value for option '--seed': "many" is not a seed; use an integer, or 0x and up to 16 hexadecimal digits
           see: swarmsim run --help
         """,
         "run",
-        Shell.ONE,
+        TestTerminal.ONE,
         "--seed",
         "many");
   }
 
   @Test
-  void nothingToRunIsRefused() {
-    assertRefused(
+  void missingScenarioArgumentIsRejected() {
+    assertRejected(
         """
         error: missing required parameter: 'FILE|DIR'
           see: swarmsim run --help
@@ -124,7 +124,7 @@ class UsageErrorHandlerTest {
 
   @Test
   void helpForAMistypedCommandIsRecognised() {
-    assertRefused(
+    assertRejected(
         """
         error: unknown command "lits"
           did you mean: list
@@ -134,11 +134,11 @@ class UsageErrorHandlerTest {
         "lits");
   }
 
-  private static void assertRefused(String expected, String... arguments) {
-    var said = new Shell(FakeSimulator.held()).type(arguments);
+  private static void assertRejected(String expected, String... arguments) {
+    var result = new TestTerminal(FakeSimulator.held()).type(arguments);
 
-    assertEquals(expected, said.err());
-    assertEquals(2, said.exitCode());
-    assertEquals("", said.out());
+    assertEquals(expected, result.err());
+    assertEquals(2, result.exitCode());
+    assertEquals("", result.out());
   }
 }

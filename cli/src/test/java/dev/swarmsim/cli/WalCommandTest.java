@@ -22,16 +22,16 @@ import org.junit.jupiter.api.io.TempDir;
 class WalCommandTest {
   private static final String SEGMENT = "log-00000000000000000001.wal";
 
-  private final Shell shell = new Shell(FakeSimulator.held());
+  private final TestTerminal shell = new TestTerminal(FakeSimulator.held());
   @TempDir private Path member;
 
   @Test
-  void aLogIsShownRecordByRecordAndJudged() {
+  void logIsShownByRecordWithAVerdict() {
     writeLog();
 
-    var said = shell.type("wal", member.toString());
+    var result = shell.type("wal", member.toString());
 
-    assertEquals(0, said.exitCode(), said.err());
+    assertEquals(0, result.exitCode(), result.err());
     assertEquals(
         """
         log-00000000000000000001.wal 16 17 ok #1 term=2 vote=1 commit=0 entries=1: \
@@ -40,55 +40,56 @@ class WalCommandTest {
         recovery would accept this: 1 segments, 2 records; term 2, vote 1, commit 0, snapshot \
         none, last entry 2
         """,
-        said.out());
-    assertEquals(said.out(), shell.type("wal", member.resolve("raft").toString()).out());
+        result.out());
+    assertEquals(result.out(), shell.type("wal", member.resolve("raft").toString()).out());
   }
 
   @Test
-  void aTornEndIsSaidToBeCut() throws IOException {
+  void tornTailIsReportedAsTruncated() throws IOException {
     writeLog();
     byte[] bytes = Files.readAllBytes(segment());
     Files.write(segment(), Arrays.copyOf(bytes, bytes.length - 1));
 
-    var said = shell.type("wal", member.toString());
+    var result = shell.type("wal", member.toString());
 
-    assertEquals(0, said.exitCode(), said.err());
-    assertTrue(said.lastLine().contains(" torn bytes off " + SEGMENT + " at byte 49"), said.out());
+    assertEquals(0, result.exitCode(), result.err());
+    assertTrue(
+        result.lastLine().contains(" torn bytes off " + SEGMENT + " at byte 49"), result.out());
     assertEquals(bytes.length - 1, Files.size(segment()));
   }
 
   @Test
-  void aLogThatRecoveryWouldRefuseEndsWithOneAndSaysWhere() throws IOException {
+  void unrecoverableLogExitsWithOneAndGivesThePosition() throws IOException {
     writeLog();
     byte[] bytes = Files.readAllBytes(segment());
     bytes[40] ^= 1;
     Files.write(segment(), bytes);
 
-    var said = shell.type("wal", member.toString());
+    var result = shell.type("wal", member.toString());
 
-    assertEquals(1, said.exitCode());
+    assertEquals(1, result.exitCode());
     assertTrue(
-        said.lastLine().startsWith("recovery would reject this: raft/" + SEGMENT + ": byte 16: "),
-        said.out());
+        result.lastLine().startsWith("recovery would reject this: raft/" + SEGMENT + ": byte 16: "),
+        result.out());
   }
 
   @Test
-  void aDirectoryThatIsNotThereIsAMistake() {
-    var said = shell.type("wal", member.resolve("none").toString());
+  void missingDirectoryIsAUserError() {
+    var result = shell.type("wal", member.resolve("none").toString());
 
-    assertEquals(2, said.exitCode());
+    assertEquals(2, result.exitCode());
     assertEquals(
         "error: no such directory \"%s\"; specify the member's data directory\n"
             .formatted(member.resolve("none")),
-        said.err());
+        result.err());
   }
 
   @Test
-  void aDirectoryWithoutALogIsAMistake() {
-    var said = shell.type("wal", member.toString());
+  void directoryWithoutALogIsAUserError() {
+    var result = shell.type("wal", member.toString());
 
-    assertEquals(2, said.exitCode());
-    assertTrue(said.err().startsWith("error: no log in \"" + member + "\""), said.err());
+    assertEquals(2, result.exitCode());
+    assertTrue(result.err().startsWith("error: no log in \"" + member + "\""), result.err());
   }
 
   private Path segment() {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Commands that an installed program needs. The working directory has no {@code scenarios/}. */
 class WithoutCheckoutTest {
-  private final Shell shell = new Shell(new WorldSimulator());
+  private final TestTerminal shell = new TestTerminal(new WorldSimulator());
 
   @Test
   void builtInScenarioRunsLikeItsFile() {
@@ -40,7 +40,7 @@ class WithoutCheckoutTest {
   void reportDirectoryIsCreated(@TempDir Path directory) {
     Path report = directory.resolve("a/b/report.txt");
 
-    new Shell(FakeSimulator.held()).type("run", Shell.ONE, "-o", report.toString());
+    new TestTerminal(FakeSimulator.held()).type("run", TestTerminal.ONE, "-o", report.toString());
 
     assertTrue(Files.isRegularFile(report));
   }

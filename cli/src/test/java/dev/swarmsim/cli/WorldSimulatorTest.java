@@ -10,12 +10,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The command line before the real world. */
 class WorldSimulatorTest {
-  private final Shell shell = new Shell(new WorldSimulator());
+  private final TestTerminal shell = new TestTerminal(new WorldSimulator());
 
   @Test
-  void aRunIsTheSameWhenItIsRepeated() {
-    var first = shell.type("run", Shell.STORIES + "/two.yaml", "--seed", "7", "-v");
-    var second = shell.type("run", Shell.STORIES + "/two.yaml", "--seed", "7", "-v");
+  void runIsTheSameWhenItIsRepeated() {
+    var first = shell.type("run", TestTerminal.SCENARIOS + "/two.yaml", "--seed", "7", "-v");
+    var second = shell.type("run", TestTerminal.SCENARIOS + "/two.yaml", "--seed", "7", "-v");
 
     assertEquals(0, first.exitCode(), first.err());
     assertTrue(first.out().contains("becomes leader in term"), first.out());
@@ -23,13 +23,13 @@ class WorldSimulatorTest {
   }
 
   @Test
-  void theWorldsChecksAreListed() {
+  void checksOfTheSimulatorAreListed() {
     assertTrue(shell.type("list", "checks").out().contains("writable-iff-quorum"));
   }
 
   @Test
-  void anExpectationThatDoesNotComeTrueIsBroken(@TempDir Path folder) throws Exception {
-    Path file = folder.resolve("hope.yaml");
+  void unmetExpectationFailsTheRun(@TempDir Path directory) throws Exception {
+    Path file = directory.resolve("hope.yaml");
     Files.writeString(
         file,
         """
@@ -44,18 +44,18 @@ class WorldSimulatorTest {
             - {after: 6s, within: 10s, that: "leader exists"}
         """);
 
-    var said = shell.type("run", file.toString(), "--failures", folder.resolve("kept").toString());
+    var result =
+        shell.type("run", file.toString(), "--failures", directory.resolve("kept").toString());
 
-    assertEquals(1, said.exitCode(), said.err());
-    assertTrue(said.out().contains("  broken     within 10s of 6s: leader exists"), said.out());
+    assertEquals(1, result.exitCode(), result.err());
+    assertTrue(result.out().contains("  broken     within 10s of 6s: leader exists"), result.out());
     assertTrue(
-        said.out().contains("repeat with: swarmsim run " + file + " --seed 42\n"), said.out());
+        result.out().contains("repeat with: swarmsim run " + file + " --seed 42\n"), result.out());
   }
 
   @Test
-  void aDockerCommandThatDoesNotExistIsAMistakeInTheScenario(@TempDir Path folder)
-      throws Exception {
-    Path file = folder.resolve("typo.yaml");
+  void unknownDockerCommandIsAScenarioError(@TempDir Path directory) throws Exception {
+    Path file = directory.resolve("typo.yaml");
     Files.writeString(
         file,
         """
@@ -67,9 +67,9 @@ class WorldSimulatorTest {
           - {at: 5s, on: m1, docker: servcie ls}
         """);
 
-    var said = shell.type("validate", file.toString());
+    var result = shell.type("validate", file.toString());
 
-    assertEquals(3, said.exitCode());
-    assertTrue(said.err().contains("typo.yaml:6:"), said.err());
+    assertEquals(3, result.exitCode());
+    assertTrue(result.err().contains("typo.yaml:6:"), result.err());
   }
 }

@@ -10,10 +10,10 @@ final class BugCatalogue {
 
   /** By id. */
   static List<PlantedBug> all() {
-    List<PlantedBug> all = new ArrayList<>(BugsOfElections.all());
-    all.addAll(BugsOfTheLog.all());
-    all.addAll(BugsOfHosts.all());
-    all.addAll(BugsOfReads.all());
+    List<PlantedBug> all = new ArrayList<>(ElectionBugs.all());
+    all.addAll(LogBugs.all());
+    all.addAll(HostBugs.all());
+    all.addAll(ReadBugs.all());
     all.sort(Comparator.comparing(PlantedBug::id));
     return all;
   }

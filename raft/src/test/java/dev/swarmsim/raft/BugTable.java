@@ -22,7 +22,7 @@ import java.util.TreeSet;
  */
 final class BugTable {
   private static final int MASTERS = 5;
-  private static final long PATIENCE_NANOS = 20_000_000_000L;
+  private static final long TIMEOUT_NANOS = 20_000_000_000L;
 
   private final PrintStream out;
   private final int seeds;
@@ -62,34 +62,35 @@ final class BugTable {
             | bug | mutation | caught by | profile | found | median seeds | seconds | replays | example seed |
             | --- | --- | --- | --- | --- | --- | --- | --- | --- |
             """
-                .formatted(MASTERS, seeds, PATIENCE_NANOS / 1_000_000_000));
+                .formatted(MASTERS, seeds, TIMEOUT_NANOS / 1_000_000_000));
     for (PlantedBug bug : BugCatalogue.all()) {
       page.append(row(bug)).append('\n');
       out.print(bug.id() + " ");
       out.flush();
     }
-    page.append(BugsElsewhere.page());
-    page.append("\n## Also covered by a scripted test\n\n").append(Scripts.page());
+    page.append(ScriptedOnlyBugs.page());
+    page.append("\n## Also covered by a scripted test\n\n").append(ScriptedBugs.page());
     page.append("\n## Without a bug\n\n").append(control());
     return page.toString();
   }
 
   private String row(PlantedBug bug) {
-    List<Hunt.Catch> found = new ArrayList<>();
+    List<SeedSearch.Catch> found = new ArrayList<>();
     boolean replays = true;
-    long start = Hunt.cpuNanos();
+    long start = SeedSearch.cpuNanos();
     for (long master = 1; master <= MASTERS; master++) {
-      Optional<Hunt.Catch> one = Hunt.first(bug, master, seeds, PATIENCE_NANOS / MASTERS);
+      Optional<SeedSearch.Catch> one =
+          SeedSearch.first(bug, master, seeds, TIMEOUT_NANOS / MASTERS);
       one.ifPresent(found::add);
     }
     if (!found.isEmpty()) {
       known.put(bug.id(), found.getFirst().seed());
     }
-    double seconds = (Hunt.cpuNanos() - start) / 1e9 / MASTERS;
+    double seconds = (SeedSearch.cpuNanos() - start) / 1e9 / MASTERS;
     SortedSet<String> checks = new TreeSet<>();
-    for (Hunt.Catch one : found) {
+    for (SeedSearch.Catch one : found) {
       replays &=
-          Hunt.run(bug, one.seed())
+          SeedSearch.run(bug, one.seed())
               .map(again -> again.getMessage().equals(one.message()))
               .orElse(false);
       checks.add(one.property());
@@ -109,8 +110,8 @@ final class BugTable {
         found.isEmpty() ? "–" : Long.toString(found.getFirst().seed()));
   }
 
-  private static String median(List<Hunt.Catch> found) {
-    List<Integer> tries = found.stream().map(Hunt.Catch::tries).sorted().toList();
+  private static String median(List<SeedSearch.Catch> found) {
+    List<Integer> tries = found.stream().map(SeedSearch.Catch::tries).sorted().toList();
     String middle = Integer.toString(tries.get(tries.size() / 2));
     return found.size() == MASTERS ? middle : middle + " of those found";
   }
@@ -118,9 +119,9 @@ final class BugTable {
   private String control() {
     StringBuilder text =
         new StringBuilder("| profile | runs | failures | seconds |\n| --- | --- | --- | --- |\n");
-    for (Profile profile : Control.profiles()) {
-      long start = Hunt.cpuNanos();
-      int alarms = Control.alarms(profile, 0, controlSeeds, out);
+    for (Profile profile : ControlRuns.profiles()) {
+      long start = SeedSearch.cpuNanos();
+      int alarms = ControlRuns.alarms(profile, 0, controlSeeds, out);
       text.append(
           String.format(
               Locale.ROOT,
@@ -128,7 +129,7 @@ final class BugTable {
               profile.name(),
               controlSeeds,
               alarms,
-              (Hunt.cpuNanos() - start) / 1e9));
+              (SeedSearch.cpuNanos() - start) / 1e9));
     }
     return text.toString();
   }

@@ -21,42 +21,42 @@ class CheckQuorumTest {
   private static final RaftConfig CHECK_QUORUM = Harness.config(false, true);
 
   @Test
-  void aLeaderThatHearsAQuorumStays() {
-    var leader = Alone.settledLeader(CHECK_QUORUM, disk(3, 3, 1));
+  void leaderInContactWithAQuorumStays() {
+    var leader = SingleMember.settledLeader(CHECK_QUORUM, disk(3, 3, 1));
 
     for (int tick = 1; tick <= 50; tick++) {
       leader.group().pass(1);
-      leader.hear(2, leader.alive(tick));
+      leader.receive(2, leader.alive(tick));
     }
 
     assertEquals(Role.LEADER, leader.node().role());
   }
 
   @Test
-  void whateverAFollowerSaysIsASignOfLife() {
-    var leader = Alone.settledLeader(CHECK_QUORUM, disk(3, 3, 1));
+  void anyMessageFromAFollowerCountsAsContact() {
+    var leader = SingleMember.settledLeader(CHECK_QUORUM, disk(3, 3, 1));
 
     for (int i = 0; i < 5; i++) {
       leader.group().pass(9);
-      leader.hear(2, new Message.AppendRejected(4, 1, at(0, 0)));
+      leader.receive(2, new Message.AppendRejected(4, 1, at(0, 0)));
     }
 
     assertEquals(Role.LEADER, leader.node().role());
   }
 
   @Test
-  void learnersStrangersAndASingleOneOfFiveKeepNoLeaderInOffice() {
+  void learnersNonMembersAndAMinorityAreNoQuorum() {
     var configuration =
         new Configuration(
             List.of(member(1), member(2), member(3), member(4), member(5)),
             List.of(),
             List.of(member(6), member(7)));
-    var leader = Alone.settledLeader(CHECK_QUORUM, DurableState.founding(configuration));
+    var leader = SingleMember.settledLeader(CHECK_QUORUM, DurableState.founding(configuration));
 
     for (int tick = 1; tick <= 25; tick++) {
       leader.group().pass(1);
       for (int id : new int[] {2, 6, 7, 8, 9}) {
-        leader.hear(id, new HeartbeatReply(2, tick, leader.group().nowNanos()));
+        leader.receive(id, new HeartbeatReply(2, tick, leader.group().nowNanos()));
       }
     }
 
@@ -66,18 +66,18 @@ class CheckQuorumTest {
   }
 
   @Test
-  void inAJointMembershipAQuorumOfEachHalfMustBeHeard() {
+  void jointMembershipNeedsContactWithBothQuorums() {
     var joint =
         new Configuration(
             List.of(member(1), member(2), member(3)),
             List.of(member(1), member(4), member(5)),
             List.of());
-    for (int heard : new int[] {2, 4}) {
-      var leader = Alone.leader(CHECK_QUORUM, DurableState.founding(joint));
+    for (int received : new int[] {2, 4}) {
+      var leader = SingleMember.leader(CHECK_QUORUM, DurableState.founding(joint));
 
       for (int tick = 1; tick <= 25; tick++) {
         leader.group().pass(1);
-        leader.hear(heard, new HeartbeatReply(2, tick, leader.group().nowNanos()));
+        leader.receive(received, new HeartbeatReply(2, tick, leader.group().nowNanos()));
       }
 
       assertEquals(Role.FOLLOWER, leader.node().role());
@@ -85,22 +85,22 @@ class CheckQuorumTest {
   }
 
   @Test
-  void rightAfterItsStartAMemberVotesForAnybody() {
-    var member = Alone.follower(CHECK_QUORUM, disk(3, 3, 1));
+  void memberGrantsAnyVoteRightAfterItsStart() {
+    var member = SingleMember.follower(CHECK_QUORUM, disk(3, 3, 1));
 
-    member.hear(2, new VoteRequest(4, at(1, 1), false));
+    member.receive(2, new VoteRequest(4, at(1, 1), false));
 
     assertEquals(List.of(new VoteReply(4, true)), member.takeSentTo(2));
   }
 
   @Test
-  void whoHearsALeaderAnswersNoCandidateUntilETicksHavePassed() {
-    var member = Alone.follower(CHECK_QUORUM, disk(3, 3, 1));
-    member.hear(2, new Heartbeat(3, 0, 1));
+  void followerIgnoresCandidatesForAnElectionTimeoutAfterAHeartbeat() {
+    var member = SingleMember.follower(CHECK_QUORUM, disk(3, 3, 1));
+    member.receive(2, new Heartbeat(3, 0, 1));
     member.takeSent();
 
-    member.hear(3, new VoteRequest(4, at(9, 3), false));
-    member.hear(3, new PreVoteRequest(4, at(9, 3)));
+    member.receive(3, new VoteRequest(4, at(9, 3), false));
+    member.receive(3, new PreVoteRequest(4, at(9, 3)));
     assertEquals(List.of(), member.takeSent());
     assertEquals(3, member.node().term());
     // The wait may be as short; without a wake the member does not know that it is over.
@@ -122,32 +122,32 @@ class CheckQuorumTest {
   }
 
   @Test
-  void aLeaderHearsNoCandidateOfALaterTerm() {
-    var leader = Alone.settledLeader(CHECK_QUORUM, disk(3, 3, 1));
+  void leaderIgnoresCandidatesOfALaterTerm() {
+    var leader = SingleMember.settledLeader(CHECK_QUORUM, disk(3, 3, 1));
 
-    var effects = leader.hear(2, new VoteRequest(9, at(9, 8), false));
+    var effects = leader.receive(2, new VoteRequest(9, at(9, 8), false));
 
     assertEquals(List.of(), effects);
     assertEquals(Role.LEADER, leader.node().role());
   }
 
   @Test
-  void aCandidateOfAnOlderTermIsToldTheLaterOneThoughALeaderIsHeard() {
-    var member = Alone.follower(CHECK_QUORUM, disk(3, 3, 1));
-    member.hear(2, new Heartbeat(3, 0, 1));
+  void staleCandidateGetsTheCurrentTermDespiteAnActiveLeader() {
+    var member = SingleMember.follower(CHECK_QUORUM, disk(3, 3, 1));
+    member.receive(2, new Heartbeat(3, 0, 1));
     member.takeSent();
 
-    member.hear(3, new VoteRequest(2, at(9, 2), false));
+    member.receive(3, new VoteRequest(2, at(9, 2), false));
 
     assertEquals(List.of(new VoteReply(3, false)), member.takeSentTo(3));
   }
 
   @Test
-  void aMemberThatIsNoVoterAnyMoreStillFollowsAndKnowsTheLeader() {
+  void formerVoterStillFollowsTheLeader() {
     var without = Configuration.of(List.of(member(2), member(3)));
-    var removed = Alone.follower(CHECK_QUORUM, DurableState.founding(without));
+    var removed = SingleMember.follower(CHECK_QUORUM, DurableState.founding(without));
 
-    removed.hear(2, new AppendRequest(2, at(1, 1), List.of(), 1));
+    removed.receive(2, new AppendRequest(2, at(1, 1), List.of(), 1));
 
     assertEquals(Role.FOLLOWER, removed.node().role());
     assertEquals(Optional.of(new MemberId(2)), removed.node().leader());
@@ -157,16 +157,16 @@ class CheckQuorumTest {
   }
 
   @Test
-  void aFollowerWhoseTermRanAheadDeposesTheLeaderThroughItsAnswer() {
-    var leader = Alone.settledLeader(CHECK_QUORUM, disk(3, 3, 1));
-    var candidate = Alone.candidate(CHECK_QUORUM, disk(3, 8, 1));
+  void replyWithALaterTermDeposesTheLeader() {
+    var leader = SingleMember.settledLeader(CHECK_QUORUM, disk(3, 3, 1));
+    var candidate = SingleMember.candidate(CHECK_QUORUM, disk(3, 8, 1));
     candidate.takeSent();
 
-    candidate.hear(2, new Heartbeat(4, 0, 1));
-    var answer = candidate.takeSentTo(2).getFirst();
-    leader.hear(3, answer);
+    candidate.receive(2, new Heartbeat(4, 0, 1));
+    var reply = candidate.takeSentTo(2).getFirst();
+    leader.receive(3, reply);
 
-    assertEquals(new HeartbeatReply(9, 0, candidate.group().nowNanos()), answer);
+    assertEquals(new HeartbeatReply(9, 0, candidate.group().nowNanos()), reply);
     assertEquals(Role.FOLLOWER, leader.node().role());
     assertEquals(9, leader.node().term());
   }

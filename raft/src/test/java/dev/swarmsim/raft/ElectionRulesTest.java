@@ -32,11 +32,11 @@ class ElectionRulesTest {
 
   @ParameterizedTest
   @EnumSource(Role.class)
-  void whateverItsRoleAMemberVotesForABetterCandidateOfALaterTerm(Role role) {
-    var member = Alone.in(role, disk(3, 3, 1));
+  void everyRoleVotesForABetterCandidateOfALaterTerm(Role role) {
+    var member = SingleMember.in(role, disk(3, 3, 1));
     member.takeSent();
 
-    member.hear(2, new VoteRequest(9, at(9, 8), false));
+    member.receive(2, new VoteRequest(9, at(9, 8), false));
 
     assertEquals(List.of(new VoteReply(9, true)), member.takeSentTo(2));
     assertEquals(Role.FOLLOWER, member.node().role());
@@ -47,13 +47,13 @@ class ElectionRulesTest {
 
   @ParameterizedTest
   @EnumSource(Role.class)
-  void whateverItsRoleAPreVoteChangesNothing(Role role) {
-    var member = Alone.in(role, disk(3, 3, 1));
+  void preVoteChangesNothingInAnyRole(Role role) {
+    var member = SingleMember.in(role, disk(3, 3, 1));
     long term = member.node().term();
     var vote = member.node().votedFor();
     member.takeSent();
 
-    var effects = member.hear(2, new PreVoteRequest(9, at(9, 8)));
+    var effects = member.receive(2, new PreVoteRequest(9, at(9, 8)));
 
     assertEquals(List.of(new Effect.Send(new MemberId(2), new PreVoteReply(9, true), 0)), effects);
     assertEquals(role, member.node().role());
@@ -63,10 +63,10 @@ class ElectionRulesTest {
 
   @ParameterizedTest
   @EnumSource(Role.class)
-  void aLaterTermInAReplyMakesAFollowerOfNobody(Role role) {
-    var member = Alone.in(role, disk(3, 3, 1));
+  void replyWithALaterTermMakesAFollowerWithoutLeader(Role role) {
+    var member = SingleMember.in(role, disk(3, 3, 1));
 
-    member.hear(2, new VoteReply(9, false));
+    member.receive(2, new VoteReply(9, false));
 
     assertEquals(Role.FOLLOWER, member.node().role());
     assertEquals(9, member.node().term());
@@ -76,27 +76,27 @@ class ElectionRulesTest {
 
   @ParameterizedTest
   @CsvSource({"false", "true"})
-  void aSoleVoterLeadsAtOnce(boolean preVote) {
-    var alone = Alone.follower(Harness.config(preVote, true), disk(1, 3, 1));
+  void soleVoterLeadsImmediately(boolean preVote) {
+    var single = SingleMember.follower(Harness.config(preVote, true), disk(1, 3, 1));
 
-    assertEquals(Role.LEADER, alone.node().role());
-    assertEquals(4, alone.node().term());
-    assertEquals(List.of(), alone.takeSent());
+    assertEquals(Role.LEADER, single.node().role());
+    assertEquals(4, single.node().term());
+    assertEquals(List.of(), single.takeSent());
   }
 
   @Test
-  void aSoleVoterWithALearnerLeadsAtOnceAndKeepsItsOffice() {
+  void soleVoterWithALearnerLeadsImmediatelyAndStaysLeader() {
     var configuration = new Configuration(List.of(member(1)), List.of(), List.of(member(2)));
-    var alone = Alone.follower(Harness.config(true, true), diskOf(configuration));
+    var single = SingleMember.follower(Harness.config(true, true), diskOf(configuration));
 
-    alone.group().pass(50);
+    single.group().pass(50);
 
-    assertEquals(Role.LEADER, alone.node().role());
-    assertEquals(2, alone.node().commitIndex());
+    assertEquals(Role.LEADER, single.node().role());
+    assertEquals(2, single.node().commitIndex());
   }
 
   @Test
-  void theChanceToHaveRunOutOfPatienceGrowsEvenlyFromETicksOn() {
+  void timeoutProbabilityGrowsEvenlyAfterTheElectionTicks() {
     var grid = new TickGrid(Harness.PLAIN, new SplittableRandom(7), 0);
     int[] over = new int[21];
 
@@ -116,13 +116,13 @@ class ElectionRulesTest {
   }
 
   @Test
-  void aLearnerDoesNotStandOfItselfNorWhenItIsTold() {
+  void learnerNeverStartsAnElection() {
     var configuration =
         new Configuration(List.of(member(2), member(3)), List.of(), List.of(member(1)));
-    var learner = Alone.follower(Harness.PLAIN, diskOf(configuration));
+    var learner = SingleMember.follower(Harness.PLAIN, diskOf(configuration));
 
     learner.group().pass(50);
-    learner.hear(2, new TimeoutNow(1));
+    learner.receive(2, new TimeoutNow(1));
 
     assertEquals(Role.FOLLOWER, learner.node().role());
     assertEquals(1, learner.node().term());
@@ -130,7 +130,7 @@ class ElectionRulesTest {
   }
 
   @Test
-  void aLearnerThatIsMadeAVoterMayStandAndWins() {
+  void promotedLearnerCanWinAnElection() {
     var group = Harness.group(1, Harness.PLAIN);
     group.pass(0);
     group.host(1).step(new Input.Change(1, new MembershipChange.AddLearner(member(2))));
@@ -147,37 +147,37 @@ class ElectionRulesTest {
   }
 
   @Test
-  void aLearnerAnswersWhoAsksForItsVote() {
+  void learnerRepliesToVoteRequests() {
     // It may have been made a voter without knowing.
     var configuration =
         new Configuration(List.of(member(2), member(3)), List.of(), List.of(member(1)));
-    var learner = Alone.follower(Harness.PLAIN, diskOf(configuration));
+    var learner = SingleMember.follower(Harness.PLAIN, diskOf(configuration));
 
-    learner.hear(2, new PreVoteRequest(2, at(1, 1)));
-    learner.hear(2, new VoteRequest(2, at(1, 1), false));
+    learner.receive(2, new PreVoteRequest(2, at(1, 1)));
+    learner.receive(2, new VoteRequest(2, at(1, 1), false));
 
     assertEquals(List.of(new PreVoteReply(2, true), new VoteReply(2, true)), learner.takeSentTo(2));
   }
 
   @Test
-  void aStrangerThatAsksForAVoteGetsIt() {
+  void nonMemberCanGetAVote() {
     // It may have been added without this member knowing (dissertation §4.2).
-    var voter = Alone.follower(Harness.PLAIN, disk(3, 3, 1));
+    var voter = SingleMember.follower(Harness.PLAIN, disk(3, 3, 1));
 
-    voter.hear(8, new VoteRequest(4, at(9, 3), false));
+    voter.receive(8, new VoteRequest(4, at(9, 3), false));
 
     assertEquals(List.of(new VoteReply(4, true)), voter.takeSentTo(8));
   }
 
   @Test
-  void onlyVotersAreAskedAndOnlyTheirAnswersCount() {
+  void onlyVotersAreAskedAndCounted() {
     var configuration =
         new Configuration(
             List.of(member(1), member(2), member(3)), List.of(), List.of(member(4), member(5)));
-    var candidate = Alone.candidate(Harness.PLAIN, diskOf(configuration));
+    var candidate = SingleMember.candidate(Harness.PLAIN, diskOf(configuration));
 
-    for (int stranger = 4; stranger <= 9; stranger++) {
-      candidate.hear(stranger, new VoteReply(2, true));
+    for (int nonMember = 4; nonMember <= 9; nonMember++) {
+      candidate.receive(nonMember, new VoteReply(2, true));
     }
 
     assertEquals(
@@ -187,27 +187,27 @@ class ElectionRulesTest {
   }
 
   @Test
-  void theFirstAnswerOfAVoterStands() {
-    var candidate = Alone.candidate(Harness.PLAIN, disk(5, 3, 1));
+  void firstReplyOfAVoterCounts() {
+    var candidate = SingleMember.candidate(Harness.PLAIN, disk(5, 3, 1));
 
-    candidate.hear(2, new VoteReply(4, true));
-    candidate.hear(3, new VoteReply(4, false));
-    candidate.hear(3, new VoteReply(4, true));
+    candidate.receive(2, new VoteReply(4, true));
+    candidate.receive(3, new VoteReply(4, false));
+    candidate.receive(3, new VoteReply(4, true));
 
     assertEquals(Role.CANDIDATE, candidate.node().role());
   }
 
   @Test
   void votesThatComeAfterTheElectionChangeNothing() {
-    var loser = Alone.candidate(Harness.PLAIN, disk(3, 3, 1));
-    loser.hear(2, new VoteReply(4, false));
-    loser.hear(3, new VoteReply(4, false));
-    var leader = Alone.leader(Harness.PLAIN, disk(3, 3, 1));
+    var loser = SingleMember.candidate(Harness.PLAIN, disk(3, 3, 1));
+    loser.receive(2, new VoteReply(4, false));
+    loser.receive(3, new VoteReply(4, false));
+    var leader = SingleMember.leader(Harness.PLAIN, disk(3, 3, 1));
     leader.takeSent();
 
-    loser.hear(3, new VoteReply(4, true));
-    loser.hear(2, new VoteReply(4, true));
-    leader.hear(3, new VoteReply(4, false));
+    loser.receive(3, new VoteReply(4, true));
+    loser.receive(2, new VoteReply(4, true));
+    leader.receive(3, new VoteReply(4, false));
 
     assertEquals(Role.FOLLOWER, loser.node().role());
     assertEquals(Role.LEADER, leader.node().role());
@@ -215,7 +215,7 @@ class ElectionRulesTest {
   }
 
   @Test
-  void anIsolatedCandidateOfALowTermComesBackAsAFollower() {
+  void isolatedCandidateOfALowTermComesBackAsAFollower() {
     for (boolean byHeartbeat : new boolean[] {false, true}) {
       var trio = Harness.group(3, Harness.PLAIN).campaign(1);
       trio.cutOff(3);
@@ -240,22 +240,22 @@ class ElectionRulesTest {
   }
 
   @Test
-  void toldToStandALeaderGoesOn() {
-    var leader = Alone.leader(Harness.PLAIN, disk(3, 3, 1));
+  void leaderIgnoresTimeoutNow() {
+    var leader = SingleMember.leader(Harness.PLAIN, disk(3, 3, 1));
     leader.takeSent();
 
-    var effects = leader.hear(2, new TimeoutNow(4));
+    var effects = leader.receive(2, new TimeoutNow(4));
 
     assertEquals(List.of(), effects);
     assertEquals(Role.LEADER, leader.node().role());
   }
 
   @Test
-  void aMemberWithASnapshotToTakeOverFirstDoesNotStand() {
-    var member = Alone.follower(Harness.PLAIN, disk(3, 3, 1));
+  void memberWithAPendingSnapshotStartsNoElection() {
+    var member = SingleMember.follower(Harness.PLAIN, disk(3, 3, 1));
     member.host().holdWrites();
     var snapshot = new Snapshot(at(9, 3), Harness.configuration(3), bytes("state"));
-    member.hear(
+    member.receive(
         2,
         new Message.SnapshotChunk(
             3,
@@ -267,34 +267,35 @@ class ElectionRulesTest {
             snapshot.checksum()));
 
     member.group().pass(25);
-    member.hear(2, new TimeoutNow(3));
+    member.receive(2, new TimeoutNow(3));
     assertEquals(Role.FOLLOWER, member.node().role());
     member.host().finishWrites();
-    member.hear(2, new TimeoutNow(3));
+    member.receive(2, new TimeoutNow(3));
 
     assertEquals(Role.CANDIDATE, member.node().role());
   }
 
   @Test
-  void whoIsRemovedOrWasNeverThereDoesNotStand() {
-    var removed = Alone.follower(Harness.PLAIN, diskOf(Harness.configuration(3)));
+  void removedOrUnknownMemberStartsNoElection() {
+    var removed = SingleMember.follower(Harness.PLAIN, diskOf(Harness.configuration(3)));
     var without = Configuration.of(List.of(member(2), member(3)));
-    removed.hear(
+    removed.receive(
         2,
         new Message.AppendRequest(
             1, at(1, 1), List.of(new Entry(2, 1, new Entry.Membership(without))), 2));
 
     removed.group().pass(50);
-    removed.hear(2, new TimeoutNow(1));
+    removed.receive(2, new TimeoutNow(1));
 
     assertEquals(Role.FOLLOWER, removed.node().role());
     assertEquals(1, removed.node().term());
   }
 
   @Test
-  void eachRankWaitsForAllBeforeIt() {
+  void eachRankWaitsForAllHigherRanks() {
     for (int rank = 0; rank <= 3; rank++) {
-      var member = Alone.follower(Harness.PLAIN.but().electionRank(rank).build(), disk(3, 3, 1));
+      var member =
+          SingleMember.follower(Harness.PLAIN.but().electionRank(rank).build(), disk(3, 3, 1));
 
       long ticks = Math.ceilDiv(member.node().deadlineNanos() - member.group().nowNanos(), TICK);
 
@@ -303,8 +304,8 @@ class ElectionRulesTest {
   }
 
   @Test
-  void whenTimeStandsStillNothingHappensTwice() {
-    var member = Alone.follower(Harness.PLAIN, disk(3, 3, 1));
+  void repeatedWakeAtTheSameTimeHasNoEffect() {
+    var member = SingleMember.follower(Harness.PLAIN, disk(3, 3, 1));
     member.group().campaign(1);
     member.takeSent();
 
@@ -317,7 +318,7 @@ class ElectionRulesTest {
   }
 
   @Test
-  void aWakeThatComesVeryLateCountsAsOne() {
+  void veryLateWakeCountsAsOne() {
     var trio = new Harness(Harness.PLAIN);
     trio.start(1, disk(3, 3, 1));
     trio.pass(19);

@@ -23,7 +23,7 @@ class ElectionTest {
   private final Harness group = new Harness(Harness.PLAIN);
 
   @Test
-  void afterSilenceAFollowerStandsInTheNextTermAndAsksEachOtherOnce() {
+  void followerStartsAnElectionInTheNextTermAfterATimeout() {
     group.start(1, disk(3, 3, 1, 2));
 
     group.pass(0);
@@ -40,7 +40,7 @@ class ElectionTest {
   }
 
   @Test
-  void everyWaitFromETo2EMinus1TicksOccursAndNoOther() {
+  void electionTimeoutsCoverOneToTwoTimesTheBase() {
     Set<Long> waits = new TreeSet<>();
     var grid = new TickGrid(Harness.PLAIN, new SplittableRandom(1), 0);
 
@@ -53,7 +53,7 @@ class ElectionTest {
   }
 
   @Test
-  void oneVoteATermFirstComeFirstServed() {
+  void firstCandidateOfATermGetsTheOnlyVote() {
     var voter = group.start(1, disk(3, 3, 1));
 
     voter.receive(2, new VoteRequest(4, at(1, 1), false));
@@ -64,7 +64,7 @@ class ElectionTest {
   }
 
   @Test
-  void theVoteIsRememberedOverARestart() {
+  void voteSurvivesARestart() {
     var voter = group.start(1, disk(3, 3, 1));
     voter.receive(2, new VoteRequest(4, at(1, 1), false));
 
@@ -74,7 +74,7 @@ class ElectionTest {
   }
 
   @Test
-  void aCandidateWithAnOlderOrShorterLogGetsNoVote() {
+  void candidateWithAnOlderOrShorterLogGetsNoVote() {
     var voter = group.start(1, disk(3, 3, 1, 3, 3));
 
     voter.receive(2, new VoteRequest(4, at(9, 2), false));
@@ -87,7 +87,7 @@ class ElectionTest {
   }
 
   @Test
-  void onlyAGrantedVoteMakesTheVoterWaitAnew() {
+  void onlyAGrantedVoteResetsTheElectionTimer() {
     var voter = group.start(1, disk(3, 3, 1, 3));
     voter.step(new Input.Woken());
     long before = voter.node().deadlineNanos();
@@ -99,7 +99,7 @@ class ElectionTest {
   }
 
   @Test
-  void aRepeatedVoteCountsOnce() {
+  void repeatedVoteCountsOnce() {
     var candidate = group.start(1, disk(5, 3, 1));
     group.campaign(1);
 
@@ -112,7 +112,7 @@ class ElectionTest {
   }
 
   @Test
-  void aVoteOfAnOlderTermDoesNotCount() {
+  void voteOfAnOlderTermDoesNotCount() {
     var candidate = group.start(1, disk(3, 3, 1));
     group.campaign(1).campaign(1);
 
@@ -123,7 +123,7 @@ class ElectionTest {
   }
 
   @Test
-  void aCandidateFollowsALeaderOfItsOwnTerm() {
+  void candidateFollowsALeaderOfItsOwnTerm() {
     var candidate = group.start(1, disk(3, 3, 1));
     group.campaign(1);
 
@@ -135,7 +135,7 @@ class ElectionTest {
   }
 
   @Test
-  void aLeaderFollowsALaterTermItHearsOfInAReply() {
+  void leaderStepsDownOnAReplyWithALaterTerm() {
     var trio = Harness.group(3, Harness.PLAIN).campaign(1);
 
     trio.host(1).receive(2, new Message.HeartbeatReply(9, 1, 0));
@@ -157,7 +157,7 @@ class ElectionTest {
   }
 
   @Test
-  void withPreVoteAMemberAloneRaisesNoTerm() {
+  void isolatedMemberKeepsItsTermWithPreVote() {
     var trio = Harness.group(3, PRE_VOTE).campaign(1);
     trio.cutOff(3);
 
@@ -172,7 +172,7 @@ class ElectionTest {
   }
 
   @Test
-  void aPreVoteChangesNothingForTheVoter() {
+  void preVoteChangesNothingForTheVoter() {
     var voter = group.start(1, disk(3, 3, 1));
 
     voter.receive(2, new Message.PreVoteRequest(4, at(1, 1)));
@@ -183,7 +183,7 @@ class ElectionTest {
   }
 
   @Test
-  void aLeaderThatHearsNoQuorumStepsDown() {
+  void leaderWithoutQuorumContactStepsDown() {
     var trio = Harness.group(3, CHECK_QUORUM).campaign(1);
     trio.cutOff(1);
 
@@ -194,7 +194,7 @@ class ElectionTest {
   }
 
   @Test
-  void whoHearsALeaderIgnoresVoteRequestsUnlessTheLeaderAskedForThem() {
+  void followerWithALeaderIgnoresVoteRequestsExceptForTransfers() {
     var trio = Harness.group(3, CHECK_QUORUM).campaign(1);
 
     trio.host(2).receive(3, new VoteRequest(9, at(9, 9), false));
@@ -206,7 +206,7 @@ class ElectionTest {
   }
 
   @Test
-  void aMemberWhoseTermRanAheadComesBackByDeposingTheLeader() {
+  void memberWithALaterTermRejoinsByDeposingTheLeader() {
     var trio = Harness.group(3, CHECK_QUORUM).campaign(1);
     trio.cutOff(3);
     trio.pass(100);
@@ -222,18 +222,18 @@ class ElectionTest {
   }
 
   @Test
-  void whoIsNoVoterNeverStands() {
-    var stranger = group.start(7, DurableState.EMPTY);
+  void nonVoterNeverStartsAnElection() {
+    var nonMember = group.start(7, DurableState.EMPTY);
 
     group.pass(100);
-    stranger.receive(1, new Message.TimeoutNow(0));
+    nonMember.receive(1, new Message.TimeoutNow(0));
 
-    assertEquals(Role.FOLLOWER, stranger.node().role());
+    assertEquals(Role.FOLLOWER, nonMember.node().role());
     assertEquals(List.of(), group.sent());
   }
 
   @Test
-  void aLateWakeDoesNothing() {
+  void lateWakeDoesNothing() {
     var trio = Harness.group(3, Harness.PLAIN).campaign(1);
 
     var effects = trio.host(2).step(new Input.Woken());
@@ -242,17 +242,17 @@ class ElectionTest {
   }
 
   @Test
-  void everyChangeOfRoleTermOrLeaderIsTold() {
+  void everyChangeOfRoleTermOrLeaderIsPublished() {
     var trio = Harness.group(3, Harness.PLAIN).campaign(1);
     var follower = trio.host(2);
 
-    var told =
+    var changes =
         follower.takeEffects().stream().filter(Effect.RoleChanged.class::isInstance).toList();
 
     assertEquals(
         List.of(
             new Effect.RoleChanged(Role.FOLLOWER, 2, Optional.empty()),
             new Effect.RoleChanged(Role.FOLLOWER, 2, Optional.of(new MemberId(1)))),
-        told);
+        changes);
   }
 }

@@ -17,7 +17,7 @@ class EtcdRulesTest {
   }
 
   @Test
-  void theLibraryDefaultsToThePaper() {
+  void libraryDefaultsToThePaper() {
     assertEquals(ElectionRules.PAPER, RaftConfig.local().electionRules());
     assertEquals(ElectionRules.PAPER, RaftConfig.docker().electionRules());
   }
@@ -25,10 +25,10 @@ class EtcdRulesTest {
   @ParameterizedTest
   @EnumSource(ElectionRules.class)
   void onlyEtcdLetsRejectedCandidatesPostponeAnElection(ElectionRules rules) {
-    var member = Alone.follower(config(rules), disk(3, 3, 1));
+    var member = SingleMember.follower(config(rules), disk(3, 3, 1));
     for (int round = 1; round <= 40; round++) {
       member.group().pass(1);
-      member.hear(2, new Message.VoteRequest(10L * round, at(0, 0), false));
+      member.receive(2, new Message.VoteRequest(10L * round, at(0, 0), false));
     }
 
     assertEquals(
@@ -38,32 +38,33 @@ class EtcdRulesTest {
 
   @ParameterizedTest
   @EnumSource(ElectionRules.class)
-  void onlyThePaperAnswersAStaleCandidate(ElectionRules rules) {
-    var member = Alone.follower(config(rules), disk(3, 3, 1));
+  void onlyThePaperRepliesToAStaleCandidate(ElectionRules rules) {
+    var member = SingleMember.follower(config(rules), disk(3, 3, 1));
 
     assertEquals(
         rules == ElectionRules.ETCD,
-        member.hear(2, new Message.VoteRequest(2, at(9, 2), false)).isEmpty());
+        member.receive(2, new Message.VoteRequest(2, at(9, 2), false)).isEmpty());
   }
 
   @ParameterizedTest
   @EnumSource(ElectionRules.class)
-  void etcdAnswersAStaleLeaderOnlyWithCheckQuorum(ElectionRules rules) {
+  void etcdRepliesToAStaleLeaderOnlyWithCheckQuorum(ElectionRules rules) {
     var stale = new Message.Heartbeat(2, 0, 1);
-    var plain = Alone.follower(config(rules), disk(3, 3, 1));
-    var checking = Alone.follower(config(rules).but().checkQuorum(true).build(), disk(3, 3, 1));
+    var plain = SingleMember.follower(config(rules), disk(3, 3, 1));
+    var checking =
+        SingleMember.follower(config(rules).but().checkQuorum(true).build(), disk(3, 3, 1));
 
-    assertEquals(rules == ElectionRules.ETCD, plain.hear(2, stale).isEmpty());
-    assertEquals(1, checking.hear(2, stale).size());
+    assertEquals(rules == ElectionRules.ETCD, plain.receive(2, stale).isEmpty());
+    assertEquals(1, checking.receive(2, stale).size());
   }
 
   @ParameterizedTest
   @EnumSource(ElectionRules.class)
   void onlyThePaperDrawsATimeoutPerHeartbeat(ElectionRules rules) {
-    var member = Alone.follower(config(rules), disk(3, 3, 1));
+    var member = SingleMember.follower(config(rules), disk(3, 3, 1));
     var deadlines = new TreeSet<Long>();
     for (int round = 1; round <= 20; round++) {
-      member.hear(2, new Message.Heartbeat(3, 0, round));
+      member.receive(2, new Message.Heartbeat(3, 0, round));
       deadlines.add(member.node().deadlineNanos());
     }
 
@@ -73,7 +74,7 @@ class EtcdRulesTest {
   @ParameterizedTest
   @EnumSource(ElectionRules.class)
   void onlyThePaperSendsEntriesBeforeTheyAreSaved(ElectionRules rules) {
-    var leader = Alone.settledLeader(config(rules), disk(3, 3, 1));
+    var leader = SingleMember.settledLeader(config(rules), disk(3, 3, 1));
 
     List<Boolean> waits =
         leader.propose(1, "x").stream()

@@ -105,9 +105,9 @@ final class Faults {
   }
 
   private void transfer() {
-    MemberId heir = group.any().id();
+    MemberId target = group.any().id();
     for (SimMember leader : group.leaders()) {
-      leader.step(new Input.TransferLeadership(group.nextRequest(), heir));
+      leader.step(new Input.TransferLeadership(group.nextRequest(), target));
     }
   }
 

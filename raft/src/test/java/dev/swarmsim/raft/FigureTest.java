@@ -33,7 +33,7 @@ class FigureTest {
   }
 
   @Test
-  void anOldTermsEntryIsNotCommittedByCounting() {
+  void oldTermsEntryIsNotCommittedByCounting() {
     var group = figure8(new SafetyRules());
 
     for (int id = 2; id <= 3; id++) {

@@ -14,19 +14,19 @@ import org.junit.jupiter.api.Test;
 
 /** How much may be under way to one follower, and wait for its quorum. */
 class FlowControlTest {
-  private static Alone leader(int appends, long bytes) {
+  private static SingleMember leader(int appends, long bytes) {
     var config = Harness.PLAIN.but().maxInflight(appends).maxInflightBytes(bytes).build();
-    return Alone.settledLeader(config, disk(2, 3, 1));
+    return SingleMember.settledLeader(config, disk(2, 3, 1));
   }
 
-  private static void propose(Alone leader, int times) {
+  private static void propose(SingleMember leader, int times) {
     for (int i = 0; i < times; i++) {
       leader.propose(i, "four");
     }
   }
 
   @Test
-  void aFullWindowSendsNothing() {
+  void fullWindowSendsNothing() {
     var leader = leader(3, Long.MAX_VALUE);
     propose(leader, 3);
     leader.takeSent();
@@ -38,12 +38,12 @@ class FlowControlTest {
   }
 
   @Test
-  void anAcceptanceMovesTheWindowByAllItCovers() {
+  void acceptanceAdvancesTheWindowByAllItCovers() {
     var leader = leader(3, Long.MAX_VALUE);
     propose(leader, 3);
     leader.takeSent();
 
-    leader.hear(2, leader.accepted(4));
+    leader.receive(2, leader.accepted(4));
     assertEquals(1, leader.status(2).unanswered());
     propose(leader, 3);
 
@@ -51,60 +51,60 @@ class FlowControlTest {
   }
 
   @Test
-  void aLateAcceptanceMovesNoWindow() {
+  void lateAcceptanceMovesNoWindow() {
     var leader = leader(3, Long.MAX_VALUE);
     propose(leader, 3);
-    leader.hear(2, leader.accepted(3));
+    leader.receive(2, leader.accepted(3));
     propose(leader, 1);
     leader.takeSent();
 
-    leader.hear(2, leader.accepted(3));
-    leader.hear(2, leader.accepted(2));
+    leader.receive(2, leader.accepted(3));
+    leader.receive(2, leader.accepted(2));
     propose(leader, 1);
 
     assertEquals(List.of(), leader.takeAppendsTo(2));
   }
 
   @Test
-  void aFullWindowLetsOneEmptyAppendThroughForEachHeartbeatAnswer() {
+  void fullWindowAllowsOneEmptyAppendPerHeartbeatReply() {
     var leader = leader(2, Long.MAX_VALUE);
     propose(leader, 4);
     leader.takeSent();
 
     for (int round = 1; round <= 3; round++) {
-      leader.hear(2, leader.alive(0));
+      leader.receive(2, leader.alive(0));
       var appends = leader.takeAppendsTo(2);
       assertEquals(1, appends.size());
       assertEquals(List.of(), appends.getFirst().entries());
       assertEquals(at(4, 4), appends.getFirst().previous());
     }
     // Had the two been lost, this would show it, and the leader would begin again behind the match.
-    leader.hear(2, new AppendRejected(4, 4, at(2, 4)));
+    leader.receive(2, new AppendRejected(4, 4, at(2, 4)));
     assertEquals(at(2, 4), leader.takeAppendsTo(2).getFirst().previous());
   }
 
   @Test
-  void aRefusalHalvesTheWindowAndEachAnswerWidensItByOne() {
+  void rejectionHalvesTheWindowAndEachReplyWidensItByOne() {
     var leader = leader(8, Long.MAX_VALUE);
     propose(leader, 8);
-    leader.hear(2, new AppendRejected(4, 6, at(2, 4)));
-    leader.hear(2, leader.accepted(10));
+    leader.receive(2, new AppendRejected(4, 6, at(2, 4)));
+    leader.receive(2, leader.accepted(10));
 
     propose(leader, 8);
     assertEquals(4, leader.status(2).unanswered());
 
-    leader.hear(2, leader.accepted(14));
+    leader.receive(2, leader.accepted(14));
     propose(leader, 8);
     assertEquals(8, leader.status(2).unanswered());
   }
 
   @Test
-  void aWindowOfOneSendsTheNextWhenTheLastIsAnswered() {
+  void windowOfOneSendsTheNextAppendAfterTheReply() {
     var leader = leader(1, Long.MAX_VALUE);
     propose(leader, 3);
 
     assertEquals(1, leader.takeAppendsTo(2).size());
-    leader.hear(2, leader.accepted(3));
+    leader.receive(2, leader.accepted(3));
 
     var next = leader.takeAppendsTo(2);
     assertEquals(1, next.size());
@@ -113,23 +113,23 @@ class FlowControlTest {
   }
 
   @Test
-  void bytesCloseTheWindowTooAndTheAppendThatReachesTheLimitStillGoes() {
+  void byteLimitClosesTheWindowAfterTheAppendThatReachesIt() {
     var leader = leader(100, 6);
 
     propose(leader, 5);
 
     assertEquals(2, leader.takeAppendsTo(2).size());
-    leader.hear(2, leader.accepted(3));
+    leader.receive(2, leader.accepted(3));
     assertEquals(1, leader.takeAppendsTo(2).size());
   }
 
   @Test
-  void aWindowOfOneByteStillMakesProgress() {
+  void windowOfOneByteStillMakesProgress() {
     var leader = leader(100, 1);
 
     for (int index = 3; index <= 10; index++) {
       propose(leader, 1);
-      leader.hear(2, leader.accepted(index));
+      leader.receive(2, leader.accepted(index));
     }
 
     assertEquals(10, leader.node().commitIndex());
@@ -137,24 +137,24 @@ class FlowControlTest {
   }
 
   @Test
-  void emptyCommandsAreCommandsLikeOthers() {
+  void emptyCommandsCountLikeOtherCommands() {
     var leader = leader(2, 1);
 
     leader.propose(1, "");
     leader.propose(2, "");
-    leader.hear(2, leader.accepted(4));
+    leader.receive(2, leader.accepted(4));
 
     assertEquals(4, leader.node().commitIndex());
   }
 
   @Test
-  void aLimitOfZeroUncommittedBytesLetsOneProposalThroughAtATime() {
+  void limitOfZeroUncommittedBytesLetsOneProposalThroughAtATime() {
     var config = Harness.PLAIN.but().maxUncommittedBytes(0).build();
-    var leader = Alone.settledLeader(config, disk(2, 3, 1));
+    var leader = SingleMember.settledLeader(config, disk(2, 3, 1));
 
     var first = leader.propose(1, "a");
     var second = leader.propose(2, "b");
-    leader.hear(2, leader.accepted(3));
+    leader.receive(2, leader.accepted(3));
     var third = leader.propose(3, "c");
 
     assertTrue(first.contains(new Effect.Accepted(1, at(3, 4))));
@@ -163,20 +163,20 @@ class FlowControlTest {
   }
 
   @Test
-  void aNewLeaderCountsWhatItsPredecessorsLeftUncommitted() {
+  void newLeaderCountsWhatItsPredecessorsLeftUncommitted() {
     // Two commands of 9 bytes, «of term 3», wait already.
     var config = Harness.PLAIN.but().maxUncommittedBytes(20).build();
-    var leader = Alone.leader(config, disk(2, 3, 1, 3, 3));
+    var leader = SingleMember.leader(config, disk(2, 3, 1, 3, 3));
 
     assertEquals(
         List.of(new Effect.Refused(1, Refusal.TOO_MANY_UNCOMMITTED)), leader.propose(1, "four"));
-    leader.hear(2, leader.accepted(4));
+    leader.receive(2, leader.accepted(4));
 
     assertTrue(leader.propose(2, "four").contains(new Effect.Accepted(2, at(5, 4))));
   }
 
   @Test
-  void aCommandOfTheLimitIsTakenAndOneByteMoreIsNot() {
+  void commandAtTheSizeLimitIsAcceptedAndALargerOneIsNot() {
     var leader = leader(100, Long.MAX_VALUE);
     String limit = "x".repeat(RaftNode.MAX_COMMAND_BYTES);
 
@@ -185,16 +185,16 @@ class FlowControlTest {
   }
 
   @Test
-  void noCommandsGetNoAnswer() {
+  void emptyProposalListHasNoEffect() {
     var leader = leader(100, Long.MAX_VALUE);
-    var follower = Alone.follower(Harness.PLAIN, disk(2, 3, 1));
+    var follower = SingleMember.follower(Harness.PLAIN, disk(2, 3, 1));
 
     assertEquals(List.of(), leader.host().step(new Input.Propose(1, List.of())));
     assertEquals(List.of(), follower.host().step(new Input.Propose(1, List.of())));
   }
 
   @Test
-  void theWindowTurnsRoundAndGrows() {
+  void windowWrapsAroundAndGrows() {
     var window = new InflightWindow(40, Long.MAX_VALUE);
     for (int i = 1; i <= 10; i++) {
       window.sent(i, 1);
@@ -214,7 +214,7 @@ class FlowControlTest {
   }
 
   @Test
-  void theWindowCountsBytesUntilTheyAreAnswered() {
+  void windowCountsBytesUntilTheyAreAcknowledged() {
     var window = new InflightWindow(10, 100);
 
     window.sent(1, 60);

@@ -19,7 +19,7 @@ class FollowerTest {
   }
 
   @Test
-  void entriesAttachOnlyWhereTheTermsAgree() {
+  void entriesAreAppendedOnlyWhereTheTermsMatch() {
     var follower = group.start(1, disk(3, 3, 1, 2, 3));
 
     follower.receive(2, new AppendRequest(4, at(3, 2), List.of(), 0));
@@ -31,7 +31,7 @@ class FollowerTest {
   }
 
   @Test
-  void whatContradictsTheLeaderGoesWithAllBehindIt() {
+  void conflictingEntryIsTruncatedWithAllLaterOnes() {
     var follower = group.start(1, disk(3, 3, 1, 2, 2, 2));
 
     follower.receive(2, new AppendRequest(4, at(2, 2), List.of(entry(3, 4)), 0));
@@ -42,7 +42,7 @@ class FollowerTest {
   }
 
   @Test
-  void anOlderShorterAppendTruncatesNothing() {
+  void olderShorterAppendTruncatesNothing() {
     var follower = group.start(1, disk(3, 3, 1));
     follower.receive(2, new AppendRequest(4, at(1, 1), List.of(entry(2, 4), entry(3, 4)), 1));
 
@@ -99,7 +99,7 @@ class FollowerTest {
   }
 
   @Test
-  void aCallBelowTheCommitIsAnsweredWithTheCommit() {
+  void appendBelowTheCommitIndexGetsTheCommitIndex() {
     var follower = group.start(1, disk(3, 3, 1, 2, 2));
     follower.receive(2, new AppendRequest(4, at(3, 2), List.of(), 3));
 
@@ -109,7 +109,7 @@ class FollowerTest {
   }
 
   @Test
-  void itAppliesExactlyWhatIsCommittedInOrder() {
+  void followerAppliesExactlyTheCommittedEntriesInOrder() {
     var follower = group.start(1, disk(3, 3, 1));
 
     follower.receive(
@@ -120,7 +120,7 @@ class FollowerTest {
   }
 
   @Test
-  void aMessageOfAnOlderTermIsNotActedUponButAnswered() {
+  void messageOfAnOlderTermOnlyGetsAReply() {
     var follower = group.start(1, disk(3, 5, 1));
 
     follower.receive(2, new AppendRequest(4, at(1, 1), List.of(entry(2, 4)), 2));

@@ -14,13 +14,13 @@ class FoundBySimulationTest {
    */
   @ParameterizedTest
   @ValueSource(longs = {96, 114, 202, 237, 243})
-  void oneWhoseRemovalIsNotCommittedStillStands(long seed) {
-    assertDoesNotThrow(() -> new SimGroup(seed, Profile.churn(), Plant.NONE).run());
+  void memberWithAnUncommittedRemovalStillStartsElections(long seed) {
+    assertDoesNotThrow(() -> new SimGroup(seed, Profile.churn(), RuleOverrides.NONE).run());
   }
 
   /** The reply to a heartbeat from a leader's earlier term confirmed a read in its later term. */
   @Test
   void reelectedLeaderServesNoStaleRead() {
-    assertDoesNotThrow(() -> new SimGroup(34, Profile.lateReads(), Plant.NONE).run());
+    assertDoesNotThrow(() -> new SimGroup(34, Profile.lateReads(), RuleOverrides.NONE).run());
   }
 }

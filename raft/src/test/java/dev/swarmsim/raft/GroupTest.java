@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class GroupTest {
   @Test
-  void aSoleVoterLeadsAtOnceAndCommits() {
+  void soleVoterLeadsImmediatelyAndCommits() {
     var group = Harness.group(1, Harness.PLAIN);
 
     group.pass(0);
@@ -21,7 +21,7 @@ class GroupTest {
   }
 
   @Test
-  void threeMembersElectOneAndCommitWhatItTakes() {
+  void threeMembersElectALeaderAndCommitItsProposals() {
     var group = Harness.group(3, Harness.PLAIN);
 
     group.pass(25);
@@ -35,7 +35,7 @@ class GroupTest {
   }
 
   @Test
-  void twoMembersStopWhenOneIsGoneAndGoOnWhenItIsBack() {
+  void twoMembersStopWhenOneFailsAndResumeWhenItReturns() {
     var group = Harness.group(2, Harness.config(false, true)).campaign(1);
     group.cutOff(2);
 

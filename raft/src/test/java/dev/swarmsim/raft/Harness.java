@@ -57,9 +57,9 @@ final class Harness {
   /** A new group of so many voters, numbered from 1. */
   static Harness group(int voters, RaftConfig config) {
     Harness harness = new Harness(config);
-    DurableState founding = DurableState.founding(configuration(voters));
+    DurableState initialState = DurableState.founding(configuration(voters));
     for (int id = 1; id <= voters; id++) {
-      harness.start(id, founding);
+      harness.start(id, initialState);
     }
     return harness;
   }

@@ -99,7 +99,7 @@ final class Host {
       case Effect.Apply(List<Entry> entries) -> applied.addAll(entries);
       case Effect.Restore restore -> applied.clear();
       case Effect.Accepted accepted -> {}
-      case Effect.Refused refused -> {}
+      case Effect.Refused rejected -> {}
       case Effect.RoleChanged changed -> {}
       case Effect.MembershipChanged changed -> {}
       case Effect.ReadReady ready -> {}

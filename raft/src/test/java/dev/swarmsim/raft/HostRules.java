@@ -40,7 +40,7 @@ class HostRules {
   }
 
   /** A client is answered when its command is applied. */
-  boolean answersWhenAppended() {
+  boolean completesWhenAppended() {
     return false;
   }
 
@@ -50,7 +50,7 @@ class HostRules {
   }
 
   /** A place in the log is an index and a term. */
-  boolean looksAtTermOfAnswer() {
+  boolean checksTermOfResult() {
     return true;
   }
 

@@ -24,7 +24,7 @@ class JointMembershipTest {
   private static final RaftConfig UNGUARDED = Harness.PLAIN.but().guardRemovals(false).build();
   private static final List<Effect> PENDING = List.of(new Refused(9, Refusal.CHANGE_PENDING));
 
-  private final Alone leader = Alone.settledLeader(UNGUARDED, disk(3, 3, 1));
+  private final SingleMember leader = SingleMember.settledLeader(UNGUARDED, disk(3, 3, 1));
 
   private static Remove remove(int id) {
     return new Remove(new MemberId(id));
@@ -35,7 +35,7 @@ class JointMembershipTest {
   }
 
   @Test
-  void aNewAddressDuringAJointMembershipIsTheOneThatCounts() {
+  void newAddressDuringAJointMembershipIsUsed() {
     var moved = new Member(new MemberId(2), "elsewhere:7", "");
 
     leader.change(
@@ -49,11 +49,11 @@ class JointMembershipTest {
   }
 
   @Test
-  void whileJointOnlyLeavingIsTakenAndOnlyOnceItIsCommitted() {
+  void jointMembershipAcceptsOnlyLeavingAndOnlyAfterItsCommit() {
     leader.change(new Together(List.of(new AddVoter(member(4))), Transition.EXPLICIT));
     assertEquals(PENDING, leader.change(new LeaveJoint()));
-    leader.hear(2, leader.accepted(3));
-    leader.hear(3, leader.accepted(3));
+    leader.receive(2, leader.accepted(3));
+    leader.receive(3, leader.accepted(3));
     assertEquals(3, leader.node().commitIndex());
 
     assertEquals(PENDING, leader.change(new AddVoter(member(5))));
@@ -65,12 +65,12 @@ class JointMembershipTest {
   }
 
   @Test
-  void aChangeIsAcceptedWithTheEntryThatLeavesItsJointMembership() {
+  void changeIsAcceptedWithTheEntryThatLeavesItsJointMembership() {
     var twoMore = List.<Single>of(new AddVoter(member(4)), new AddVoter(member(5)));
 
     var entering = leader.change(new Together(twoMore, Transition.AUTOMATIC));
-    leader.hear(2, leader.accepted(3));
-    var leaving = leader.hear(3, leader.accepted(3));
+    leader.receive(2, leader.accepted(3));
+    var leaving = leader.receive(3, leader.accepted(3));
 
     assertEquals(List.of(), accepted(entering));
     assertEquals(List.of(new Effect.Accepted(9, at(4, 4))), accepted(leaving));
@@ -81,7 +81,7 @@ class JointMembershipTest {
   }
 
   @Test
-  void aJointMembershipNeedsAQuorumOfEachHalfToBeLeft() {
+  void jointMembershipNeedsAQuorumOfEachHalfToBeLeft() {
     leader.change(
         new Together(
             List.of(remove(2), remove(3), new AddVoter(member(4)), new AddVoter(member(5))),
@@ -95,21 +95,21 @@ class JointMembershipTest {
             true),
         leader.node().configuration());
 
-    leader.hear(2, leader.accepted(3));
-    leader.hear(3, leader.accepted(3));
+    leader.receive(2, leader.accepted(3));
+    leader.receive(3, leader.accepted(3));
     assertEquals(2, leader.node().commitIndex());
-    leader.hear(4, leader.accepted(3));
+    leader.receive(4, leader.accepted(3));
 
     assertEquals(3, leader.node().commitIndex());
     assertEquals(voters(1, 4, 5), leader.node().configuration());
-    leader.hear(2, leader.accepted(4));
+    leader.receive(2, leader.accepted(4));
     assertEquals(3, leader.node().commitIndex(), "the old half counts no more");
-    leader.hear(5, leader.accepted(4));
+    leader.receive(5, leader.accepted(4));
     assertEquals(4, leader.node().commitIndex());
   }
 
   @Test
-  void whoLosesItsVoteInAJointMembershipVotesUntilItIsLeftAndListensAfterwards() {
+  void demotedVoterVotesUntilTheJointMembershipIsLeft() {
     leader.change(
         new Together(
             List.of(new AddLearner(member(3)), new AddVoter(member(4))), Transition.AUTOMATIC));
@@ -118,9 +118,9 @@ class JointMembershipTest {
     assertTrue(joint.votes(new MemberId(3)));
     assertEquals(List.of(member(3)), joint.demoted());
     assertEquals(List.of(), joint.learners());
-    leader.hear(2, leader.accepted(3));
-    leader.hear(4, leader.accepted(3));
-    leader.hear(3, leader.accepted(3));
+    leader.receive(2, leader.accepted(3));
+    leader.receive(4, leader.accepted(3));
+    leader.receive(3, leader.accepted(3));
 
     assertEquals(
         new Configuration(List.of(member(1), member(2), member(4)), List.of(), List.of(member(3))),
@@ -128,17 +128,17 @@ class JointMembershipTest {
   }
 
   @Test
-  void aProposalInAJointMembershipLeavesItOnce() {
+  void proposalInAJointMembershipLeavesItOnce() {
     leader.change(
         new Together(
             List.of(new AddVoter(member(4)), new AddVoter(member(5))), Transition.AUTOMATIC));
     leader.propose(1, "a");
     leader.propose(2, "b");
     for (int id = 2; id <= 5; id++) {
-      leader.hear(id, leader.accepted(5));
+      leader.receive(id, leader.accepted(5));
     }
     for (int id = 2; id <= 5; id++) {
-      leader.hear(id, leader.accepted(6));
+      leader.receive(id, leader.accepted(6));
     }
 
     assertEquals(6, leader.node().log().lastIndex());

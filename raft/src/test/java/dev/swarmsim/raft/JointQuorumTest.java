@@ -106,7 +106,7 @@ class JointQuorumTest {
 
   @ParameterizedTest
   @EnumSource(Transition.class)
-  void neighboursInAChangeAlwaysShareAVoter(Transition transition) {
+  void consecutiveMembershipsAlwaysShareAVoter(Transition transition) {
     for (int from = 0; from < SHAPES; from++) {
       for (int to = 0; to < SHAPES; to++) {
         if (!hasVoters(from) || from == to) {
@@ -129,7 +129,7 @@ class JointQuorumTest {
   }
 
   @Test
-  void aChangeOfOneMemberNeedsNoJointMembershipAndStillShares() {
+  void singleChangeSharesAVoterWithoutAJointMembership() {
     for (int from = 0; from < SHAPES; from++) {
       for (int to = 0; to < SHAPES; to++) {
         List<Single> changes = changes(from, to);
@@ -146,7 +146,7 @@ class JointQuorumTest {
   }
 
   @Test
-  void anAutomaticChangeIsJointExactlyIfMoreThanOneVoteChanges() {
+  void automaticChangeIsJointExactlyIfMoreThanOneVoteChanges() {
     for (int from = 0; from < SHAPES; from++) {
       for (int to = 0; to < SHAPES; to++) {
         if (!hasVoters(from) || !hasVoters(to) || from == to) {
@@ -168,7 +168,7 @@ class JointQuorumTest {
   }
 
   @Test
-  void nobodyIsTwoThingsAtOnceAndNobodyIsLost() {
+  void noMemberHasTwoRolesOrIsLost() {
     for (int from = 0; from < SHAPES; from++) {
       for (int to = 0; to < SHAPES; to++) {
         if (!hasVoters(from) || !hasVoters(to) || from == to) {
@@ -194,7 +194,7 @@ class JointQuorumTest {
   }
 
   @Test
-  void aJointMembershipIsOnlyLeftAndAPlainOneCannotBe() {
+  void onlyAJointMembershipCanBeLeft() {
     Configuration plain = configuration(1 + 3 + 9);
     Configuration joint =
         MembershipChanges.apply(
@@ -210,21 +210,21 @@ class JointQuorumTest {
   }
 
   @Test
-  void votesAreCountedInEachHalfAsByHand() {
+  void votesAreCountedSeparatelyInEachHalf() {
     for (int incoming = 1; incoming < 1 << MEMBERS; incoming++) {
       for (int outgoing = 0; outgoing < 1 << MEMBERS; outgoing++) {
         var configuration = new Configuration(members(incoming), members(outgoing), List.of());
         var votes = new Votes(configuration);
-        for (int answers = 0; answers < SHAPES; answers++) {
+        for (int replies = 0; replies < SHAPES; replies++) {
           var count = new VoteCount();
           int yes = 0;
           int no = 0;
           for (int id = 1; id <= MEMBERS; id++) {
-            if (digit(answers, id) != 0) {
-              count.add(new MemberId(id), digit(answers, id) == 1);
+            if (digit(replies, id) != 0) {
+              count.add(new MemberId(id), digit(replies, id) == 1);
             }
-            yes |= digit(answers, id) == 1 ? 1 << id : 0;
-            no |= digit(answers, id) == 2 ? 1 << id : 0;
+            yes |= digit(replies, id) == 1 ? 1 << id : 0;
+            no |= digit(replies, id) == 2 ? 1 << id : 0;
           }
           VoteResult expected =
               votes.quorum(yes)

@@ -43,7 +43,7 @@ class LeaderTest {
   }
 
   @Test
-  void aProposalIsAppendedAndSentToAllButNotCommitted() {
+  void proposalIsAppendedAndSentToAllButNotCommitted() {
     var leader = leader(disk(2, 3, 1));
     leader.receive(2, new AppendAccepted(4, 2));
 
@@ -58,7 +58,7 @@ class LeaderTest {
   }
 
   @Test
-  void oneAcceptedItIsAppliedAndTheOthersHearOfIt() {
+  void acceptedEntryIsAppliedAndItsCommitIsSent() {
     var leader = leader(disk(2, 3, 1));
 
     var effects = leader.receive(2, new AppendAccepted(4, 2));
@@ -85,7 +85,7 @@ class LeaderTest {
   }
 
   @Test
-  void whileProbingOneAppendIsUnderWayUntilASignOfLife() {
+  void probingKeepsOneAppendInFlightUntilAReply() {
     var leader = leader(disk(2, 3, 1));
     int before = appends().size();
 
@@ -97,7 +97,7 @@ class LeaderTest {
   }
 
   @Test
-  void whileReplicatingTheWindowBoundsWhatIsUnderWay() {
+  void windowBoundsTheAppendsInFlightWhileReplicating() {
     var leader = leader(disk(2, 3, 1));
     leader.receive(2, new AppendAccepted(4, 2));
     int before = appends().size();
@@ -110,7 +110,7 @@ class LeaderTest {
   }
 
   @Test
-  void aRejectionNeverMovesBackBehindWhatWasAccepted() {
+  void rejectionNeverMovesBehindTheMatchIndex() {
     var leader = leader(disk(2, 3, 1, 2, 3));
     leader.receive(2, new AppendAccepted(4, 4));
 
@@ -123,7 +123,7 @@ class LeaderTest {
   }
 
   @Test
-  void aLostWayMakesItProbeFromWhatWasAccepted() {
+  void unreachableFollowerIsProbedFromItsMatchIndex() {
     var leader = leader(disk(2, 3, 1));
     leader.receive(2, new AppendAccepted(4, 2));
     propose(leader, 3);
@@ -136,7 +136,7 @@ class LeaderTest {
   }
 
   @Test
-  void anAnswerToAHeartbeatBringsALaggingFollowerALostAppendAgain() {
+  void heartbeatReplyResendsALostAppend() {
     var leader = leader(disk(2, 3, 1));
     leader.receive(2, new AppendAccepted(4, 2));
     propose(leader, 1);
@@ -150,17 +150,17 @@ class LeaderTest {
   }
 
   @Test
-  void whatIsTooLargeOrTooMuchIsRefused() {
+  void oversizedOrExcessProposalsAreRejected() {
     var leader = leader(disk(2, 3, 1));
     var large = ByteString.copyFrom(new byte[RaftNode.MAX_COMMAND_BYTES]);
 
-    var refused = leader.step(new Input.Propose(1, large.concat(bytes("a"))));
+    var rejected = leader.step(new Input.Propose(1, large.concat(bytes("a"))));
     for (int i = 0; i < 42; i++) {
       leader.step(new Input.Propose(2, large));
     }
     var tooMany = leader.step(new Input.Propose(3, large));
 
-    assertEquals(List.of(new Effect.Refused(1, Refusal.TOO_LARGE)), refused);
+    assertEquals(List.of(new Effect.Refused(1, Refusal.TOO_LARGE)), rejected);
     assertEquals(List.of(new Effect.Refused(3, Refusal.TOO_MANY_UNCOMMITTED)), tooMany);
     leader.receive(2, new AppendAccepted(4, 10));
     assertTrue(
@@ -168,7 +168,7 @@ class LeaderTest {
   }
 
   @Test
-  void aFollowerRefusesProposals() {
+  void followerRejectsProposals() {
     var follower = group.start(1, disk(3, 3, 1));
     follower.step(new Input.Woken());
 
@@ -178,7 +178,7 @@ class LeaderTest {
   }
 
   @Test
-  void anAcceptanceOfAnOlderTermIsVoid() {
+  void acceptanceOfAnOlderTermIsIgnored() {
     var leader = leader(disk(2, 3, 1));
 
     leader.receive(2, new AppendAccepted(3, 2));

@@ -25,23 +25,23 @@ class LeaseTest {
       Harness.config(false, true).but().reads(RaftConfig.Reads.LEASE).build();
 
   /** A leader whose latest heartbeats but none of later have been answered by a quorum. */
-  private static Alone leader(RaftConfig config) {
-    var leader = Alone.settledLeader(config, disk(3, 3, 1));
+  private static SingleMember leader(RaftConfig config) {
+    var leader = SingleMember.settledLeader(config, disk(3, 3, 1));
     leader.group().pass(1);
-    leader.hear(2, leader.alive(1));
+    leader.receive(2, leader.alive(1));
     leader.takeSent();
     return leader;
   }
 
-  private static boolean answersAtOnce(Alone leader) {
+  private static boolean servesImmediately(SingleMember leader) {
     return leader.host().step(new Input.Read(1)).contains(new ReadReady(1, 2));
   }
 
   @Test
-  void whileTheLeaseLastsAReadIsAnsweredWithoutAWord() {
+  void readUnderALeaseSendsNoMessage() {
     var leader = leader(LEASE);
 
-    assertTrue(answersAtOnce(leader));
+    assertTrue(servesImmediately(leader));
     assertEquals(List.of(), leader.takeSent());
   }
 
@@ -54,73 +54,72 @@ class LeaseTest {
     "500, 4, true",
     "500, 5, false"
   })
-  void itEndsAheadOfThePromisesByAsMuchAsClocksMayDiffer(
-      int driftPerMille, int ticksLater, boolean answered) {
+  void leaseIsShortenedByTheAllowedClockDrift(int driftPerMille, int ticksLater, boolean served) {
     var leader = leader(LEASE.but().clockDriftPerMille(driftPerMille).build());
 
     leader.group().pass(ticksLater);
 
-    assertEquals(answered, answersAtOnce(leader));
+    assertEquals(served, servesImmediately(leader));
   }
 
   @Test
-  void itCountsFromWhenTheHeartbeatLeftNotFromItsAnswer() {
-    var leader = Alone.settledLeader(LEASE, disk(3, 3, 1));
+  void leaseStartsWhenTheHeartbeatIsSent() {
+    var leader = SingleMember.settledLeader(LEASE, disk(3, 3, 1));
     leader.group().pass(1);
     leader.group().pass(8);
-    leader.hear(2, new HeartbeatReply(4, 1, leader.group().nowNanos()));
-    assertTrue(answersAtOnce(leader));
+    leader.receive(2, new HeartbeatReply(4, 1, leader.group().nowNanos()));
+    assertTrue(servesImmediately(leader));
 
     leader.group().pass(1);
 
-    assertEquals(false, answersAtOnce(leader));
+    assertEquals(false, servesImmediately(leader));
   }
 
   @Test
-  void onceTheOfficeWasOfferedToAnHeirTheQuorumIsAsked() {
+  void readAsksTheQuorumAfterATransferWasStarted() {
     var leader = leader(LEASE);
     leader.host().step(new Input.TransferLeadership(5, new MemberId(2)));
     leader.group().pass(11);
-    leader.hear(3, leader.alive(12));
+    leader.receive(3, leader.alive(12));
 
     assertEquals(Role.LEADER, leader.node().role());
-    assertEquals(false, answersAtOnce(leader));
+    assertEquals(false, servesImmediately(leader));
   }
 
   @Test
-  void aFollowersClockThatRunsTooFastEndsTheTrust() {
+  void fastFollowerClockInvalidatesTheLease() {
     var leader = leader(LEASE);
     leader.group().pass(1);
 
     // Ten ticks have passed for it, and one for the leader.
-    leader.hear(2, new HeartbeatReply(4, 2, leader.group().nowNanos() + 9 * TICK));
+    leader.receive(2, new HeartbeatReply(4, 2, leader.group().nowNanos() + 9 * TICK));
 
-    assertEquals(false, answersAtOnce(leader));
+    assertEquals(false, servesImmediately(leader));
   }
 
   @Test
-  void aClockThatShowsAnotherTimeButRunsAsFastIsFine() {
-    var leader = Alone.settledLeader(LEASE, disk(3, 3, 1));
+  void clockOffsetWithoutDriftKeepsTheLease() {
+    var leader = SingleMember.settledLeader(LEASE, disk(3, 3, 1));
     for (int round = 1; round <= 5; round++) {
       leader.group().pass(1);
-      leader.hear(2, new HeartbeatReply(4, round, 12_345 + round * TICK));
+      leader.receive(2, new HeartbeatReply(4, round, 12_345 + round * TICK));
     }
 
-    assertTrue(answersAtOnce(leader));
+    assertTrue(servesImmediately(leader));
   }
 
   @Test
-  void aLeaseNeedsCheckQuorum() {
-    var knobs = Harness.PLAIN.but().reads(RaftConfig.Reads.LEASE);
+  void leaseNeedsCheckQuorum() {
+    var builder = Harness.PLAIN.but().reads(RaftConfig.Reads.LEASE);
 
-    assertThrows(IllegalArgumentException.class, knobs::build);
+    assertThrows(IllegalArgumentException.class, builder::build);
   }
 
   @Test
-  void aMemberThatStartsGivesNoVoteForETicks() {
-    var member = Alone.follower(LEASE, disk(3, 3, 1));
+  void startingMemberGrantsNoVoteForAnElectionTimeout() {
+    var member = SingleMember.follower(LEASE, disk(3, 3, 1));
 
-    var early = member.hear(2, new VoteRequest(4, at(9, 3), false));
+    var early = member.receive(2, new VoteRequest(4, at(9, 3), false));
     var late =
         member
             .node()
@@ -133,13 +132,13 @@ class LeaseTest {
   }
 
   @Test
-  void aStrayMessageOfALaterTermBreaksNoPromise() {
-    var member = Alone.follower(LEASE, disk(3, 3, 1));
-    member.hear(2, new Heartbeat(3, 0, 1));
+  void strayMessageOfALaterTermDoesNotEndThePromise() {
+    var member = SingleMember.follower(LEASE, disk(3, 3, 1));
+    member.receive(2, new Heartbeat(3, 0, 1));
     member.takeSent();
 
-    member.hear(3, new VoteReply(7, false));
-    member.hear(3, new VoteRequest(8, at(9, 7), false));
+    member.receive(3, new VoteReply(7, false));
+    member.receive(3, new VoteRequest(8, at(9, 7), false));
 
     assertEquals(7, member.node().term());
     assertEquals(Optional.empty(), member.node().votedFor());
@@ -147,14 +146,14 @@ class LeaseTest {
   }
 
   @Test
-  void aSoleVoterStandsAtOnceOnlyIfItsBeingAloneIsCommitted() {
+  void soleVoterCampaignsImmediatelyOnlyIfItsMembershipIsCommitted() {
     var found = disk(2, 3, 1);
     var removal = new Entry(2, 3, new Entry.Membership(Harness.configuration(1)));
     var entries = List.of(found.entries().getFirst(), removal);
     var left = new DurableState(found.hardState(), found.snapshot(), entries);
 
-    var member = Alone.follower(LEASE, left);
-    var founder = Alone.follower(LEASE, disk(1, 3, 1));
+    var member = SingleMember.follower(LEASE, left);
+    var founder = SingleMember.follower(LEASE, disk(1, 3, 1));
 
     assertEquals(Role.LEADER, founder.node().role());
     assertEquals(Role.FOLLOWER, member.node().role(), "member 2 may lead and count on its vote");
@@ -163,20 +162,20 @@ class LeaseTest {
   }
 
   @Test
-  void whoTheLeaderToldToStandIsHeard() {
-    var member = Alone.follower(LEASE, disk(3, 3, 1));
-    member.hear(2, new Heartbeat(3, 0, 1));
+  void transferTargetGetsVotesDespiteTheLease() {
+    var member = SingleMember.follower(LEASE, disk(3, 3, 1));
+    member.receive(2, new Heartbeat(3, 0, 1));
     member.takeSent();
 
-    member.hear(3, new VoteRequest(4, at(9, 3), true));
+    member.receive(3, new VoteRequest(4, at(9, 3), true));
 
     assertEquals(List.of(new VoteReply(4, true)), member.takeSentTo(3));
   }
 
   @Test
-  void nobodyForgetsItsLeader() {
-    var member = Alone.follower(LEASE, disk(3, 3, 1));
-    member.hear(2, new Heartbeat(3, 0, 1));
+  void followerKeepsItsLeaderDuringTheLease() {
+    var member = SingleMember.follower(LEASE, disk(3, 3, 1));
+    member.receive(2, new Heartbeat(3, 0, 1));
 
     member.host().step(new Input.ForgetLeader());
 

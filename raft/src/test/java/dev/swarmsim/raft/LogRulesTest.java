@@ -28,7 +28,7 @@ class LogRulesTest {
   }
 
   @Test
-  void whatIsCommittedIsTheSameEverywhere() {
+  void committedEntriesAreEqualOnAllMembers() {
     var trio = Harness.group(3, Harness.PLAIN).campaign(1);
 
     trio.propose(1, "a");
@@ -40,7 +40,7 @@ class LogRulesTest {
   }
 
   @Test
-  void whatIsCommittedOutlivesAChangeOfTheLeader() {
+  void committedEntriesSurviveALeaderChange() {
     var trio = Harness.group(3, Harness.PLAIN).campaign(1);
     trio.propose(1, "a");
 
@@ -54,7 +54,7 @@ class LogRulesTest {
   }
 
   @Test
-  void aNewLeadersFirstEntryCommitsWhatItsPredecessorLeft() {
+  void newLeadersFirstEntryCommitsWhatItsPredecessorLeft() {
     var five = Harness.group(5, Harness.PLAIN).campaign(1);
     five.cutOff(1, 2);
     five.propose(1, "a").propose(1, "b");
@@ -88,7 +88,7 @@ class LogRulesTest {
 
   @ParameterizedTest
   @CsvSource({"3, 0, true", "3, 1, true", "3, 2, false", "4, 1, true", "4, 2, false", "5, 2, true"})
-  void aProposalIsCommittedIfAMajorityCanBeReached(int voters, int missing, boolean committed) {
+  void proposalIsCommittedIfAMajorityCanBeReached(int voters, int missing, boolean committed) {
     var group = Harness.group(voters, Harness.PLAIN).campaign(1);
     group.lose(envelope -> envelope.to().value() > voters - missing);
 
@@ -98,11 +98,11 @@ class LogRulesTest {
   }
 
   @Test
-  void onceItIsNoLeaderItsOwnLateWriteCommitsNothing() {
-    var leader = Alone.settledLeader(Harness.PLAIN, disk(3, 3, 1));
+  void lateWriteOfAFormerLeaderCommitsNothing() {
+    var leader = SingleMember.settledLeader(Harness.PLAIN, disk(3, 3, 1));
     leader.host().holdWrites();
     leader.propose(1, "a");
-    leader.hear(3, new Heartbeat(5, 0, 1));
+    leader.receive(3, new Heartbeat(5, 0, 1));
 
     leader.host().finishWrites();
 
@@ -112,12 +112,12 @@ class LogRulesTest {
   }
 
   @Test
-  void aLateWriteOfAReplacedEntryIsNotTakenForTheNewOne() {
-    var member = Alone.settledLeader(Harness.PLAIN, disk(3, 3, 1));
+  void lateWriteOfAReplacedEntryIsNotTakenForTheNewOne() {
+    var member = SingleMember.settledLeader(Harness.PLAIN, disk(3, 3, 1));
     member.host().holdWrites();
     member.propose(1, "old");
     var replacement = new Entry(3, 5, new Entry.Command(bytes("new")));
-    member.hear(3, new AppendRequest(5, at(2, 4), List.of(replacement), 3));
+    member.receive(3, new AppendRequest(5, at(2, 4), List.of(replacement), 3));
     member.takeSent();
 
     member.host().step(new Input.Persisted(4));
@@ -130,35 +130,35 @@ class LogRulesTest {
   }
 
   @Test
-  void anAppendWithoutEntriesNeedsNoWrite() {
-    var follower = Alone.follower(Harness.PLAIN, disk(3, 4, 1, 4));
+  void appendWithoutEntriesNeedsNoWrite() {
+    var follower = SingleMember.follower(Harness.PLAIN, disk(3, 4, 1, 4));
 
-    var effects = follower.hear(2, new AppendRequest(4, at(2, 4), List.of(), 1));
+    var effects = follower.receive(2, new AppendRequest(4, at(2, 4), List.of(), 1));
 
     assertFalse(effects.stream().anyMatch(Effect.Persist.class::isInstance));
     assertEquals(List.of(new AppendAccepted(4, 2)), follower.takeSentTo(2));
   }
 
   @Test
-  void anAppendThatReachesBackBeforeTheCommitVouchesForTheCommitOnly() {
-    var follower = Alone.follower(Harness.PLAIN, disk(3, 4, 1, 4, 4));
-    follower.hear(2, new AppendRequest(4, at(3, 4), List.of(), 2));
+  void appendBeforeTheCommitIndexAcknowledgesOnlyTheCommitIndex() {
+    var follower = SingleMember.follower(Harness.PLAIN, disk(3, 4, 1, 4, 4));
+    follower.receive(2, new AppendRequest(4, at(3, 4), List.of(), 2));
     follower.takeSent();
     var news = List.of(new Entry(2, 4, new Entry.Noop()), new Entry(3, 4, new Entry.Noop()));
 
-    follower.hear(2, new AppendRequest(4, at(1, 1), news, 3));
+    follower.receive(2, new AppendRequest(4, at(1, 1), news, 3));
 
     assertEquals(List.of(new AppendAccepted(4, 2)), follower.takeSentTo(2));
     assertEquals(3, follower.node().log().lastIndex());
   }
 
   @Test
-  void anAppendThatReachesBackBeforeTheSnapshotIsAnsweredWithTheCommit() {
-    var follower = Alone.follower(Harness.PLAIN, aSnapshotAlone(5, 3));
+  void appendBeforeTheSnapshotGetsTheCommitIndex() {
+    var follower = SingleMember.follower(Harness.PLAIN, snapshotOnly(5, 3));
     follower.takeSent();
     var old = List.of(new Entry(3, 2, new Entry.Noop()), new Entry(4, 2, new Entry.Noop()));
 
-    follower.hear(2, new AppendRequest(4, at(2, 2), old, 9));
+    follower.receive(2, new AppendRequest(4, at(2, 2), old, 9));
 
     assertEquals(List.of(new AppendAccepted(4, 5)), follower.takeSentTo(2));
     assertEquals(at(5, 3), follower.node().log().last());
@@ -166,80 +166,83 @@ class LogRulesTest {
   }
 
   @Test
-  void anAppendRightBehindTheSnapshotIsTaken() {
-    var follower = Alone.follower(Harness.PLAIN, aSnapshotAlone(5, 3));
+  void appendDirectlyAfterTheSnapshotIsAccepted() {
+    var follower = SingleMember.follower(Harness.PLAIN, snapshotOnly(5, 3));
 
-    follower.hear(2, new AppendRequest(4, at(5, 3), List.of(new Entry(6, 4, new Entry.Noop())), 6));
+    follower.receive(
+        2, new AppendRequest(4, at(5, 3), List.of(new Entry(6, 4, new Entry.Noop())), 6));
 
     assertEquals(6, follower.node().appliedIndex());
   }
 
   @Test
-  void anAppendFarBehindTheSnapshotIsRejectedWithTheEndOfTheLog() {
-    var follower = Alone.follower(Harness.PLAIN, aSnapshotAlone(5, 3));
+  void appendFarPastTheSnapshotIsRejectedWithTheLastIndex() {
+    var follower = SingleMember.follower(Harness.PLAIN, snapshotOnly(5, 3));
 
-    follower.hear(2, new AppendRequest(4, at(9, 4), List.of(), 9));
+    follower.receive(2, new AppendRequest(4, at(9, 4), List.of(), 9));
 
     assertEquals(List.of(new AppendRejected(4, 9, at(5, 3))), follower.takeSentTo(2));
     assertEquals(5, follower.node().commitIndex());
   }
 
   @Test
-  void aHeartbeatCommitsNothingBeyondTheLog() {
-    var follower = Alone.follower(Harness.PLAIN, disk(3, 4, 1, 4));
+  void heartbeatCommitsNothingBeyondTheLog() {
+    var follower = SingleMember.follower(Harness.PLAIN, disk(3, 4, 1, 4));
 
-    follower.hear(2, new Heartbeat(4, 99, 1));
+    follower.receive(2, new Heartbeat(4, 99, 1));
 
     assertEquals(2, follower.node().commitIndex());
   }
 
   @Test
-  void theCommitNeverGoesBack() {
-    var follower = Alone.follower(Harness.PLAIN, disk(3, 4, 1, 4, 4));
-    follower.hear(2, new AppendRequest(4, at(3, 4), List.of(), 3));
+  void commitIndexNeverDecreases() {
+    var follower = SingleMember.follower(Harness.PLAIN, disk(3, 4, 1, 4, 4));
+    follower.receive(2, new AppendRequest(4, at(3, 4), List.of(), 3));
 
-    follower.hear(2, new Heartbeat(4, 1, 1));
-    follower.hear(2, new AppendRequest(4, at(3, 4), List.of(), 1));
+    follower.receive(2, new Heartbeat(4, 1, 1));
+    follower.receive(2, new AppendRequest(4, at(3, 4), List.of(), 1));
 
     assertEquals(3, follower.node().commitIndex());
   }
 
   @Test
-  void aHeartbeatsCommitIsCutToWhatTheFollowerIsKnownToHave() {
-    var leader = Alone.settledLeader(Harness.PLAIN, disk(3, 3, 1));
+  void heartbeatCommitIsLimitedToTheMatchIndex() {
+    var leader = SingleMember.settledLeader(Harness.PLAIN, disk(3, 3, 1));
     leader.propose(1, "a");
-    leader.hear(2, leader.accepted(3));
+    leader.receive(2, leader.accepted(3));
     leader.takeSent();
 
     leader.group().pass(1);
 
     var sent = leader.takeSent();
-    assertTrue(sent.contains(new Harness.Envelope(Alone.SELF, id(2), new Heartbeat(4, 3, 1))));
-    assertTrue(sent.contains(new Harness.Envelope(Alone.SELF, id(3), new Heartbeat(4, 2, 1))));
+    assertTrue(
+        sent.contains(new Harness.Envelope(SingleMember.SELF, id(2), new Heartbeat(4, 3, 1))));
+    assertTrue(
+        sent.contains(new Harness.Envelope(SingleMember.SELF, id(3), new Heartbeat(4, 2, 1))));
   }
 
   @Test
-  void aRepeatedAppendChangesNothingAndIsAnsweredAgain() {
-    var follower = Alone.follower(Harness.PLAIN, disk(3, 4, 1));
+  void duplicateAppendChangesNothingAndGetsAReply() {
+    var follower = SingleMember.follower(Harness.PLAIN, disk(3, 4, 1));
     var append = new AppendRequest(4, at(1, 1), List.of(new Entry(2, 4, new Entry.Noop())), 2);
 
-    follower.hear(2, append);
-    var again = follower.hear(2, append);
+    follower.receive(2, append);
+    var again = follower.receive(2, append);
 
     assertEquals(List.of(new Effect.Send(id(2), new AppendAccepted(4, 2), 0)), again);
     assertEquals(2, follower.host().applied().size());
   }
 
   @Test
-  void appendsThatOvertakeOneAnotherEndInTheSameLog() {
-    var follower = Alone.follower(Harness.PLAIN, disk(3, 4, 1));
+  void reorderedAppendsGiveTheSameLog() {
+    var follower = SingleMember.follower(Harness.PLAIN, disk(3, 4, 1));
     var first = new AppendRequest(4, at(1, 1), List.of(new Entry(2, 4, new Entry.Noop())), 1);
     var second = new AppendRequest(4, at(2, 4), List.of(new Entry(3, 4, new Entry.Noop())), 2);
 
-    follower.hear(2, second);
-    follower.hear(2, first);
-    follower.hear(2, second);
-    follower.hear(2, first);
+    follower.receive(2, second);
+    follower.receive(2, first);
+    follower.receive(2, second);
+    follower.receive(2, first);
 
     assertEquals(at(3, 4), follower.node().log().last());
     assertEquals(
@@ -252,12 +255,12 @@ class LogRulesTest {
   }
 
   @Test
-  void writesAreReportedOnceInTurnOrLateAndTwice() {
-    var follower = Alone.follower(Harness.PLAIN, disk(3, 4, 1));
+  void writesMayBeReportedInOrderLateOrTwice() {
+    var follower = SingleMember.follower(Harness.PLAIN, disk(3, 4, 1));
     follower.host().holdWrites();
     for (int index = 2; index <= 4; index++) {
       var entry = new Entry(index, 4, new Entry.Noop());
-      follower.hear(
+      follower.receive(
           2, new AppendRequest(4, at(index - 1, index == 2 ? 1 : 4), List.of(entry), index));
     }
 
@@ -277,7 +280,7 @@ class LogRulesTest {
     return new MemberId(value);
   }
 
-  private static DurableState aSnapshotAlone(long index, long term) {
+  private static DurableState snapshotOnly(long index, long term) {
     var snapshot = new Snapshot(at(index, term), Harness.configuration(3), bytes("state"));
     return new DurableState(
         new HardState(4, Optional.empty(), index), Optional.of(snapshot), List.of());

@@ -10,10 +10,10 @@ final class Membership {
 
   /** Whether those members make a quorum, of both halves if it is joint. */
   static boolean quorum(Configuration configuration, Predicate<MemberId> there) {
-    return most(configuration.voters(), there) && most(configuration.outgoing(), there);
+    return majority(configuration.voters(), there) && majority(configuration.outgoing(), there);
   }
 
-  private static boolean most(List<Member> voters, Predicate<MemberId> there) {
+  private static boolean majority(List<Member> voters, Predicate<MemberId> there) {
     long count = voters.stream().filter(voter -> there.test(voter.id())).count();
     return voters.isEmpty() || count > voters.size() / 2;
   }
@@ -36,10 +36,10 @@ final class Membership {
     };
     for (long set = 0; set < 1L << voters.size(); set++) {
       boolean disjoint =
-          most(halves[0], set)
-              && most(halves[1], set)
-              && most(halves[2], ~set)
-              && most(halves[3], ~set);
+          majority(halves[0], set)
+              && majority(halves[1], set)
+              && majority(halves[2], ~set)
+              && majority(halves[3], ~set);
       if (disjoint) {
         return false;
       }
@@ -55,7 +55,7 @@ final class Membership {
     return bits;
   }
 
-  private static boolean most(long half, long set) {
+  private static boolean majority(long half, long set) {
     return half == 0 || Long.bitCount(half & set) > Long.bitCount(half) / 2;
   }
 }

@@ -27,7 +27,7 @@ class MembershipRulesTest {
   private static final List<Effect> PENDING = List.of(new Refused(9, Refusal.CHANGE_PENDING));
   private static final List<Effect> INVALID = List.of(new Refused(9, Refusal.INVALID_CHANGE));
 
-  private final Alone leader = Alone.settledLeader(UNGUARDED, disk(3, 3, 1));
+  private final SingleMember leader = SingleMember.settledLeader(UNGUARDED, disk(3, 3, 1));
 
   private static Remove remove(int id) {
     return new Remove(new MemberId(id));
@@ -38,67 +38,70 @@ class MembershipRulesTest {
   }
 
   @Test
-  void aChangeCountsFromItsAppendOn() {
+  void changeTakesEffectWhenItIsAppended() {
     leader.change(remove(3));
 
     assertEquals(voters(1, 2), leader.node().configuration());
     leader.propose(1, "a");
-    leader.hear(3, leader.accepted(4));
+    leader.receive(3, leader.accepted(4));
     assertEquals(2, leader.node().commitIndex(), "3 counts no more");
-    leader.hear(2, leader.accepted(4));
+    leader.receive(2, leader.accepted(4));
     assertEquals(4, leader.node().commitIndex());
   }
 
   @Test
-  void aNewVoterCountsFromTheAppendOnToo() {
-    var alone = Alone.follower(UNGUARDED, disk(1, 3, 1));
+  void newVoterCountsWhenItIsAppended() {
+    var member = SingleMember.follower(UNGUARDED, disk(1, 3, 1));
 
-    alone.change(new AddVoter(member(2)));
-    alone.propose(1, "a");
+    member.change(new AddVoter(member(2)));
+    member.propose(1, "a");
 
-    assertEquals(2, alone.node().commitIndex());
-    alone.hear(2, alone.accepted(4));
-    assertEquals(4, alone.node().commitIndex());
+    assertEquals(2, member.node().commitIndex());
+    member.receive(2, member.accepted(4));
+    assertEquals(4, member.node().commitIndex());
   }
 
   @Test
-  void aLeaderWhosePredecessorLeftAChangeTakesNoneBeforeItsOwnEntryIsCommitted() {
+  void newLeaderAcceptsNoChangeBeforeItsFirstCommit() {
     var left = voters(1, 2, 3, 4);
     var found = disk(3, 3, 1);
     var entries = List.of(found.entries().getFirst(), new Entry(2, 3, new Entry.Membership(left)));
-    var heir =
-        Alone.leader(UNGUARDED, new DurableState(found.hardState(), found.snapshot(), entries));
+    var target =
+        SingleMember.leader(
+            UNGUARDED, new DurableState(found.hardState(), found.snapshot(), entries));
 
-    assertEquals(left, heir.node().configuration());
-    assertEquals(PENDING, heir.change(remove(4)));
-    heir.hear(2, heir.accepted(2));
-    heir.hear(3, heir.accepted(2));
-    assertEquals(PENDING, heir.change(remove(4)), "an earlier term's entry is not committed by it");
-    heir.hear(2, heir.accepted(3));
-    heir.hear(3, heir.accepted(3));
+    assertEquals(left, target.node().configuration());
+    assertEquals(PENDING, target.change(remove(4)));
+    target.receive(2, target.accepted(2));
+    target.receive(3, target.accepted(2));
+    assertEquals(
+        PENDING, target.change(remove(4)), "an earlier term's entry is not committed by it");
+    target.receive(2, target.accepted(3));
+    target.receive(3, target.accepted(3));
 
-    assertTrue(heir.change(remove(4)).contains(new Effect.Accepted(9, at(4, 4))));
+    assertTrue(target.change(remove(4)).contains(new Effect.Accepted(9, at(4, 4))));
   }
 
   @Test
-  void aCandidateCountsByTheMembershipInItsLogCommittedOrNot() {
+  void candidateUsesTheLatestMembershipInItsLog() {
     var found = disk(3, 3, 1);
     var entries =
         List.of(
             found.entries().getFirst(),
             new Entry(2, 3, new Entry.Membership(voters(1, 2, 3, 4, 5))));
     var candidate =
-        Alone.candidate(UNGUARDED, new DurableState(found.hardState(), found.snapshot(), entries));
+        SingleMember.candidate(
+            UNGUARDED, new DurableState(found.hardState(), found.snapshot(), entries));
 
-    candidate.hear(2, new Message.VoteReply(4, true));
+    candidate.receive(2, new Message.VoteReply(4, true));
     assertEquals(Role.CANDIDATE, candidate.node().role());
-    candidate.hear(5, new Message.VoteReply(4, true));
+    candidate.receive(5, new Message.VoteReply(4, true));
 
     assertEquals(Role.LEADER, candidate.node().role());
   }
 
   @Test
-  void aVoterGetsANewAddressWithoutLosingItsPlace() {
+  void voterKeepsItsProgressWithANewAddress() {
     var moved = new Member(new MemberId(2), "elsewhere:7", "renamed");
 
     var effects = leader.change(new AddVoter(moved));
@@ -109,9 +112,9 @@ class MembershipRulesTest {
   }
 
   @Test
-  void aRemovedMemberMayBeAddedAgainAndBeginsAnew() {
+  void removedMemberCanBeAddedAgainWithFreshProgress() {
     leader.change(remove(3));
-    leader.hear(2, leader.accepted(3));
+    leader.receive(2, leader.accepted(3));
     leader.takeSent();
 
     leader.change(new AddVoter(member(3)));
@@ -122,37 +125,37 @@ class MembershipRulesTest {
   }
 
   @Test
-  void addingWhoIsThereAndDemotingWhoListensChangesNobody() {
+  void addingAMemberOrDemotingALearnerAgainChangesNothing() {
     leader.change(new AddLearner(member(4)));
-    leader.hear(2, leader.accepted(3));
+    leader.receive(2, leader.accepted(3));
     var before = leader.node().configuration();
 
     leader.change(new AddVoter(member(3)));
-    leader.hear(2, leader.accepted(4));
+    leader.receive(2, leader.accepted(4));
     leader.change(new AddLearner(member(4)));
-    leader.hear(2, leader.accepted(5));
+    leader.receive(2, leader.accepted(5));
 
     assertEquals(before, leader.node().configuration());
     assertEquals(5, leader.node().commitIndex());
   }
 
   @Test
-  void aVoterThatIsMadeALearnerStillGetsTheLogAndCountsNoMore() {
+  void demotedVoterStillGetsTheLogButDoesNotCount() {
     leader.change(new AddLearner(member(3)));
     leader.takeSent();
     leader.propose(1, "a");
-    leader.hear(3, leader.accepted(4));
+    leader.receive(3, leader.accepted(4));
 
     assertEquals(1, leader.takeAppendsTo(3).size());
     assertEquals(2, leader.node().commitIndex());
-    leader.hear(2, leader.accepted(4));
+    leader.receive(2, leader.accepted(4));
     assertEquals(4, leader.node().commitIndex());
   }
 
   @Test
-  void aLearnerIsPromotedOnlyWhenItHasWhatWasCommittedAtTheLastHeartbeats() {
+  void learnerIsPromotedOnlyWhenItHasCaughtUp() {
     leader.change(new AddLearner(member(4)));
-    leader.hear(2, leader.accepted(3));
+    leader.receive(2, leader.accepted(3));
     leader.group().pass(1);
     var notCaughtUp = List.of(new Refused(9, Refusal.NOT_CAUGHT_UP));
 
@@ -162,21 +165,21 @@ class MembershipRulesTest {
         leader.change(
             new Together(
                 List.of(new AddVoter(member(4)), new AddVoter(member(5))), Transition.AUTOMATIC)));
-    leader.hear(4, leader.accepted(2));
+    leader.receive(4, leader.accepted(2));
     assertEquals(notCaughtUp, leader.change(new AddVoter(member(4))));
-    leader.hear(4, leader.accepted(3));
+    leader.receive(4, leader.accepted(3));
 
     assertTrue(leader.change(new AddVoter(member(4))).contains(new Effect.Accepted(9, at(4, 4))));
   }
 
   @Test
-  void aLeaderThatRemovesItselfDoesNotCountItself() {
+  void leaderThatRemovesItselfDoesNotCountItself() {
     leader.change(remove(1));
 
-    leader.hear(2, leader.accepted(3));
+    leader.receive(2, leader.accepted(3));
     assertEquals(2, leader.node().commitIndex(), "one of two");
     assertEquals(Role.LEADER, leader.node().role());
-    leader.hear(3, leader.accepted(3));
+    leader.receive(3, leader.accepted(3));
 
     assertEquals(3, leader.node().commitIndex());
     assertEquals(3, leader.node().appliedIndex());
@@ -186,17 +189,17 @@ class MembershipRulesTest {
   }
 
   @Test
-  void aLeaderThatMakesItselfALearnerGoesWhenThatIsCommitted() {
+  void selfDemotedLeaderStepsDownAfterTheCommit() {
     leader.change(new AddLearner(member(1)));
-    leader.hear(2, leader.accepted(3));
-    leader.hear(3, leader.accepted(3));
+    leader.receive(2, leader.accepted(3));
+    leader.receive(3, leader.accepted(3));
 
     assertEquals(Role.FOLLOWER, leader.node().role());
   }
 
   @Test
-  void theLastTwoCanBeReducedToOneByEither() {
-    var pair = Alone.settledLeader(UNGUARDED, disk(2, 3, 1));
+  void eitherOfTwoMembersCanBeRemoved() {
+    var pair = SingleMember.settledLeader(UNGUARDED, disk(2, 3, 1));
 
     pair.change(remove(2));
 
@@ -205,8 +208,8 @@ class MembershipRulesTest {
   }
 
   @Test
-  void changesThatNameNobodyOrLeaveNobodyAreInvalid() {
-    var alone = Alone.follower(UNGUARDED, disk(1, 3, 1));
+  void changesWithNoMemberOrNoRemainingVoterAreInvalid() {
+    var member = SingleMember.follower(UNGUARDED, disk(1, 3, 1));
 
     for (MembershipChange change :
         List.of(
@@ -219,29 +222,29 @@ class MembershipRulesTest {
             new Together(List.of(remove(1)), Transition.EXPLICIT),
             new Together(
                 List.of(new AddVoter(member(2)), remove(1), remove(2)), Transition.AUTOMATIC))) {
-      assertEquals(INVALID, alone.change(change), change.toString());
+      assertEquals(INVALID, member.change(change), change.toString());
     }
-    assertEquals(2, alone.node().log().lastIndex());
+    assertEquals(2, member.node().log().lastIndex());
   }
 
   @Test
-  void aChangeThatIsTruncatedIsUndoneDownToTheOneBefore() {
-    var follower = Alone.follower(UNGUARDED, disk(3, 3, 1));
+  void truncatedChangeRestoresThePreviousMembership() {
+    var follower = SingleMember.follower(UNGUARDED, disk(3, 3, 1));
     var four = new Entry(2, 3, new Entry.Membership(voters(1, 2, 3, 4)));
-    follower.hear(2, new Message.AppendRequest(3, at(1, 1), List.of(four), 1));
+    follower.receive(2, new Message.AppendRequest(3, at(1, 1), List.of(four), 1));
     assertEquals(voters(1, 2, 3, 4), follower.node().configuration());
 
     var noop = new Entry(2, 4, new Entry.Noop());
-    follower.hear(3, new Message.AppendRequest(4, at(1, 1), List.of(noop), 1));
+    follower.receive(3, new Message.AppendRequest(4, at(1, 1), List.of(noop), 1));
 
     assertEquals(voters(1, 2, 3), follower.node().configuration());
     assertEquals(voters(1, 2, 3), follower.group().restart(1).node().configuration());
   }
 
   @Test
-  void aSnapshotHoldsTheMembershipOfItsLastEntryAndNoLaterOne() {
+  void snapshotHoldsTheMembershipOfItsLastEntryAndNoLaterOne() {
     leader.propose(1, "a");
-    leader.hear(2, leader.accepted(3));
+    leader.receive(2, leader.accepted(3));
     leader.change(new AddVoter(member(4)));
 
     leader.host().step(new Input.SnapshotTaken(3, bytes("state")));
@@ -253,11 +256,11 @@ class MembershipRulesTest {
   }
 
   @Test
-  void aRemovalThatWouldLeaveTooFewThatAreHeardOfIsRefusedIfTheGroupIsSetTo() {
-    var guarded = Alone.settledLeader(Harness.config(false, true), disk(3, 3, 1));
+  void removalThatLeavesNoReachableQuorumIsRejectedIfConfigured() {
+    var guarded = SingleMember.settledLeader(Harness.config(false, true), disk(3, 3, 1));
     for (int tick = 1; tick <= 12; tick++) {
       guarded.group().pass(1);
-      guarded.hear(2, guarded.alive(tick));
+      guarded.receive(2, guarded.alive(tick));
     }
 
     assertEquals(List.of(new Refused(9, Refusal.WOULD_LOSE_QUORUM)), guarded.change(remove(2)));
@@ -268,30 +271,30 @@ class MembershipRulesTest {
   }
 
   @Test
-  void aNewLeaderCountsNobodyAsAliveWhoHasNotAnsweredIt() {
-    var guarded = Alone.leader(Harness.config(false, true), disk(5, 3, 1));
-    guarded.hear(2, guarded.accepted(2));
-    guarded.hear(3, guarded.accepted(2));
+  void newLeaderCountsOnlyMembersThatRepliedAsAlive() {
+    var guarded = SingleMember.leader(Harness.config(false, true), disk(5, 3, 1));
+    guarded.receive(2, guarded.accepted(2));
+    guarded.receive(3, guarded.accepted(2));
 
     assertEquals(PENDING, guarded.change(remove(3)), "members 4 and 5 may be dead");
 
-    guarded.hear(4, guarded.accepted(2));
+    guarded.receive(4, guarded.accepted(2));
     assertTrue(guarded.change(remove(3)).contains(new Effect.Accepted(9, at(3, 4))));
   }
 
   @Test
-  void aRemovedMembersLateAnswersCountForNothing() {
+  void lateRepliesOfARemovedMemberAreIgnored() {
     leader.change(remove(3));
 
-    leader.hear(3, new AppendAccepted(4, 3));
-    leader.hear(3, leader.alive(0));
+    leader.receive(3, new AppendAccepted(4, 3));
+    leader.receive(3, leader.alive(0));
 
     assertEquals(2, leader.node().commitIndex());
     assertEquals(1, leader.node().followers().size());
   }
 
   @Test
-  void aMemberWhoseOwnRemovalIsNotCommittedStillStands() {
+  void memberWithItsOwnUncommittedRemovalStillStartsElections() {
     // Dissertation §4.2.2: the other needs its vote, and does not get it, as its log is shorter.
     for (MembershipChange change :
         List.of(new Remove(new MemberId(2)), new AddLearner(member(2)))) {

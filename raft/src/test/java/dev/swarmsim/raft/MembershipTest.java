@@ -20,7 +20,7 @@ class MembershipTest {
   }
 
   @Test
-  void aVoterJoinsCatchesUpAndCounts() {
+  void voterJoinsCatchesUpAndCounts() {
     var group = Harness.group(1, Harness.PLAIN);
     group.pass(0);
     group.start(2, DurableState.EMPTY);
@@ -35,7 +35,7 @@ class MembershipTest {
   }
 
   @Test
-  void aLearnerReceivesTheLogAndCountsForNothing() {
+  void learnerReceivesTheLogAndDoesNotCount() {
     var group = Harness.group(1, Harness.PLAIN);
     group.pass(0);
 
@@ -53,7 +53,7 @@ class MembershipTest {
   }
 
   @Test
-  void oneChangeAtATimeAndNoneBeforeTheLeaderCommittedInItsTerm() {
+  void changesAreSerialAndWaitForACommitInTheTerm() {
     var group = Harness.group(3, Harness.PLAIN);
     group.lose(envelope -> envelope.message() instanceof Message.AppendAccepted);
     group.campaign(1);
@@ -69,7 +69,7 @@ class MembershipTest {
   }
 
   @Test
-  void theLastVoterAndStrangersAreNotRemoved() {
+  void lastVoterAndNonMembersCannotBeRemoved() {
     var group = Harness.group(1, Harness.PLAIN);
     group.pass(0);
 
@@ -80,7 +80,7 @@ class MembershipTest {
   }
 
   @Test
-  void aChangeThatIsOverwrittenRollsBack() {
+  void changeThatIsOverwrittenRollsBack() {
     var group = Harness.group(3, Harness.PLAIN).campaign(1);
     group.cutOff(1);
     change(group, 1, new MembershipChange.Remove(new MemberId(3)));
@@ -99,7 +99,7 @@ class MembershipTest {
   }
 
   @Test
-  void aLeaderThatRemovesItselfServesUntilThatIsCommitted() {
+  void leaderThatRemovesItselfServesUntilThatIsCommitted() {
     var group = Harness.group(3, CHECK_QUORUM).campaign(1);
     group.lose(envelope -> envelope.message() instanceof Message.AppendAccepted);
 
@@ -116,7 +116,7 @@ class MembershipTest {
   }
 
   @Test
-  void aRemovedMemberDoesNotDisturb() {
+  void removedMemberDoesNotDisturb() {
     var group = Harness.group(4, CHECK_QUORUM).campaign(1);
     change(group, 1, new MembershipChange.Remove(new MemberId(4)));
 
@@ -128,7 +128,7 @@ class MembershipTest {
   }
 
   @Test
-  void aJointConfigurationNeedsBothHalves() {
+  void jointConfigurationNeedsBothHalves() {
     var voters = List.of(member(1), member(2), member(3));
     var outgoing = List.of(member(1), member(4), member(5));
     var joint = new Configuration(voters, outgoing, List.of());

@@ -30,10 +30,10 @@ class PaperElectionTest {
   /** §5.1: «If a candidate or leader discovers that its term is out of date». */
   @ParameterizedTest
   @EnumSource(Role.class)
-  void whoeverHearsALeaderOfALaterTermFollowsItInThatTerm(Role role) {
-    var member = Alone.in(role, disk(3, 3, 1));
+  void everyRoleFollowsALeaderOfALaterTerm(Role role) {
+    var member = SingleMember.in(role, disk(3, 3, 1));
 
-    member.hear(2, new AppendRequest(9, at(1, 1), List.of(), 0));
+    member.receive(2, new AppendRequest(9, at(1, 1), List.of(), 0));
 
     assertEquals(Role.FOLLOWER, member.node().role());
     assertEquals(9, member.node().term());
@@ -43,8 +43,8 @@ class PaperElectionTest {
   /** §5.1: «If a server receives a request with a stale term number, it rejects the request». */
   @ParameterizedTest
   @EnumSource(Role.class)
-  void aMessageOfAnOlderTermMovesNobody(Role role) {
-    var member = Alone.in(role, disk(3, 3, 1));
+  void messageOfAnOlderTermChangesNoRole(Role role) {
+    var member = SingleMember.in(role, disk(3, 3, 1));
     long term = member.node().term();
     var entry = new Entry(2, 2, new Entry.Noop());
     LogPosition last = member.node().log().last();
@@ -64,7 +64,7 @@ class PaperElectionTest {
             new Message.ReadReply(2, 1, 1),
             new Message.ReadRequest(2, 1),
             new Message.TimeoutNow(2))) {
-      member.hear(2, old);
+      member.receive(2, old);
     }
 
     assertEquals(role, member.node().role());
@@ -75,8 +75,8 @@ class PaperElectionTest {
 
   /** §5.2: «When servers start up, they begin as followers». */
   @Test
-  void aMemberStartsAsAFollowerOfNobody() {
-    var member = Alone.follower(Harness.PLAIN, disk(3, 3, 1));
+  void memberStartsAsAFollowerWithoutLeader() {
+    var member = SingleMember.follower(Harness.PLAIN, disk(3, 3, 1));
 
     assertEquals(Role.FOLLOWER, member.node().role());
     assertEquals(Optional.empty(), member.node().leader());
@@ -84,8 +84,9 @@ class PaperElectionTest {
 
   /** §5.2: «Leaders send periodic heartbeats ... to all followers». */
   @Test
-  void everyHTicksALeaderSendsEachOtherOneHeartbeatAndNoAppend() {
-    var leader = Alone.settledLeader(Harness.PLAIN.but().heartbeatTicks(3).build(), disk(3, 3, 1));
+  void leaderSendsOneHeartbeatPerIntervalToEachFollower() {
+    var leader =
+        SingleMember.settledLeader(Harness.PLAIN.but().heartbeatTicks(3).build(), disk(3, 3, 1));
 
     leader.group().pass(2);
     assertEquals(List.of(), leader.takeSent());
@@ -99,8 +100,8 @@ class PaperElectionTest {
 
   /** §5.2: «each candidate ... starts a new election by incrementing its term». */
   @Test
-  void aCandidateThatIsNotElectedStandsAgainInTheNextTermAndAsksEachOtherOnce() {
-    var candidate = Alone.candidate(Harness.PLAIN, disk(3, 3, 1));
+  void unelectedCandidateRetriesInTheNextTerm() {
+    var candidate = SingleMember.candidate(Harness.PLAIN, disk(3, 3, 1));
     candidate.takeSent();
 
     candidate.group().pass(20);
@@ -110,18 +111,18 @@ class PaperElectionTest {
     var request = new VoteRequest(5, at(1, 1), false);
     assertEquals(
         List.of(
-            new Harness.Envelope(Alone.SELF, new MemberId(2), request),
-            new Harness.Envelope(Alone.SELF, new MemberId(3), request)),
+            new Harness.Envelope(SingleMember.SELF, new MemberId(2), request),
+            new Harness.Envelope(SingleMember.SELF, new MemberId(3), request)),
         candidate.takeSent());
   }
 
   /** §5.2: «If the leader's term ... is at least as large as the candidate's current term». */
   @ParameterizedTest
   @CsvSource({"4", "5"})
-  void aCandidateFollowsALeaderOfItsOwnOrALaterTerm(long term) {
-    var candidate = Alone.candidate(Harness.PLAIN, disk(3, 3, 1));
+  void candidateFollowsALeaderOfItsOwnOrALaterTerm(long term) {
+    var candidate = SingleMember.candidate(Harness.PLAIN, disk(3, 3, 1));
 
-    candidate.hear(2, new AppendRequest(term, at(1, 1), List.of(), 0));
+    candidate.receive(2, new AppendRequest(term, at(1, 1), List.of(), 0));
 
     assertEquals(Role.FOLLOWER, candidate.node().role());
     assertEquals(term, candidate.node().term());
@@ -130,12 +131,12 @@ class PaperElectionTest {
 
   /** §5.2: «election timeouts are chosen randomly from a fixed interval». */
   @Test
-  void aFollowersWaitsTakeEveryLengthFromETo2EMinus1Ticks() {
-    var follower = Alone.follower(Harness.PLAIN, disk(3, 3, 1));
+  void followerTimeoutsCoverOneToTwoTimesTheBase() {
+    var follower = SingleMember.follower(Harness.PLAIN, disk(3, 3, 1));
     var waits = new TreeSet<Long>();
 
     for (int i = 0; i < 500; i++) {
-      follower.hear(2, new Heartbeat(3, 0, i));
+      follower.receive(2, new Heartbeat(3, 0, i));
       waits.add(ticksToWait(follower));
     }
 
@@ -146,8 +147,8 @@ class PaperElectionTest {
    * §5.2: «Each candidate restarts its randomized election timeout at the start of an election».
    */
   @Test
-  void aCandidatesWaitsTakeEveryLengthFromETo2EMinus1Ticks() {
-    var candidate = Alone.candidate(Harness.PLAIN, disk(3, 3, 1));
+  void candidateTimeoutsCoverOneToTwoTimesTheBase() {
+    var candidate = SingleMember.candidate(Harness.PLAIN, disk(3, 3, 1));
     var waits = new TreeSet<Long>();
 
     for (int i = 0; i < 500; i++) {
@@ -160,7 +161,7 @@ class PaperElectionTest {
 
   /** §5.2: «in most cases only a single server will time out». */
   @Test
-  void ofFiveMembersTwoSeldomRunOutOfPatienceTogether() {
+  void twoOfFiveMembersRarelyTimeOutTogether() {
     var grids = new ArrayList<TickGrid>();
     for (int id = 1; id <= 5; id++) {
       grids.add(new TickGrid(Harness.PLAIN, new SplittableRandom(id), 0));
@@ -203,12 +204,12 @@ class PaperElectionTest {
     "4, --, FOLLOWER",
     "2, -, FOLLOWER"
   })
-  void aMajorityOfAllVotersElectsAndARefusalThatMakesItImpossibleEndsIt(
-      int voters, String answers, Role outcome) {
-    var candidate = Alone.candidate(Harness.PLAIN, disk(voters, 3, 1));
+  void majorityOfGrantsElectsAndMajorityOfRejectionsEndsTheElection(
+      int voters, String replies, Role outcome) {
+    var candidate = SingleMember.candidate(Harness.PLAIN, disk(voters, 3, 1));
 
-    for (int i = 0; i < answers.length(); i++) {
-      candidate.hear(2 + i, new VoteReply(4, answers.charAt(i) == '+'));
+    for (int i = 0; i < replies.length(); i++) {
+      candidate.receive(2 + i, new VoteReply(4, replies.charAt(i) == '+'));
     }
 
     assertEquals(outcome, candidate.node().role());
@@ -218,20 +219,20 @@ class PaperElectionTest {
   /** §5.2: «Each server will vote for at most one candidate in a given term». */
   @ParameterizedTest
   @CsvSource({"0, 2, true", "0, 3, true", "2, 2, true", "3, 3, true", "2, 3, false", "3, 2, false"})
-  void aVoterKeepsItsVoteForTheTerm(long votedFor, int asker, boolean granted) {
+  void voterKeepsItsVoteForTheTerm(long votedFor, int asker, boolean granted) {
     var vote = votedFor == 0 ? Optional.<MemberId>empty() : Optional.of(new MemberId(votedFor));
     var found = disk(3, 3, 1);
     var voter =
-        Alone.follower(
+        SingleMember.follower(
             Harness.PLAIN,
             new DurableState(new HardState(3, vote, 1), found.snapshot(), found.entries()));
 
-    voter.hear(asker, new VoteRequest(3, at(1, 1), false));
+    voter.receive(asker, new VoteRequest(3, at(1, 1), false));
 
     assertEquals(List.of(new VoteReply(3, granted)), voter.takeSentTo(asker));
   }
 
-  private static long ticksToWait(Alone member) {
+  private static long ticksToWait(SingleMember member) {
     return Math.ceilDiv(member.node().deadlineNanos() - member.group().nowNanos(), TICK);
   }
 

@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PaperLogTest {
   /** §5.3: «appends the command to its log ... then issues AppendEntries RPCs in parallel». */
   @Test
-  void aProposalGoesToAllOthersWithTheEntryBeforeIt() {
-    var leader = Alone.settledLeader(Harness.PLAIN, disk(3, 3, 1));
+  void proposalIsSentToAllFollowersWithThePreviousEntry() {
+    var leader = SingleMember.settledLeader(Harness.PLAIN, disk(3, 3, 1));
 
     leader.propose(1, "some data");
 
@@ -32,8 +32,8 @@ class PaperLogTest {
     var append = new AppendRequest(4, at(2, 4), List.of(entry), 2);
     assertEquals(
         List.of(
-            new Harness.Envelope(Alone.SELF, new MemberId(2), append),
-            new Harness.Envelope(Alone.SELF, new MemberId(3), append)),
+            new Harness.Envelope(SingleMember.SELF, new MemberId(2), append),
+            new Harness.Envelope(SingleMember.SELF, new MemberId(3), append)),
         leader.takeSent());
     assertEquals(2, leader.node().commitIndex());
   }
@@ -53,12 +53,12 @@ class PaperLogTest {
     "4, 1, false",
     "4, 2, true"
   })
-  void anEntryIsCommittedOnceAMajorityHasIt(int voters, int acceptances, boolean committed) {
-    var leader = Alone.settledLeader(Harness.PLAIN, disk(voters, 3, 1));
+  void entryIsCommittedOnceAMajorityHasIt(int voters, int acceptances, boolean committed) {
+    var leader = SingleMember.settledLeader(Harness.PLAIN, disk(voters, 3, 1));
     leader.propose(1, "some data");
 
     for (int id = 2; id < 2 + acceptances; id++) {
-      leader.hear(id, new AppendAccepted(4, 3));
+      leader.receive(id, new AppendAccepted(4, 3));
     }
 
     assertEquals(committed ? 3 : 2, leader.node().commitIndex());
@@ -67,30 +67,30 @@ class PaperLogTest {
 
   /** §5.3: «The leader keeps track of the highest index it knows to be committed». */
   @Test
-  void theNewCommitGoesOutToAllOthers() {
-    var leader = Alone.settledLeader(Harness.PLAIN, disk(3, 3, 1));
+  void newCommitIndexIsSentToAllFollowers() {
+    var leader = SingleMember.settledLeader(Harness.PLAIN, disk(3, 3, 1));
     leader.propose(1, "some data");
     leader.takeSent();
 
-    leader.hear(2, new AppendAccepted(4, 3));
+    leader.receive(2, new AppendAccepted(4, 3));
 
-    var told = new AppendRequest(4, at(3, 4), List.of(), 3);
+    var request = new AppendRequest(4, at(3, 4), List.of(), 3);
     assertEquals(
         List.of(
-            new Harness.Envelope(Alone.SELF, new MemberId(2), told),
-            new Harness.Envelope(Alone.SELF, new MemberId(3), told)),
+            new Harness.Envelope(SingleMember.SELF, new MemberId(2), request),
+            new Harness.Envelope(SingleMember.SELF, new MemberId(3), request)),
         leader.takeSent());
   }
 
   /** §5.3: «This also commits all preceding entries in the leader's log». */
   @ParameterizedTest
   @CsvSource({"1", "1 2", "1 1 2", "1 1"})
-  void anEntryOfTheLeadersTermCommitsAllBeforeIt(String terms) {
-    var leader = Alone.leader(Harness.PLAIN, disk(3, 3, longs(terms)));
+  void entryOfTheLeadersTermCommitsAllBeforeIt(String terms) {
+    var leader = SingleMember.leader(Harness.PLAIN, disk(3, 3, longs(terms)));
     leader.propose(1, "some data");
     long last = leader.node().log().lastIndex();
 
-    leader.hear(2, new AppendAccepted(4, last));
+    leader.receive(2, new AppendAccepted(4, last));
 
     assertEquals(
         LongStream.rangeClosed(1, last).boxed().toList(),
@@ -100,14 +100,14 @@ class PaperLogTest {
   /** §5.3: «Once a follower learns that a log entry is committed, it applies the entry». */
   @ParameterizedTest
   @CsvSource({"a, 2, a", "a b, 3, a b", "b a, 3, b a", "a b, 2, a"})
-  void aFollowerAppliesWhatTheLeaderCommittedInOrder(String sent, long commit, String applied) {
-    var follower = Alone.follower(Harness.PLAIN, disk(3, 3, 1));
+  void followerAppliesWhatTheLeaderCommittedInOrder(String sent, long commit, String applied) {
+    var follower = SingleMember.follower(Harness.PLAIN, disk(3, 3, 1));
     List<Entry> entries = new ArrayList<>();
     for (String command : sent.split(" ", -1)) {
       entries.add(new Entry(entries.size() + 2, 3, new Entry.Command(bytes(command))));
     }
 
-    follower.hear(2, new AppendRequest(3, at(1, 1), entries, commit));
+    follower.receive(2, new AppendRequest(3, at(1, 1), entries, commit));
 
     assertEquals(
         List.of(applied.split(" ", -1)),
@@ -120,21 +120,20 @@ class PaperLogTest {
   /** §5.3: «the follower refuses the new entries». The log is 1@1, 2@2; index 1 is committed. */
   @ParameterizedTest
   @CsvSource({"0, 0, 1", "1, 1, 1", "2, 2, 2"})
-  void aFollowerAcceptsWhereItsLogAgrees(long index, long term, long match) {
-    var follower = Alone.follower(Harness.PLAIN, disk(3, 2, 1, 2));
+  void followerAcceptsWhereItsLogAgrees(long index, long term, long match) {
+    var follower = SingleMember.follower(Harness.PLAIN, disk(3, 2, 1, 2));
 
-    follower.hear(2, new AppendRequest(2, at(index, term), List.of(), 0));
+    follower.receive(2, new AppendRequest(2, at(index, term), List.of(), 0));
 
     assertEquals(List.of(new AppendAccepted(2, match)), follower.takeSentTo(2));
   }
 
   @ParameterizedTest
   @CsvSource({"2, 1, 1, 1", "3, 3, 2, 2", "9, 1, 1, 1"})
-  void aFollowerRejectsWhereItsLogDiffersAndSaysWhereItMayAgree(
-      long index, long term, long hintIndex, long hintTerm) {
-    var follower = Alone.follower(Harness.PLAIN, disk(3, 3, 1, 2));
+  void followerRejectsAMismatchWithAHint(long index, long term, long hintIndex, long hintTerm) {
+    var follower = SingleMember.follower(Harness.PLAIN, disk(3, 3, 1, 2));
 
-    follower.hear(2, new AppendRequest(3, at(index, term), List.of(), 0));
+    follower.receive(2, new AppendRequest(3, at(index, term), List.of(), 0));
 
     assertEquals(
         List.of(new AppendRejected(3, index, at(hintIndex, hintTerm))), follower.takeSentTo(2));
@@ -148,15 +147,15 @@ class PaperLogTest {
     "1, 1, 1, 1 1 2, 0",
     "1, 1, 3, 1 3, 2"
   })
-  void onlyWhatConflictsIsReplacedAndOnlyWhatIsNewIsWritten(
+  void onlyConflictingEntriesAreReplacedAndOnlyNewOnesWritten(
       long index, long term, String sent, String log, long writtenFrom) {
-    var follower = Alone.follower(Harness.PLAIN, disk(3, 4, 1, 1, 2));
+    var follower = SingleMember.follower(Harness.PLAIN, disk(3, 4, 1, 1, 2));
     List<Entry> entries = new ArrayList<>();
     for (long each : longs(sent)) {
       entries.add(new Entry(index + 1 + entries.size(), each, new Entry.Noop()));
     }
 
-    var effects = follower.hear(2, new AppendRequest(4, at(index, term), entries, 0));
+    var effects = follower.receive(2, new AppendRequest(4, at(index, term), entries, 0));
 
     assertEquals(
         LongStream.of(longs(log)).boxed().toList(),
@@ -176,12 +175,12 @@ class PaperLogTest {
   /** §5.4.1: «the RPC includes information about the candidate's log». */
   @ParameterizedTest
   @CsvSource({"1, 2, 1", "1 2, 3, 2"})
-  void aVoteRequestCarriesTheEndOfTheLogAsTheLastLeaderLeftIt(String terms, long index, long term) {
-    var follower = Alone.follower(Harness.PLAIN, disk(3, 2, longs(terms)));
+  void voteRequestCarriesTheLastLogPosition(String terms, long index, long term) {
+    var follower = SingleMember.follower(Harness.PLAIN, disk(3, 2, longs(terms)));
     long last = follower.node().log().lastIndex();
     var previous = follower.node().log().last();
     var entry = new Entry(last + 1, term, new Entry.Noop());
-    follower.hear(2, new AppendRequest(2, previous, List.of(entry), 0));
+    follower.receive(2, new AppendRequest(2, previous, List.of(entry), 0));
     follower.takeSent();
 
     follower.group().pass(20);
@@ -191,7 +190,9 @@ class PaperLogTest {
             .map(
                 id ->
                     new Harness.Envelope(
-                        Alone.SELF, new MemberId(id), new VoteRequest(3, at(index, term), false)))
+                        SingleMember.SELF,
+                        new MemberId(id),
+                        new VoteRequest(3, at(index, term), false)))
             .toList(),
         follower.takeSent());
   }
@@ -210,11 +211,11 @@ class PaperLogTest {
     "2 2, 1, 1, false",
     "1 2, 9, 1, false"
   })
-  void aVoterComparesTheLastTermsAndThenTheLengths(
+  void voterComparesTheLastTermsAndThenTheLengths(
       String own, long index, long term, boolean granted) {
-    var voter = Alone.follower(Harness.PLAIN, disk(3, 3, longs(own)));
+    var voter = SingleMember.follower(Harness.PLAIN, disk(3, 3, longs(own)));
 
-    voter.hear(2, new VoteRequest(3, at(index, term), false));
+    voter.receive(2, new VoteRequest(3, at(index, term), false));
 
     assertEquals(List.of(new VoteReply(3, granted)), voter.takeSentTo(2));
   }
@@ -223,10 +224,10 @@ class PaperLogTest {
   @ParameterizedTest
   @CsvSource({"2, 1", "3, 1", "4, 4", "5, 5"})
   void acceptancesOfEarlierTermsEntriesCommitNothing(long accepted, long commit) {
-    var leader = Alone.leader(Harness.PLAIN, disk(3, 2, 1, 1, 2));
+    var leader = SingleMember.leader(Harness.PLAIN, disk(3, 2, 1, 1, 2));
     leader.propose(1, "of its own term");
 
-    leader.hear(2, new AppendAccepted(3, accepted));
+    leader.receive(2, new AppendAccepted(3, accepted));
 
     assertEquals(commit, leader.node().commitIndex());
     assertTrue(leader.node().log().lastIndex() == 5);

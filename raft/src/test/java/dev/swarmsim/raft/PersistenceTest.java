@@ -16,7 +16,7 @@ class PersistenceTest {
   private final Harness group = new Harness(Harness.PLAIN);
 
   @Test
-  void aVoteLeavesAfterItsWriteAndSoDoesItsRepetition() {
+  void voteAndItsDuplicateAreSentAfterTheWrite() {
     var voter = group.start(1, disk(3, 3, 1));
     voter.holdWrites();
     var request = new Message.VoteRequest(4, at(1, 1), false);
@@ -41,7 +41,7 @@ class PersistenceTest {
   }
 
   @Test
-  void aCandidateAsksAndCountsItselfOnlyOnceItsOwnVoteIsWritten() {
+  void candidateAsksAndCountsItselfOnlyOnceItsOwnVoteIsWritten() {
     var candidate = group.start(1, disk(3, 3, 1));
     candidate.holdWrites();
 
@@ -54,7 +54,7 @@ class PersistenceTest {
   }
 
   @Test
-  void anAcceptanceLeavesAfterItsEntriesAreWritten() {
+  void acceptanceIsSentAfterItsEntriesAreWritten() {
     var follower = group.start(1, disk(3, 3, 1));
     follower.holdWrites();
     var entry = new Entry(2, 4, new Entry.Command(bytes("a")));
@@ -70,7 +70,7 @@ class PersistenceTest {
   }
 
   @Test
-  void aLeaderSendsAtOnceButCountsItselfOnlyWhenWritten() {
+  void leaderSendsImmediatelyButCountsItselfOnlyWhenWritten() {
     var pair = Harness.group(2, Harness.PLAIN).campaign(1);
     pair.host(1).holdWrites();
 
@@ -83,7 +83,7 @@ class PersistenceTest {
   }
 
   @Test
-  void aSoleVoterCommitsNothingThatIsNotWritten() {
+  void soleVoterCommitsNothingThatIsNotWritten() {
     var alone = Harness.group(1, Harness.PLAIN);
     alone.pass(0);
     alone.host(1).holdWrites();
@@ -97,7 +97,7 @@ class PersistenceTest {
   }
 
   @Test
-  void aWriteVouchesOnlyForWhatWasNotReplacedMeanwhile() {
+  void writeConfirmsOnlyEntriesThatWereNotReplaced() {
     var follower = group.start(1, disk(3, 3, 1));
     follower.holdWrites();
     var old = new Entry(2, 4, new Entry.Noop());
@@ -115,7 +115,7 @@ class PersistenceTest {
   }
 
   @Test
-  void aNewCommitIndexAloneNeedsNoSync() {
+  void newCommitIndexAloneNeedsNoSync() {
     var follower = group.start(1, disk(3, 4, 1, 4));
 
     var effects = follower.receive(2, new Message.AppendRequest(4, at(2, 4), List.of(), 2));
@@ -132,7 +132,7 @@ class PersistenceTest {
   }
 
   @Test
-  void aMemberStartsWithWhatItsDiskKnowsToBeCommitted() {
+  void memberStartsWithTheStoredCommitIndex() {
     var member = group.start(1, disk(3, 4, 1, 4));
 
     member.step(new Input.Woken());

@@ -13,13 +13,23 @@ import java.util.List;
  * @param checks which checks may catch it
  */
 record PlantedBug(
-    String id, String mutation, String source, Profile profile, Plant plant, List<String> checks) {
+    String id,
+    String mutation,
+    String source,
+    Profile profile,
+    RuleOverrides plant,
+    List<String> checks) {
   PlantedBug {
     checks = List.copyOf(checks);
   }
 
   static PlantedBug of(
-      String id, String mutation, String source, Profile profile, Plant plant, String... checks) {
+      String id,
+      String mutation,
+      String source,
+      Profile profile,
+      RuleOverrides plant,
+      String... checks) {
     return new PlantedBug(id, mutation, source, profile, plant, List.of(checks));
   }
 }

@@ -23,17 +23,17 @@ class PlantedBugTest {
   }
 
   @Test
-  void aSeedIsKnownForEveryBug() {
+  void seedIsKnownForEveryBug() {
     assertEquals(bugs().sorted().toList(), SEEDS.keySet().stream().sorted().toList());
   }
 
   @ParameterizedTest
   @MethodSource("bugs")
-  void isCaughtAndTheSeedRepeatsIt(String id) {
+  void knownSeedExposesTheBug(String id) {
     PlantedBug bug = BugCatalogue.get(id);
     long seed = SEEDS.get(id);
 
-    Optional<Invariants.Broken> found = Hunt.run(bug, seed);
+    Optional<Invariants.Broken> found = SeedSearch.run(bug, seed);
 
     assertTrue(
         found.isPresent(),
@@ -42,6 +42,6 @@ class PlantedBugTest {
     assertTrue(bug.checks().contains(found.get().property), found.get().getMessage());
     assertEquals(
         found.map(Invariants.Broken::getMessage),
-        Hunt.run(bug, seed).map(Invariants.Broken::getMessage));
+        SeedSearch.run(bug, seed).map(Invariants.Broken::getMessage));
   }
 }

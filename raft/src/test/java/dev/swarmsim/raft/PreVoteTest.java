@@ -24,8 +24,8 @@ class PreVoteTest {
   private static final RaftConfig BOTH = Harness.config(true, true);
 
   @Test
-  void itAsksForTheNextTermWithoutEnteringIt() {
-    var asking = Alone.candidate(PRE_VOTE, disk(3, 3, 1, 2));
+  void preVoteAsksForTheNextTermWithoutEnteringIt() {
+    var asking = SingleMember.candidate(PRE_VOTE, disk(3, 3, 1, 2));
 
     assertEquals(List.of(new PreVoteRequest(4, at(2, 2))), asking.takeSentTo(2));
     assertEquals(Role.PRE_CANDIDATE, asking.node().role());
@@ -34,13 +34,13 @@ class PreVoteTest {
   }
 
   @Test
-  void aMajorityThatWouldVoteMakesItStand() {
-    var asking = Alone.candidate(PRE_VOTE, disk(5, 3, 1));
+  void majorityOfGrantsStartsTheElection() {
+    var asking = SingleMember.candidate(PRE_VOTE, disk(5, 3, 1));
 
-    asking.hear(2, new PreVoteReply(4, true));
+    asking.receive(2, new PreVoteReply(4, true));
     assertEquals(Role.PRE_CANDIDATE, asking.node().role());
     asking.takeSent();
-    asking.hear(3, new PreVoteReply(4, true));
+    asking.receive(3, new PreVoteReply(4, true));
 
     assertEquals(Role.CANDIDATE, asking.node().role());
     assertEquals(4, asking.node().term());
@@ -48,11 +48,11 @@ class PreVoteTest {
   }
 
   @Test
-  void aMajorityThatWouldNotMakesItWait() {
-    var asking = Alone.candidate(PRE_VOTE, disk(3, 3, 1));
+  void majorityOfRejectionsEndsThePreVote() {
+    var asking = SingleMember.candidate(PRE_VOTE, disk(3, 3, 1));
 
-    asking.hear(2, new PreVoteReply(3, false));
-    asking.hear(3, new PreVoteReply(3, false));
+    asking.receive(2, new PreVoteReply(3, false));
+    asking.receive(3, new PreVoteReply(3, false));
 
     assertEquals(Role.FOLLOWER, asking.node().role());
     assertEquals(3, asking.node().term());
@@ -61,32 +61,32 @@ class PreVoteTest {
 
   @ParameterizedTest
   @CsvSource({"3", "5", "9"})
-  void aGrantForAnotherTermThanTheNextDoesNotCount(long term) {
-    var asking = Alone.candidate(PRE_VOTE, disk(3, 3, 1));
+  void grantForAnotherTermThanTheNextDoesNotCount(long term) {
+    var asking = SingleMember.candidate(PRE_VOTE, disk(3, 3, 1));
 
-    asking.hear(2, new PreVoteReply(term, true));
+    asking.receive(2, new PreVoteReply(term, true));
 
     assertEquals(Role.PRE_CANDIDATE, asking.node().role());
     assertEquals(3, asking.node().term());
   }
 
   @Test
-  void aRefusalOfALaterTermBringsItThere() {
-    var asking = Alone.candidate(PRE_VOTE, disk(3, 3, 1));
+  void rejectionWithALaterTermRaisesTheTerm() {
+    var asking = SingleMember.candidate(PRE_VOTE, disk(3, 3, 1));
 
-    asking.hear(2, new PreVoteReply(9, false));
+    asking.receive(2, new PreVoteReply(9, false));
 
     assertEquals(Role.FOLLOWER, asking.node().role());
     assertEquals(9, asking.node().term());
   }
 
   @Test
-  void aGrantBindsToNothing() {
-    var voter = Alone.follower(PRE_VOTE, disk(3, 3, 1));
+  void preVoteGrantIsNotBinding() {
+    var voter = SingleMember.follower(PRE_VOTE, disk(3, 3, 1));
 
-    voter.hear(2, new PreVoteRequest(4, at(1, 1)));
-    voter.hear(3, new PreVoteRequest(4, at(1, 1)));
-    voter.hear(3, new VoteRequest(4, at(1, 1), false));
+    voter.receive(2, new PreVoteRequest(4, at(1, 1)));
+    voter.receive(3, new PreVoteRequest(4, at(1, 1)));
+    voter.receive(3, new VoteRequest(4, at(1, 1), false));
 
     var granted = voter.takeSent().stream().map(Harness.Envelope::message).toList();
     assertEquals(
@@ -97,17 +97,17 @@ class PreVoteTest {
 
   @Test
   void onlyAnElectionOfALaterTermIsGranted() {
-    var voter = Alone.follower(PRE_VOTE, disk(3, 3, 1));
+    var voter = SingleMember.follower(PRE_VOTE, disk(3, 3, 1));
 
-    voter.hear(2, new PreVoteRequest(3, at(9, 3)));
-    voter.hear(2, new PreVoteRequest(2, at(9, 2)));
+    voter.receive(2, new PreVoteRequest(3, at(9, 3)));
+    voter.receive(2, new PreVoteRequest(2, at(9, 2)));
 
     assertEquals(
         List.of(new PreVoteReply(3, false), new PreVoteReply(3, false)), voter.takeSentTo(2));
   }
 
   @Test
-  void twoThatStandTogetherFindALeaderInALaterRound() {
+  void simultaneousCandidatesElectALeaderInALaterRound() {
     var trio = Harness.group(3, PRE_VOTE).campaign(1);
     trio.cutOff(1);
     trio.lose(envelope -> true);
@@ -122,7 +122,7 @@ class PreVoteTest {
   }
 
   @Test
-  void withTheLeaderGoneOneOfTheTwoOthersWins() {
+  void oneOfTwoFollowersWinsAfterTheLeaderFails() {
     var trio = Harness.group(3, BOTH).campaign(1);
     trio.cutOff(1);
 
@@ -134,7 +134,7 @@ class PreVoteTest {
   }
 
   @Test
-  void aMemberThatWasCutOffDoesNotDisturbWhenItComesBack() {
+  void returningMemberDoesNotDisruptTheLeader() {
     var trio = Harness.group(3, BOTH).campaign(1);
     trio.cutOff(3);
     trio.pass(200);
@@ -148,43 +148,43 @@ class PreVoteTest {
   }
 
   @Test
-  void aMemberWhoseTermRanAheadIsFreedThoughItOnlyAsks() {
+  void memberWithALaterTermRejoinsDespitePreVote() {
     // It ran ahead before the group was set to ask first.
-    var asking = Alone.candidate(BOTH, disk(3, 9, 1));
+    var asking = SingleMember.candidate(BOTH, disk(3, 9, 1));
     asking.takeSent();
 
-    asking.hear(2, new AppendRequest(4, at(1, 1), List.of(), 1));
-    asking.hear(2, new Message.Heartbeat(4, 1, 7));
+    asking.receive(2, new AppendRequest(4, at(1, 1), List.of(), 1));
+    asking.receive(2, new Message.Heartbeat(4, 1, 7));
 
     assertEquals(
         List.of(
             new Message.AppendRejected(9, 1, at(1, 1)),
             new HeartbeatReply(9, 0, asking.group().nowNanos())),
         asking.takeSentTo(2));
-    var leader = Alone.settledLeader(BOTH, disk(3, 3, 1));
-    leader.hear(3, new HeartbeatReply(9, 0, 0));
+    var leader = SingleMember.settledLeader(BOTH, disk(3, 3, 1));
+    leader.receive(3, new HeartbeatReply(9, 0, 0));
     assertEquals(Role.FOLLOWER, leader.node().role());
     assertEquals(9, leader.node().term());
   }
 
   @Test
-  void anAskingMemberThatVotesForAnotherWaits() {
-    var asking = Alone.candidate(PRE_VOTE, disk(3, 3, 1));
+  void preCandidateThatGrantsAVoteWaits() {
+    var asking = SingleMember.candidate(PRE_VOTE, disk(3, 3, 1));
 
-    asking.hear(2, new VoteRequest(3, at(1, 1), false));
+    asking.receive(2, new VoteRequest(3, at(1, 1), false));
 
     assertEquals(Role.FOLLOWER, asking.node().role());
     assertEquals(Optional.of(new MemberId(2)), asking.node().votedFor());
   }
 
   @Test
-  void aTransferAsksNobodyFirst() {
-    var heir = Alone.follower(BOTH, disk(3, 3, 1));
-    heir.takeSent();
+  void transferSkipsThePreVote() {
+    var target = SingleMember.follower(BOTH, disk(3, 3, 1));
+    target.takeSent();
 
-    heir.hear(2, new Message.TimeoutNow(3));
+    target.receive(2, new Message.TimeoutNow(3));
 
-    assertEquals(Role.CANDIDATE, heir.node().role());
-    assertEquals(List.of(new VoteRequest(4, at(1, 1), true)), heir.takeSentTo(3));
+    assertEquals(Role.CANDIDATE, target.node().role());
+    assertEquals(List.of(new VoteRequest(4, at(1, 1), true)), target.takeSentTo(3));
   }
 }

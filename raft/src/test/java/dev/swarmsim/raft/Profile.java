@@ -11,7 +11,7 @@ final class Profile {
   private final String name;
   final Map<Fault, Integer> weights = new EnumMap<>(Fault.class);
   int fewestVoters = 3;
-  int mostVoters = 5;
+  int maxVoters = 5;
   int rounds = 150;
   int worstLossPercent = 60;
   int repeatPercent = 10;
@@ -328,9 +328,9 @@ final class Profile {
     return this;
   }
 
-  Profile voters(int fewest, int most) {
+  Profile voters(int fewest, int max) {
     fewestVoters = fewest;
-    mostVoters = most;
+    maxVoters = max;
     return this;
   }
 
@@ -375,7 +375,7 @@ final class Profile {
     Profile copy = new Profile(other);
     copy.weights.putAll(weights);
     copy.fewestVoters = fewestVoters;
-    copy.mostVoters = mostVoters;
+    copy.maxVoters = maxVoters;
     copy.rounds = rounds;
     copy.worstLossPercent = worstLossPercent;
     copy.repeatPercent = repeatPercent;

@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Test;
 class ProgressTest {
   private static final MemberId TWO = new MemberId(2);
 
-  private final Alone probing = Alone.leader(Harness.PLAIN, disk(2, 3, 1));
-  private final Alone replicating = Alone.settledLeader(Harness.PLAIN, disk(2, 3, 1));
+  private final SingleMember probing = SingleMember.leader(Harness.PLAIN, disk(2, 3, 1));
+  private final SingleMember replicating = SingleMember.settledLeader(Harness.PLAIN, disk(2, 3, 1));
 
   @Test
-  void aNewLeaderProbesFromTheEndOfItsLog() {
+  void newLeaderProbesFromTheEndOfItsLog() {
     var status = probing.status(2);
 
     assertEquals(Sending.PROBE, status.sending());
@@ -29,12 +29,12 @@ class ProgressTest {
   }
 
   @Test
-  void theLeaderCountsItsOwnEntriesOnlyAsTheirWritesFinish() {
-    var leader = Alone.leader(Harness.PLAIN, disk(2, 3, 1));
+  void leaderCountsItsOwnEntriesOnlyAsTheirWritesFinish() {
+    var leader = SingleMember.leader(Harness.PLAIN, disk(2, 3, 1));
     leader.host().holdWrites();
     leader.propose(1, "a");
     leader.propose(2, "b");
-    leader.hear(2, leader.accepted(4));
+    leader.receive(2, leader.accepted(4));
     assertEquals(2, leader.node().commitIndex());
 
     leader.host().step(new Input.Persisted(3));
@@ -45,7 +45,7 @@ class ProgressTest {
   }
 
   @Test
-  void whatIsNextMovesAheadOfTheAnswersOnlyWhileReplicating() {
+  void nextIndexRunsAheadOfRepliesOnlyWhileReplicating() {
     replicating.propose(1, "a");
     replicating.propose(2, "b");
     probing.propose(1, "a");
@@ -56,7 +56,7 @@ class ProgressTest {
   }
 
   @Test
-  void whileProbingEachHeartbeatAnswerBringsOneAppendHoweverMuchIsProposed() {
+  void probingSendsOneAppendPerHeartbeatReply() {
     probing.takeSent();
 
     for (int round = 1; round <= 3; round++) {
@@ -64,7 +64,7 @@ class ProgressTest {
       probing.propose(2, "b");
       assertEquals(List.of(), probing.takeAppendsTo(2));
       probing.group().pass(1);
-      probing.hear(2, probing.alive(round));
+      probing.receive(2, probing.alive(round));
       probing.propose(3, "c");
       var appends = probing.takeAppendsTo(2);
       assertEquals(1, appends.size());
@@ -73,7 +73,7 @@ class ProgressTest {
   }
 
   @Test
-  void whileReplicatingEachProposalGoesAtOnce() {
+  void replicatingSendsEachProposalImmediately() {
     for (int i = 0; i < 10; i++) {
       replicating.propose(i, "a");
 
@@ -83,18 +83,18 @@ class ProgressTest {
   }
 
   @Test
-  void whileASnapshotIsUnderWayNoAppendGoes() {
+  void noAppendIsSentDuringASnapshot() {
     var leader = aLeaderThatSendsASnapshot();
 
     leader.propose(1, "b");
-    leader.hear(2, leader.alive(0));
+    leader.receive(2, leader.alive(0));
 
     assertEquals(Sending.SNAPSHOT, leader.status(2).sending());
     assertEquals(List.of(), leader.takeAppendsTo(2));
   }
 
   @Test
-  void aLostWayMakesItProbeFromTheLastThingThatWasAccepted() {
+  void unreachableReportRestartsProbingAtTheMatchIndex() {
     replicating.propose(1, "a");
     replicating.propose(2, "b");
 
@@ -108,7 +108,7 @@ class ProgressTest {
   }
 
   @Test
-  void aLostWayChangesNothingWhileProbingOrSendingASnapshotOrForStrangers() {
+  void unreachableReportIsIgnoredUnlessReplicating() {
     var sending = aLeaderThatSendsASnapshot();
 
     sending.host().step(new Input.Unreachable(TWO));
@@ -121,28 +121,28 @@ class ProgressTest {
   }
 
   @Test
-  void aLaggingFollowersHeartbeatAnswerBringsAnAppendUntilItHasCaughtUp() {
+  void heartbeatRepliesTriggerAppendsUntilTheFollowerCatchesUp() {
     replicating.propose(1, "a");
     replicating.takeSent();
 
-    replicating.hear(2, replicating.alive(0));
+    replicating.receive(2, replicating.alive(0));
     assertEquals(1, replicating.takeAppendsTo(2).size());
-    replicating.hear(2, replicating.alive(0));
+    replicating.receive(2, replicating.alive(0));
     assertEquals(1, replicating.takeAppendsTo(2).size());
-    replicating.hear(2, replicating.accepted(3));
+    replicating.receive(2, replicating.accepted(3));
     replicating.takeSent();
-    replicating.hear(2, replicating.alive(0));
+    replicating.receive(2, replicating.alive(0));
 
     assertEquals(List.of(), replicating.takeSent());
   }
 
   @Test
-  void anAcceptanceEndsProbingAndBringsTheRestAtOnce() {
+  void acceptanceEndsProbingAndSendsTheRest() {
     probing.propose(1, "a");
     probing.propose(2, "b");
     probing.takeSent();
 
-    probing.hear(2, probing.accepted(2));
+    probing.receive(2, probing.accepted(2));
 
     assertEquals(Sending.REPLICATE, probing.status(2).sending());
     var appends = probing.takeAppendsTo(2);
@@ -151,14 +151,14 @@ class ProgressTest {
   }
 
   @Test
-  void lateAnswersMoveNothingBack() {
+  void lateRepliesDoNotLowerTheProgress() {
     replicating.propose(1, "a");
-    replicating.hear(2, replicating.accepted(3));
+    replicating.receive(2, replicating.accepted(3));
 
-    replicating.hear(2, replicating.accepted(2));
-    replicating.hear(2, replicating.accepted(1));
-    replicating.hear(2, new AppendRejected(4, 3, at(1, 1)));
-    replicating.hear(2, new AppendRejected(4, 1, at(0, 0)));
+    replicating.receive(2, replicating.accepted(2));
+    replicating.receive(2, replicating.accepted(1));
+    replicating.receive(2, new AppendRejected(4, 3, at(1, 1)));
+    replicating.receive(2, new AppendRejected(4, 1, at(0, 0)));
 
     var status = replicating.status(2);
     assertEquals(Sending.REPLICATE, status.sending());
@@ -167,35 +167,35 @@ class ProgressTest {
   }
 
   @Test
-  void aRejectionThatDoesNotAnswerTheProbeIsIgnored() {
+  void staleRejectionIsIgnoredWhileProbing() {
     probing.takeSent();
 
-    probing.hear(2, new AppendRejected(4, 7, at(1, 1)));
+    probing.receive(2, new AppendRejected(4, 7, at(1, 1)));
 
     assertEquals(2, probing.status(2).next());
     assertEquals(List.of(), probing.takeSent());
   }
 
   @Test
-  void anAcceptanceBeyondTheLeadersLogIsIgnored() {
-    replicating.hear(2, replicating.accepted(99));
+  void acceptanceBeyondTheLeadersLogIsIgnored() {
+    replicating.receive(2, replicating.accepted(99));
 
     assertEquals(2, replicating.status(2).match());
     assertEquals(2, replicating.node().commitIndex());
   }
 
   @Test
-  void strangersAndTheLeaderItselfAreNoFollowers() {
+  void nonMembersAndTheLeaderHaveNoProgress() {
     replicating.propose(1, "a");
     replicating.takeSent();
 
     for (long id : new long[] {1, 8}) {
       var from = new MemberId(id);
-      replicating.hear(from, replicating.accepted(3));
-      replicating.hear(from, new AppendRejected(4, 3, at(1, 1)));
-      replicating.hear(from, replicating.alive(1));
-      replicating.hear(from, new Message.SnapshotReply(4, at(3, 4), 9));
-      replicating.hear(from, new Message.ReadRequest(4, 1));
+      replicating.receive(from, replicating.accepted(3));
+      replicating.receive(from, new AppendRejected(4, 3, at(1, 1)));
+      replicating.receive(from, replicating.alive(1));
+      replicating.receive(from, new Message.SnapshotReply(4, at(3, 4), 9));
+      replicating.receive(from, new Message.ReadRequest(4, 1));
     }
 
     assertEquals(2, replicating.node().commitIndex());
@@ -205,19 +205,19 @@ class ProgressTest {
 
   @Test
   void quickBackOffSkipsAWholeTermAtATime() {
-    var leader = Alone.leader(Harness.PLAIN, disk(2, 6, 1, 2, 2, 2, 5, 5, 5));
+    var leader = SingleMember.leader(Harness.PLAIN, disk(2, 6, 1, 2, 2, 2, 5, 5, 5));
     leader.takeSent();
 
-    leader.hear(2, new AppendRejected(7, 7, at(7, 4)));
+    leader.receive(2, new AppendRejected(7, 7, at(7, 4)));
 
     // Nothing after 4@2 can agree with a log whose entries up to 7 are of term 4 or earlier.
     assertEquals(at(4, 2), leader.takeAppendsTo(2).getFirst().previous());
   }
 
   @Test
-  void aBatchTakesWhatFitsAndAlwaysOneEntry() {
+  void batchRespectsTheLimitButHasAtLeastOneEntry() {
     var config = Harness.PLAIN.but().maxMessageBytes(60).build();
-    var leader = Alone.settledLeader(config, disk(2, 3, 1));
+    var leader = SingleMember.settledLeader(config, disk(2, 3, 1));
 
     leader
         .host()
@@ -229,9 +229,9 @@ class ProgressTest {
   }
 
   @Test
-  void noEntryIsSkippedWhateverTheSizes() {
+  void noEntryIsSkippedForAnySizes() {
     var config = Harness.PLAIN.but().maxMessageBytes(60).build();
-    var leader = Alone.settledLeader(config, disk(2, 3, 1));
+    var leader = SingleMember.settledLeader(config, disk(2, 3, 1));
 
     leader
         .host()
@@ -245,11 +245,11 @@ class ProgressTest {
   }
 
   /** The follower lacks entry 2, which is compacted away. */
-  private static Alone aLeaderThatSendsASnapshot() {
-    var leader = Alone.leader(Harness.PLAIN, disk(3, 3, 1));
-    leader.hear(3, new AppendAccepted(4, 2));
+  private static SingleMember aLeaderThatSendsASnapshot() {
+    var leader = SingleMember.leader(Harness.PLAIN, disk(3, 3, 1));
+    leader.receive(3, new AppendAccepted(4, 2));
     leader.host().step(new Input.SnapshotTaken(2, bytes("the state")));
-    leader.hear(2, new AppendRejected(4, 1, at(0, 0)));
+    leader.receive(2, new AppendRejected(4, 1, at(0, 0)));
     leader.takeSent();
     return leader;
   }

@@ -20,14 +20,14 @@ class PromiseTest {
 
   /** M02. */
   @Test
-  void aVoteThatLeavesBeforeItIsDurableIsGivenTwice() {
+  void voteSentBeforeItIsDurableCanBeGrantedTwice() {
     Harness group = crashedAfterItsVote(HASTY);
 
     assertTrue(granted(group, 2) && granted(group, 3), "two votes of one member in one term");
   }
 
   @Test
-  void aVoteThatWaitsForItsWriteIsGivenOnce() {
+  void voteSentAfterItsWriteIsGrantedOnce() {
     Harness group = crashedAfterItsVote(new SafetyRules());
 
     assertEquals(List.of(), group.sentTo(2));
@@ -36,7 +36,7 @@ class PromiseTest {
 
   /** M03. */
   @Test
-  void aCandidacyThatLeavesBeforeItIsDurableIsForgotten() {
+  void candidacySentBeforeItIsDurableCanBeLost() {
     Harness group = crashedAfterItsCandidacy(HASTY);
 
     assertEquals(
@@ -45,7 +45,7 @@ class PromiseTest {
   }
 
   @Test
-  void aCandidacyThatWaitsForItsWriteBindsNobodyIfItIsLost() {
+  void candidacyLostBeforeItsWriteHasNoEffect() {
     Harness group = crashedAfterItsCandidacy(new SafetyRules());
 
     assertEquals(List.of(new Message.VoteReply(4, true)), group.sentTo(2));

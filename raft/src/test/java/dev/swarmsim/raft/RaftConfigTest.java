@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class RaftConfigTest {
   @Test
-  void dockersNumbersAreSwarmKits() {
+  void dockerSettingsEqualThoseOfSwarmKit() {
     var docker = RaftConfig.docker();
 
     assertEquals(TimeUnit.SECONDS.toNanos(1), docker.tickNanos());
@@ -27,7 +27,7 @@ class RaftConfigTest {
   }
 
   @Test
-  void aKnobThatIsNotTurnedStaysAsItWas() {
+  void unchangedSettingKeepsItsValue() {
     for (RaftConfig config : List.of(RaftConfig.docker(), RaftConfig.local())) {
       assertEquals(config, config.but().build());
       assertEquals(
@@ -36,35 +36,43 @@ class RaftConfigTest {
   }
 
   @Test
-  void whatIsOutOfRangeIsRefusedWithItsName() {
-    refused("a tick must be from 1 ms to 1 h, not 999999 ns", knobs -> knobs.tickNanos(999_999));
-    refused(
+  void outOfRangeSettingIsRejectedByName() {
+    assertRejected(
+        "a tick must be from 1 ms to 1 h, not 999999 ns", builder -> builder.tickNanos(999_999));
+    assertRejected(
         "a tick must be from 1 ms to 1 h, not 3600000000001 ns",
-        knobs -> knobs.tickNanos(3_600_000_000_001L));
-    refused("heartbeatTicks must be at least 1, not 0", knobs -> knobs.heartbeatTicks(0));
-    refused(
-        "electionTicks (1) must be more than heartbeatTicks (1)", knobs -> knobs.electionTicks(1));
-    refused("electionRank must be from 0 to 1000, not -1", knobs -> knobs.electionRank(-1));
-    refused("maxMessageBytes must be at least 1, not 0", knobs -> knobs.maxMessageBytes(0));
-    refused("maxInflight must be at least 1, not 0", knobs -> knobs.maxInflight(0));
-    refused("maxInflightBytes must be at least 1, not 0", knobs -> knobs.maxInflightBytes(0));
-    refused("snapshotChunkBytes must be at least 1, not 0", knobs -> knobs.snapshotChunkBytes(0));
-    refused(
+        builder -> builder.tickNanos(3_600_000_000_001L));
+    assertRejected(
+        "heartbeatTicks must be at least 1, not 0", builder -> builder.heartbeatTicks(0));
+    assertRejected(
+        "electionTicks (1) must be more than heartbeatTicks (1)",
+        builder -> builder.electionTicks(1));
+    assertRejected(
+        "electionRank must be from 0 to 1000, not -1", builder -> builder.electionRank(-1));
+    assertRejected(
+        "maxMessageBytes must be at least 1, not 0", builder -> builder.maxMessageBytes(0));
+    assertRejected("maxInflight must be at least 1, not 0", builder -> builder.maxInflight(0));
+    assertRejected(
+        "maxInflightBytes must be at least 1, not 0", builder -> builder.maxInflightBytes(0));
+    assertRejected(
+        "snapshotChunkBytes must be at least 1, not 0", builder -> builder.snapshotChunkBytes(0));
+    assertRejected(
         "entriesForSlowFollowers must be at least 0, not -1",
-        knobs -> knobs.entriesForSlowFollowers(-1));
-    refused(
+        builder -> builder.entriesForSlowFollowers(-1));
+    assertRejected(
         "clockDriftPerMille must be from 0 to 999, not 1000",
-        knobs -> knobs.clockDriftPerMille(1000));
+        builder -> builder.clockDriftPerMille(1000));
   }
 
-  private static void refused(String message, UnaryOperator<RaftConfigBuilder> turned) {
-    var knobs = turned.apply(RaftConfig.docker().but());
+  private static void assertRejected(String message, UnaryOperator<RaftConfigBuilder> turned) {
+    var builder = turned.apply(RaftConfig.docker().but());
 
-    assertEquals(message, assertThrows(IllegalArgumentException.class, knobs::build).getMessage());
+    assertEquals(
+        message, assertThrows(IllegalArgumentException.class, builder::build).getMessage());
   }
 
   @Test
-  void whatIsInFlightInALocalGroupFitsIntoWhatMayWaitForASlowPeer() {
+  void inFlightLimitFitsTheQueueOfASlowPeer() {
     var local = RaftConfig.local();
 
     // The append that reaches the limit still goes.

@@ -41,13 +41,13 @@ class RaftLogTest {
     "0, 0, 0, 0",
     "6, 0, 0, 0"
   })
-  void whereALogMayAgreeIsTheLastPlaceOfThatTermOrEarlier(
+  void matchHintIsTheLastIndexWithThatTermOrEarlier(
       long index, long term, long agreedIndex, long agreedTerm) {
     assertEquals(at(agreedIndex, agreedTerm), log(1, 1, 2, 2, 5, 5).lastThatMayAgree(index, term));
   }
 
   @Test
-  void behindASnapshotItMayAgreeThereOrNobodyKnows() {
+  void matchHintBeforeASnapshotIsItsIndexOrUnknown() {
     var log = log(1, 1, 2, 2, 5, 5);
     log.commitTo(4);
     assertEquals(4, log.takeApplicable().size());
@@ -60,12 +60,12 @@ class RaftLogTest {
 
   @ParameterizedTest
   @CsvSource({"0, 0", "1, 1", "3, 2", "4, -1", "99, -1"})
-  void theTermOfAPlaceIsKnownFromTheOriginToTheEnd(long index, long term) {
+  void termIsKnownForEveryIndexFromSnapshotToEnd(long index, long term) {
     assertEquals(term, log(1, 2, 2).termAt(index));
   }
 
   @Test
-  void compactedPlacesAreUnknownButTheLastOneOfThem() {
+  void onlyTheLastCompactedIndexKeepsItsTerm() {
     var log = log(1, 1, 2, 2);
     log.commitTo(3);
     log.takeApplicable();
@@ -79,7 +79,7 @@ class RaftLogTest {
   }
 
   @Test
-  void compactingEverythingLeavesItsLastPlace() {
+  void fullCompactionKeepsTheLastPosition() {
     var log = log(1, 1, 2);
     log.commitTo(3);
     log.takeApplicable();
@@ -93,7 +93,7 @@ class RaftLogTest {
   }
 
   @Test
-  void whatIsCommittedIsNeverTruncated() {
+  void committedEntriesAreNeverTruncated() {
     var log = log(1, 1, 2);
     log.commitTo(2);
 
@@ -104,7 +104,7 @@ class RaftLogTest {
   }
 
   @Test
-  void theCommitGoesNeitherBackNorBeyondTheEnd() {
+  void commitIndexNeitherDecreasesNorPassesTheEnd() {
     var log = log(1, 1, 2);
 
     log.commitTo(99);
@@ -114,7 +114,7 @@ class RaftLogTest {
   }
 
   @Test
-  void whatIsHandedOverIsCommittedAndDurableAndHandedOverOnce() {
+  void entriesAreAppliedOnceWhenCommittedAndDurable() {
     var log = log(1, 1);
     log.append(noop(3, 2));
     log.writing(1, 3);
@@ -139,7 +139,7 @@ class RaftLogTest {
     "4, 1, 1",
     "5, 9, 0"
   })
-  void aBatchTakesWhatFitsWithSixteenBytesMoreForEachEntry(long from, int maxBytes, int taken) {
+  void batchSizeCountsSixteenExtraBytesPerEntry(long from, int maxBytes, int taken) {
     var log = log(1);
     log.append(command(2, 26));
     log.append(command(3, 26));
@@ -149,7 +149,7 @@ class RaftLogTest {
   }
 
   @Test
-  void anInstalledSnapshotIsHandedOverBeforeAnythingElseAndOnlyOnceDurable() {
+  void installedSnapshotIsAppliedFirstAndOnlyWhenDurable() {
     var log = log(1, 1);
     var snapshot = new Snapshot(at(9, 3), THREE, bytes("state"));
 
@@ -171,7 +171,7 @@ class RaftLogTest {
   }
 
   @Test
-  void aWriteThatWasUnderWayBeforeASnapshotVouchesForNothingOfIt() {
+  void writeStartedBeforeASnapshotDoesNotConfirmIt() {
     var log = log(1);
     log.append(noop(2, 2));
     log.writing(1, 2);
@@ -186,7 +186,7 @@ class RaftLogTest {
   }
 
   @Test
-  void aWriteVouchesForWhatIsLeftOfItAfterATruncation() {
+  void writeConfirmsOnlyWhatSurvivesATruncation() {
     var tail = new DurableTail(3);
     tail.writing(1, 6);
     tail.truncatedFrom(5);
@@ -216,7 +216,7 @@ class RaftLogTest {
   }
 
   @Test
-  void eachPlaceHasTheMembershipOfTheLatestChangeBeforeIt() {
+  void eachIndexHasTheMembershipOfTheLatestEarlierChange() {
     var memberships = new ConfigurationHistory(0, Configuration.EMPTY);
     memberships.appended(1, THREE);
     memberships.appended(5, Harness.configuration(4));
@@ -235,7 +235,7 @@ class RaftLogTest {
   }
 
   @Test
-  void aRunOfEntriesGrowsAndShrinksAtBothEnds() {
+  void entryListGrowsAndShrinksAtBothEnds() {
     var buffer = new EntryBuffer(1);
     long next = 1;
     long first = 1;
@@ -258,7 +258,7 @@ class RaftLogTest {
   }
 
   @Test
-  void aRunOfEntriesHasNoGapsAndKnowsItsEnds() {
+  void entryListHasNoGapsAndKnowsItsBounds() {
     var buffer = new EntryBuffer(5);
 
     assertThrows(IllegalStateException.class, () -> buffer.append(noop(6, 1)));

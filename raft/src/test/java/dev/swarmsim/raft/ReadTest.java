@@ -19,21 +19,21 @@ import org.junit.jupiter.params.provider.EnumSource;
  * How a leader answers reads: a round of heartbeats confirms that it is one (dissertation §6.4).
  */
 class ReadTest {
-  private static List<Effect> answers(Host host) {
+  private static List<Effect> results(Host host) {
     return host.takeEffects().stream()
         .filter(effect -> effect instanceof ReadReady || effect instanceof Refused)
         .toList();
   }
 
-  private static List<Effect> read(Alone member, long request) {
+  private static List<Effect> read(SingleMember member, long request) {
     member.host().takeEffects();
     member.host().step(new Input.Read(request));
-    return answers(member.host());
+    return results(member.host());
   }
 
   @ParameterizedTest
   @EnumSource(RaftConfig.Reads.class)
-  void anyMemberAnswersWithWhatWasCommittedWhenItWasAsked(RaftConfig.Reads reads) {
+  void anyMemberReadsTheStateCommittedAtRequestTime(RaftConfig.Reads reads) {
     var config = Harness.config(false, true).but().reads(reads).build();
     var group = Harness.group(3, config);
     group.pass(25);
@@ -49,12 +49,12 @@ class ReadTest {
       host.step(new Input.Read(i));
       group.settle();
 
-      assertEquals(List.of(new ReadReady(i, 12 + 10 * i)), answers(host), "request " + i);
+      assertEquals(List.of(new ReadReady(i, 12 + 10 * i)), results(host), "request " + i);
     }
   }
 
   @Test
-  void aLearnerAnswersTooThoughItConfirmsNothing() {
+  void learnerServesReadsButConfirmsNone() {
     var group = Harness.group(1, Harness.PLAIN);
     group.pass(0);
     group.host(1).step(new Input.Change(1, new MembershipChange.AddLearner(member(2))));
@@ -66,58 +66,58 @@ class ReadTest {
     group.host(2).step(new Input.Read(7));
     group.settle();
 
-    assertEquals(List.of(new ReadReady(7, 3)), answers(group.host(2)));
+    assertEquals(List.of(new ReadReady(7, 3)), results(group.host(2)));
   }
 
   @Test
-  void aSoleVoterAnswersAtOnceEvenWithALearnerThatIsGone() {
+  void soleVoterServesReadsImmediatelyWithoutItsLearner() {
     var configuration = new Configuration(List.of(member(1)), List.of(), List.of(member(2)));
-    var alone = Alone.follower(Harness.PLAIN, DurableState.founding(configuration));
+    var single = SingleMember.follower(Harness.PLAIN, DurableState.founding(configuration));
 
-    assertEquals(List.of(new ReadReady(1, 2)), read(alone, 1));
+    assertEquals(List.of(new ReadReady(1, 2)), read(single, 1));
   }
 
   @Test
-  void aLeaderAnswersNothingBeforeItCommittedInItsTerm() {
-    var leader = Alone.leader(Harness.PLAIN, disk(3, 3, 1));
+  void leaderServesNoReadBeforeItsFirstCommit() {
+    var leader = SingleMember.leader(Harness.PLAIN, disk(3, 3, 1));
     leader.takeSent();
 
     assertEquals(List.of(), read(leader, 1));
     assertEquals(List.of(), leader.takeSent(), "nor does it ask");
-    leader.hear(2, leader.accepted(2));
-    assertEquals(List.of(), answers(leader.host()));
-    leader.hear(2, leader.alive(1));
+    leader.receive(2, leader.accepted(2));
+    assertEquals(List.of(), results(leader.host()));
+    leader.receive(2, leader.alive(1));
 
-    assertEquals(List.of(new ReadReady(1, 2)), answers(leader.host()));
+    assertEquals(List.of(new ReadReady(1, 2)), results(leader.host()));
   }
 
   @Test
-  void onlyAnswersToALaterRoundConfirm() {
-    var leader = Alone.settledLeader(Harness.PLAIN, disk(3, 3, 1));
+  void onlyRepliesToALaterRoundConfirmARead() {
+    var leader = SingleMember.settledLeader(Harness.PLAIN, disk(3, 3, 1));
     leader.group().pass(2);
 
     assertEquals(List.of(), read(leader, 1));
-    leader.hear(2, leader.alive(1));
-    leader.hear(2, leader.alive(2));
-    leader.hear(2, leader.alive(99));
-    leader.hear(2, leader.alive(0));
-    assertEquals(List.of(), answers(leader.host()));
-    leader.hear(2, leader.alive(3));
+    leader.receive(2, leader.alive(1));
+    leader.receive(2, leader.alive(2));
+    leader.receive(2, leader.alive(99));
+    leader.receive(2, leader.alive(0));
+    assertEquals(List.of(), results(leader.host()));
+    leader.receive(2, leader.alive(3));
 
-    assertEquals(List.of(new ReadReady(1, 2)), answers(leader.host()));
+    assertEquals(List.of(new ReadReady(1, 2)), results(leader.host()));
   }
 
   @Test
-  void oneAnswerOfFiveIsNotAQuorumAndNeitherAreTwoOfTheSame() {
-    var leader = Alone.settledLeader(Harness.PLAIN, disk(5, 3, 1));
+  void oneReplyOrADuplicateIsNoQuorumOfFive() {
+    var leader = SingleMember.settledLeader(Harness.PLAIN, disk(5, 3, 1));
 
     read(leader, 1);
-    leader.hear(2, leader.alive(1));
-    leader.hear(2, leader.alive(1));
-    assertEquals(List.of(), answers(leader.host()));
-    leader.hear(3, leader.alive(1));
+    leader.receive(2, leader.alive(1));
+    leader.receive(2, leader.alive(1));
+    assertEquals(List.of(), results(leader.host()));
+    leader.receive(3, leader.alive(1));
 
-    assertEquals(List.of(new ReadReady(1, 2)), answers(leader.host()));
+    assertEquals(List.of(new ReadReady(1, 2)), results(leader.host()));
   }
 
   @Test
@@ -125,13 +125,13 @@ class ReadTest {
     var configuration =
         new Configuration(
             List.of(member(1), member(2), member(3)), List.of(), List.of(member(4), member(5)));
-    var leader = Alone.settledLeader(Harness.PLAIN, DurableState.founding(configuration));
+    var leader = SingleMember.settledLeader(Harness.PLAIN, DurableState.founding(configuration));
 
     read(leader, 1);
-    leader.hear(4, leader.alive(1));
-    leader.hear(5, leader.alive(1));
+    leader.receive(4, leader.alive(1));
+    leader.receive(5, leader.alive(1));
 
-    assertEquals(List.of(), answers(leader.host()));
+    assertEquals(List.of(), results(leader.host()));
   }
 
   @Test
@@ -141,113 +141,113 @@ class ReadTest {
             List.of(member(1), member(2), member(3)),
             List.of(member(1), member(4), member(5)),
             List.of());
-    var leader = Alone.settledLeader(Harness.PLAIN, DurableState.founding(joint));
+    var leader = SingleMember.settledLeader(Harness.PLAIN, DurableState.founding(joint));
 
     read(leader, 1);
-    leader.hear(2, leader.alive(1));
-    leader.hear(3, leader.alive(1));
-    assertEquals(List.of(), answers(leader.host()));
-    leader.hear(4, leader.alive(1));
+    leader.receive(2, leader.alive(1));
+    leader.receive(3, leader.alive(1));
+    assertEquals(List.of(), results(leader.host()));
+    leader.receive(4, leader.alive(1));
 
-    assertEquals(List.of(new ReadReady(1, 2)), answers(leader.host()));
+    assertEquals(List.of(new ReadReady(1, 2)), results(leader.host()));
   }
 
   @Test
-  void readsThatComeWhileARoundIsUnderWayShareTheNextOne() {
-    var leader = Alone.settledLeader(Harness.PLAIN, disk(3, 3, 1));
+  void readsDuringARoundShareTheNextRound() {
+    var leader = SingleMember.settledLeader(Harness.PLAIN, disk(3, 3, 1));
     read(leader, 1);
     read(leader, 2);
     read(leader, 3);
     assertEquals(1, leader.takeSentTo(2).stream().filter(Heartbeat.class::isInstance).count());
 
-    leader.hear(2, leader.alive(1));
-    assertEquals(List.of(new ReadReady(1, 2)), answers(leader.host()));
-    leader.hear(3, leader.alive(2));
+    leader.receive(2, leader.alive(1));
+    assertEquals(List.of(new ReadReady(1, 2)), results(leader.host()));
+    leader.receive(3, leader.alive(2));
 
-    assertEquals(List.of(new ReadReady(2, 2), new ReadReady(3, 2)), answers(leader.host()));
+    assertEquals(List.of(new ReadReady(2, 2), new ReadReady(3, 2)), results(leader.host()));
   }
 
   @Test
-  void aReadIsAnsweredOnceAndThenForgotten() {
-    var leader = Alone.settledLeader(Harness.PLAIN, disk(3, 3, 1));
+  void readCompletesOnce() {
+    var leader = SingleMember.settledLeader(Harness.PLAIN, disk(3, 3, 1));
     read(leader, 1);
-    leader.hear(2, leader.alive(1));
-    answers(leader.host());
+    leader.receive(2, leader.alive(1));
+    results(leader.host());
 
-    leader.hear(2, leader.alive(1));
-    leader.hear(3, leader.alive(1));
-    leader.hear(3, new Heartbeat(9, 0, 1));
+    leader.receive(2, leader.alive(1));
+    leader.receive(3, leader.alive(1));
+    leader.receive(3, new Heartbeat(9, 0, 1));
 
-    assertEquals(List.of(), answers(leader.host()));
+    assertEquals(List.of(), results(leader.host()));
   }
 
   @Test
-  void aLeaderThatLosesItsOfficeRefusesWhatItCouldNotConfirm() {
-    var leader = Alone.settledLeader(Harness.PLAIN, disk(3, 3, 1));
+  void deposedLeaderRejectsUnconfirmedReads() {
+    var leader = SingleMember.settledLeader(Harness.PLAIN, disk(3, 3, 1));
     read(leader, 1);
     read(leader, 2);
 
-    leader.hear(3, new Heartbeat(9, 0, 1));
+    leader.receive(3, new Heartbeat(9, 0, 1));
 
     assertEquals(
         List.of(new Refused(1, Refusal.NOT_LEADER), new Refused(2, Refusal.NOT_LEADER)),
-        answers(leader.host()));
+        results(leader.host()));
   }
 
   @ParameterizedTest
   @EnumSource(
       value = Effect.Role.class,
       names = {"FOLLOWER", "PRE_CANDIDATE", "CANDIDATE"})
-  void whoKnowsNoLeaderRefuses(Effect.Role role) {
-    var member = Alone.in(role, disk(3, 3, 1));
+  void memberWithoutALeaderRejectsReads(Effect.Role role) {
+    var member = SingleMember.in(role, disk(3, 3, 1));
 
     assertEquals(List.of(new Refused(1, Refusal.NOT_LEADER)), read(member, 1));
   }
 
   @Test
-  void strangersAreNotAnswered() {
-    var leader = Alone.settledLeader(Harness.PLAIN, disk(3, 3, 1));
+  void readsOfNonMembersAreIgnored() {
+    var leader = SingleMember.settledLeader(Harness.PLAIN, disk(3, 3, 1));
 
-    leader.hear(8, new ReadRequest(4, 1));
-    leader.hear(2, leader.alive(1));
+    leader.receive(8, new ReadRequest(4, 1));
+    leader.receive(2, leader.alive(1));
 
     assertEquals(List.of(), leader.takeSentTo(8));
   }
 
   @Test
-  void whatIsCommittedAfterTheRoundBeganNeedNotBeInTheAnswer() {
-    var leader = Alone.settledLeader(Harness.PLAIN, disk(3, 3, 1));
+  void readMayMissEntriesCommittedAfterItsRoundBegan() {
+    var leader = SingleMember.settledLeader(Harness.PLAIN, disk(3, 3, 1));
     read(leader, 1);
     leader.propose(2, "later");
-    leader.hear(2, leader.accepted(3));
+    leader.receive(2, leader.accepted(3));
 
-    leader.hear(2, leader.alive(1));
+    leader.receive(2, leader.alive(1));
 
-    assertEquals(List.of(new ReadReady(1, 2)), answers(leader.host()));
+    assertEquals(List.of(new ReadReady(1, 2)), results(leader.host()));
   }
 
   @Test
-  void anAnswerOfALaterTermConfirmsNothing() {
-    var leader = Alone.settledLeader(Harness.PLAIN, disk(3, 3, 1));
+  void replyOfALaterTermConfirmsNothing() {
+    var leader = SingleMember.settledLeader(Harness.PLAIN, disk(3, 3, 1));
     read(leader, 1);
 
-    leader.hear(2, new HeartbeatReply(5, 1, 0));
+    leader.receive(2, new HeartbeatReply(5, 1, 0));
 
-    assertEquals(List.of(new Refused(1, Refusal.NOT_LEADER)), answers(leader.host()));
+    assertEquals(List.of(new Refused(1, Refusal.NOT_LEADER)), results(leader.host()));
   }
 
   @Test
   void replyToAHeartbeatOfAnOlderTermConfirmsNoRead() {
-    var leader = Alone.settledLeader(Harness.PLAIN, disk(3, 3, 1));
-    var follower = Alone.follower(Harness.PLAIN, disk(3, leader.node().term(), 1));
-    follower.hear(2, new Heartbeat(2, 0, 1));
+    var leader = SingleMember.settledLeader(Harness.PLAIN, disk(3, 3, 1));
+    var follower = SingleMember.follower(Harness.PLAIN, disk(3, leader.node().term(), 1));
+    follower.receive(2, new Heartbeat(2, 0, 1));
     Message sentBeforeTheRead = follower.takeSentTo(2).getFirst();
     read(leader, 1);
 
-    leader.hear(2, sentBeforeTheRead);
-    assertEquals(List.of(), answers(leader.host()));
+    leader.receive(2, sentBeforeTheRead);
+    assertEquals(List.of(), results(leader.host()));
 
-    leader.hear(2, leader.alive(1));
-    assertEquals(List.of(new ReadReady(1, 2)), answers(leader.host()));
+    leader.receive(2, leader.alive(1));
+    assertEquals(List.of(new ReadReady(1, 2)), results(leader.host()));
   }
 }

@@ -17,9 +17,11 @@ import org.junit.jupiter.api.Test;
 class RestartTest {
   private static final Configuration THREE = Harness.configuration(3);
 
-  private static Alone start(long term, long commit, Optional<Snapshot> snapshot, Entry... log) {
+  private static SingleMember start(
+      long term, long commit, Optional<Snapshot> snapshot, Entry... log) {
     var hardState = new HardState(term, Optional.empty(), commit);
-    return Alone.follower(Harness.PLAIN, new DurableState(hardState, snapshot, List.of(log)));
+    return SingleMember.follower(
+        Harness.PLAIN, new DurableState(hardState, snapshot, List.of(log)));
   }
 
   private static Entry noop(long index, long term) {
@@ -31,8 +33,8 @@ class RestartTest {
   }
 
   @Test
-  void anEmptyDiskIsAMemberOfNoGroupThatWaits() {
-    var member = Alone.follower(Harness.PLAIN, DurableState.EMPTY);
+  void memberWithAnEmptyDiskWaitsWithoutAGroup() {
+    var member = SingleMember.follower(Harness.PLAIN, DurableState.EMPTY);
 
     member.group().pass(100);
 
@@ -44,9 +46,10 @@ class RestartTest {
   }
 
   @Test
-  void nothingComesOutBeforeTheFirstStepAndThatIsDueAtOnce() {
+  void firstStepIsDueImmediatelyAndNothingPrecedesIt() {
     var node =
-        new RaftNode(Alone.SELF, Harness.PLAIN, disk(1, 3, 1, 2), new SplittableRandom(1), 12_345);
+        new RaftNode(
+            SingleMember.SELF, Harness.PLAIN, disk(1, 3, 1, 2), new SplittableRandom(1), 12_345);
 
     assertEquals(12_345, node.deadlineNanos());
     assertEquals(0, node.appliedIndex());
@@ -54,7 +57,7 @@ class RestartTest {
   }
 
   @Test
-  void whatIsKnownToBeCommittedIsHandedOverAndNoMore() {
+  void onlyEntriesKnownAsCommittedAreApplied() {
     var member =
         start(4, 2, Optional.empty(), disk(3, 4, 1).entries().get(0), noop(2, 4), noop(3, 4));
 
@@ -63,7 +66,7 @@ class RestartTest {
   }
 
   @Test
-  void aCommitHintBeyondTheLogIsCutToIt() {
+  void commitHintIsLimitedToTheLog() {
     var member = start(4, 99, Optional.empty(), disk(3, 4, 1).entries().get(0), noop(2, 4));
 
     assertEquals(2, member.node().commitIndex());
@@ -71,7 +74,7 @@ class RestartTest {
   }
 
   @Test
-  void aCommitHintBehindTheSnapshotIsRaisedToIt() {
+  void commitHintBehindTheSnapshotIsRaisedToIt() {
     var member = start(4, 1, snapshot(5, 3), noop(6, 4));
 
     assertEquals(5, member.node().commitIndex());
@@ -80,7 +83,7 @@ class RestartTest {
   }
 
   @Test
-  void aSnapshotAloneIsALog() {
+  void snapshotWithoutEntriesIsAValidLog() {
     var member = start(4, 5, snapshot(5, 3));
 
     assertEquals(at(5, 3), member.node().log().last());
@@ -91,7 +94,7 @@ class RestartTest {
   }
 
   @Test
-  void entriesThatTheSnapshotCoversAreLeftOut() {
+  void entriesCoveredByTheSnapshotAreDropped() {
     var member = start(4, 5, snapshot(5, 3), noop(4, 3), noop(5, 3), noop(6, 3), noop(7, 4));
 
     assertEquals(6, member.node().log().firstIndex());
@@ -99,11 +102,12 @@ class RestartTest {
   }
 
   @Test
-  void theVoteAndTheTermAreRemembered() {
+  void voteAndTermSurviveARestart() {
     var found = disk(3, 3, 1);
     var voted = new HardState(7, Optional.of(new MemberId(3)), 1);
     var member =
-        Alone.follower(Harness.PLAIN, new DurableState(voted, found.snapshot(), found.entries()));
+        SingleMember.follower(
+            Harness.PLAIN, new DurableState(voted, found.snapshot(), found.entries()));
 
     assertEquals(7, member.node().term());
     assertEquals(Optional.of(new MemberId(3)), member.node().votedFor());
@@ -111,24 +115,25 @@ class RestartTest {
   }
 
   @Test
-  void aVoteForItselfMakesNoCandidateOfIt() {
+  void storedVoteForItselfDoesNotMakeACandidate() {
     var found = disk(3, 3, 1);
-    var voted = new HardState(7, Optional.of(Alone.SELF), 1);
+    var voted = new HardState(7, Optional.of(SingleMember.SELF), 1);
     var member =
-        Alone.follower(Harness.PLAIN, new DurableState(voted, found.snapshot(), found.entries()));
+        SingleMember.follower(
+            Harness.PLAIN, new DurableState(voted, found.snapshot(), found.entries()));
 
-    member.hear(2, new Message.VoteReply(7, true));
-    member.hear(3, new Message.VoteReply(7, true));
+    member.receive(2, new Message.VoteReply(7, true));
+    member.receive(3, new Message.VoteReply(7, true));
 
     assertEquals(Role.FOLLOWER, member.node().role());
   }
 
   @Test
-  void aSoleVoterRestartsFromASnapshotAndLeads() {
+  void soleVoterRestartsFromASnapshotAndLeads() {
     var alone = Harness.configuration(1);
     var taken = new Snapshot(at(5, 3), alone, bytes("state"));
     var member =
-        Alone.follower(
+        SingleMember.follower(
             Harness.PLAIN,
             new DurableState(
                 new HardState(3, Optional.empty(), 5), Optional.of(taken), List.of(noop(6, 3))));
@@ -139,7 +144,7 @@ class RestartTest {
   }
 
   @Test
-  void anUncommittedMembershipInTheLogCounts() {
+  void uncommittedMembershipInTheLogCounts() {
     var five = Harness.configuration(5);
     var member =
         start(
@@ -153,11 +158,11 @@ class RestartTest {
   }
 
   @Test
-  void aCrashBeforeTheWriteForgetsWhatWasNotPromised() {
-    var member = Alone.follower(Harness.PLAIN, disk(3, 3, 1));
+  void crashBeforeTheWriteLosesOnlyUnacknowledgedState() {
+    var member = SingleMember.follower(Harness.PLAIN, disk(3, 3, 1));
     member.host().holdWrites();
-    member.hear(2, new Message.VoteRequest(9, at(9, 8), false));
-    member.hear(2, new Message.AppendRequest(9, at(1, 1), List.of(noop(2, 9)), 2));
+    member.receive(2, new Message.VoteRequest(9, at(9, 8), false));
+    member.receive(2, new Message.AppendRequest(9, at(1, 1), List.of(noop(2, 9)), 2));
     assertEquals(List.of(), member.takeSent());
 
     var again = member.group().restart(1);
@@ -167,7 +172,7 @@ class RestartTest {
   }
 
   @Test
-  void everyPrefixOfItsWritesIsAStateToStartFrom() {
+  void memberCanRestartFromEveryPrefixOfItsWrites() {
     var trio = Harness.group(3, Harness.PLAIN).campaign(1);
     trio.propose(1, "a").campaign(2).propose(2, "b");
     trio.host(2).step(new Input.SnapshotTaken(4, bytes("state")));
@@ -183,7 +188,7 @@ class RestartTest {
     long last = 0;
     for (Effect.Persist write : writes) {
       onDisk.write(write);
-      var member = Alone.follower(Harness.PLAIN, onDisk.state());
+      var member = SingleMember.follower(Harness.PLAIN, onDisk.state());
       assertTrue(member.node().term() >= term);
       assertTrue(member.node().log().lastIndex() >= last);
       assertEquals(member.node().commitIndex(), member.node().appliedIndex());
@@ -194,13 +199,13 @@ class RestartTest {
   }
 
   @Test
-  void aTailOfAReplacedHistoryIsNotTakenUp() {
+  void tailOfAReplacedHistoryIsIgnored() {
     // The disk kept what stood behind the place where a snapshot of another history was installed.
     var snapshot = new Snapshot(at(2, 3), Harness.configuration(3), bytes("state"));
     var stale = List.of(new Entry(3, 2, new Entry.Noop()), new Entry(4, 5, new Entry.Noop()));
 
     var member =
-        Alone.follower(
+        SingleMember.follower(
             Harness.PLAIN,
             new DurableState(new HardState(6, Optional.empty(), 2), Optional.of(snapshot), stale));
 
@@ -209,8 +214,8 @@ class RestartTest {
   }
 
   @Test
-  void timeThatGoesBackIsRefused() {
-    var member = Alone.follower(Harness.PLAIN, disk(3, 3, 1));
+  void decreasingTimeIsRejected() {
+    var member = SingleMember.follower(Harness.PLAIN, disk(3, 3, 1));
     long now = member.group().nowNanos();
     member.node().step(now + 5, new Input.Woken());
 
@@ -220,8 +225,8 @@ class RestartTest {
   }
 
   @Test
-  void aWriteOfTheFutureIsRefused() {
-    var member = Alone.follower(Harness.PLAIN, disk(3, 3, 1));
+  void reportOfAnUnrequestedWriteIsRejected() {
+    var member = SingleMember.follower(Harness.PLAIN, disk(3, 3, 1));
 
     var error =
         assertThrows(
@@ -232,8 +237,8 @@ class RestartTest {
 
   @Test
   void equalInputsGiveEqualEffects() {
-    var one = Alone.leader(Harness.config(true, true), disk(3, 3, 1, 2));
-    var other = Alone.leader(Harness.config(true, true), disk(3, 3, 1, 2));
+    var one = SingleMember.leader(Harness.config(true, true), disk(3, 3, 1, 2));
+    var other = SingleMember.leader(Harness.config(true, true), disk(3, 3, 1, 2));
 
     one.propose(1, "a");
     other.propose(1, "a");
@@ -245,7 +250,7 @@ class RestartTest {
   }
 
   @Test
-  void aLogWithAGapIsRefused() {
+  void logWithAGapIsRejected() {
     var first = disk(3, 4, 1).entries().get(0);
 
     var error =

@@ -32,7 +32,7 @@ class ScriptedBugTest {
   // ---- M34: a snapshot of a log prefix also removes the entries after it
 
   @Test
-  void aLateSnapshotTakesNothingFromALogThatGoesBeyondIt() {
+  void lateSnapshotKeepsTheEntriesAfterIt() {
     var invariants = new Invariants();
     var group = lateSnapshot(new SafetyRules(), invariants);
 
@@ -40,7 +40,7 @@ class ScriptedBugTest {
   }
 
   @Test
-  void ifItDidACommittedEntryWouldBeLost() {
+  void lateSnapshotThatTruncatesLosesACommittedEntry() {
     var invariants = new Invariants();
     var group =
         lateSnapshot(
@@ -86,7 +86,7 @@ class ScriptedBugTest {
   // ---- M26: the membership is changed before the leader has committed in its term
 
   @Test
-  void aChangeWaitsForACommitInTheLeadersTerm() {
+  void changeWaitsForACommitInTheLeadersTerm() {
     var group = new Harness(Harness.PLAIN);
     elected1ThatSpreadsNothing(group);
 
@@ -96,7 +96,7 @@ class ScriptedBugTest {
   }
 
   @Test
-  void ifItDidNotTwoQuorumsWithoutACommonMemberCouldCommit() {
+  void changeWithoutThatWaitAllowsDisjointQuorums() {
     var invariants = new Invariants();
     var group =
         new Harness(
@@ -149,30 +149,30 @@ class ScriptedBugTest {
   // ---- M22b: a voter does not wait for the end of the lease it granted
 
   @Test
-  void nobodyIsElectedWhileAVoterKeepsItsPromise() {
+  void noLeaderIsElectedDuringALease() {
     var course = new LeaseCourse(new SafetyRules());
 
     assertNotEquals(Role.LEADER, course.group.node(course.rival).role());
   }
 
   @Test
-  void ifSomebodyWereTheOldLeaderWouldAnswerWithWhatIsOld() {
+  void electionDuringALeaseCausesAStaleRead() {
     var course =
         new LeaseCourse(
             new SafetyRules() {
               @Override
-              boolean mayConsiderCandidate(boolean leaderHeard, boolean transfer) {
+              boolean mayConsiderCandidate(boolean leaderActive, boolean transfer) {
                 return true;
               }
             });
     assertEquals(Role.LEADER, course.group.node(course.rival).role());
     course.group.propose(course.rival, "new");
 
-    var answers = course.group.host(course.leader).step(new Input.Read(9));
+    var results = course.group.host(course.leader).step(new Input.Read(9));
 
     long newest = course.group.node(course.rival).commitIndex();
     assertTrue(
-        answers.stream()
+        results.stream()
             .anyMatch(
                 effect -> effect instanceof Effect.ReadReady ready && ready.index() < newest));
   }
@@ -205,14 +205,14 @@ class ScriptedBugTest {
   // ---- M22c: a lease makes no allowance for a leader's clock that runs slow
 
   @Test
-  void aLeaseEndsBeforeThePromiseOfAVoterWhoseClockIsFast() {
-    assertFalse(answersSevenTicksLater(new SafetyRules()));
+  void leaseEndsBeforeThePromiseOfAVoterWhoseClockIsFast() {
+    assertFalse(servesReadAfterSevenTicks(new SafetyRules()));
   }
 
   @Test
-  void withoutThatAllowanceItIsTrustedWhenAFastVoterIsFree() {
+  void leaseWithoutDriftAllowanceOutlastsAFastVotersPromise() {
     assertTrue(
-        answersSevenTicksLater(
+        servesReadAfterSevenTicks(
             new SafetyRules() {
               @Override
               long leaseEnd(long sentNanos, long leaseNanos) {
@@ -225,7 +225,7 @@ class ScriptedBugTest {
    * Whether a leader that hears nobody any more answers a read at once. Voters promise nine ticks
    * of their clocks, which are less than seven of the leader's if theirs run faster by 30 %.
    */
-  private static boolean answersSevenTicksLater(SafetyRules rules) {
+  private static boolean servesReadAfterSevenTicks(SafetyRules rules) {
     var group = new Harness(BY_LEASE, rules);
     for (int id = 1; id <= 3; id++) {
       group.start(id, DurableState.founding(Harness.configuration(3)));

@@ -24,7 +24,7 @@ final class SimChecks {
     this.group = group;
   }
 
-  void stepped(SimMember member, Moment before) {
+  void stepped(SimMember member, MemberSnapshot before) {
     RaftNode node = member.node();
     group.invariants().check(node);
     if (node.term() < before.term()) {
@@ -46,7 +46,7 @@ final class SimChecks {
     }
   }
 
-  private static void checkAppendOnly(RaftNode leader, Moment before) {
+  private static void checkAppendOnly(RaftNode leader, MemberSnapshot before) {
     boolean kept =
         leader.log().lastIndex() >= before.last().index()
             && leader.log().termAt(before.last().index()) == before.last().term();
@@ -57,14 +57,15 @@ final class SimChecks {
   }
 
   /** What a leader commits by counting is on the platters of a quorum (§5.3; §10.2.1). */
-  private void checkQuorumHolds(RaftNode leader, Moment before) {
+  private void checkQuorumHolds(RaftNode leader, MemberSnapshot before) {
     LogPosition last =
         new LogPosition(leader.commitIndex(), leader.log().termAt(leader.commitIndex()));
     if (last.index() == before.commitIndex() || last.term() != leader.term()) {
       return;
     }
     Configuration configuration = before.configuration();
-    if (!heldByMost(configuration.voters(), last) || !heldByMost(configuration.outgoing(), last)) {
+    if (!heldByMajority(configuration.voters(), last)
+        || !heldByMajority(configuration.outgoing(), last)) {
       throw broken(
           Invariants.QUORUM_HOLDS,
           leader,
@@ -72,7 +73,7 @@ final class SimChecks {
     }
   }
 
-  private boolean heldByMost(List<Member> voters, LogPosition position) {
+  private boolean heldByMajority(List<Member> voters, LogPosition position) {
     long holders =
         voters.stream()
             .map(voter -> group.member(voter.id()))

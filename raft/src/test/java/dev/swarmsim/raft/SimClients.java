@@ -87,7 +87,7 @@ final class SimClients {
     }
 
     /** It came to nothing there; elsewhere perhaps. */
-    void refused() {
+    void rejected() {
       if (!over() && !retrying && !isReadBack()) {
         retrying = true;
         group.after(random.nextLong(2 * Harness.TICK), () -> attempt(this));
@@ -163,7 +163,7 @@ final class SimClients {
       if (member.up()) {
         Operation read = new Operation(write.client, write.key, null, 0);
         history.add(read);
-        member.desk().ask(read);
+        member.requests().ask(read);
       }
     }
   }
@@ -189,7 +189,7 @@ final class SimClients {
           }
         });
     if (asked.up()) {
-      asked.desk().ask(operation);
+      asked.requests().ask(operation);
     }
   }
 }

@@ -48,7 +48,7 @@ final class SimDisk {
   }
 
   /** No write fails from now on. */
-  void mend() {
+  void repair() {
     nextFails = false;
   }
 

@@ -10,18 +10,18 @@ import java.util.TreeMap;
 /**
  * A group under random faults, all drawn from one seed: a network, disks that lose what was not
  * synced, clocks, clients, and checks after every step. What happens is told by a {@link Profile};
- * what is wrong with the members, if anything is, by a {@link Plant}.
+ * what is wrong with the members, if anything is, by a {@link RuleOverrides}.
  */
 final class SimGroup {
-  private final Agenda agenda = new Agenda();
+  private final EventSchedule agenda = new EventSchedule();
   private final SortedMap<MemberId, SimMember> members = new TreeMap<>();
   private final Invariants invariants = new Invariants();
   private final SimChecks checks = new SimChecks(this);
-  private final Truth truth = new Truth();
+  private final CommittedHistory committedHistory = new CommittedHistory();
   private final SplittableRandom random;
   private final SplittableRandom memberSeeds;
   private final Profile profile;
-  private final Plant plant;
+  private final RuleOverrides plant;
   private final RaftConfig config;
   private final SimNetwork network;
   private final SimClients clients;
@@ -29,7 +29,7 @@ final class SimGroup {
   private int falls;
   private int nextId = 1;
 
-  SimGroup(long seed, Profile profile, Plant plant) {
+  SimGroup(long seed, Profile profile, RuleOverrides plant) {
     SplittableRandom source = new SplittableRandom(seed);
     this.random = source.split();
     this.memberSeeds = source.split();
@@ -38,35 +38,35 @@ final class SimGroup {
     this.config = drawConfig(source.split());
     this.network = new SimNetwork(this, profile, source.split());
     int voters =
-        profile.fewestVoters + random.nextInt(profile.mostVoters - profile.fewestVoters + 1);
-    DurableState founding = DurableState.founding(Harness.configuration(voters));
+        profile.fewestVoters + random.nextInt(profile.maxVoters - profile.fewestVoters + 1);
+    DurableState initialState = DurableState.founding(Harness.configuration(voters));
     for (int i = 0; i < voters; i++) {
-      var unused = add(founding);
+      var unused = add(initialState);
     }
     this.clients = new SimClients(this, source.split());
   }
 
-  private RaftConfig drawConfig(SplittableRandom dice) {
+  private RaftConfig drawConfig(SplittableRandom rng) {
     return RaftConfig.docker()
         .but()
         .tickNanos(Harness.TICK)
         .electionTicks(profile.electionTicks)
-        .preVote(profile.preVote.orElse(dice.nextBoolean()))
-        .checkQuorum(profile.checkQuorum.orElse(dice.nextBoolean()))
-        .maxMessageBytes(profile.tinyMessages ? 1 : 1 + dice.nextInt(200))
-        .maxInflight(1 + dice.nextInt(4))
+        .preVote(profile.preVote.orElse(rng.nextBoolean()))
+        .checkQuorum(profile.checkQuorum.orElse(rng.nextBoolean()))
+        .maxMessageBytes(profile.tinyMessages ? 1 : 1 + rng.nextInt(200))
+        .maxInflight(1 + rng.nextInt(4))
         .gatherBytes(profile.gatherBytes)
         .maxUncommittedBytes(1 << 10)
-        .entriesForSlowFollowers(dice.nextInt(4))
-        .snapshotChunkBytes(1 + dice.nextInt(40))
-        .guardRemovals(profile.guardRemovals.orElse(dice.nextBoolean()))
+        .entriesForSlowFollowers(rng.nextInt(4))
+        .snapshotChunkBytes(1 + rng.nextInt(40))
+        .guardRemovals(profile.guardRemovals.orElse(rng.nextBoolean()))
         .reads(profile.lease ? RaftConfig.Reads.LEASE : RaftConfig.Reads.QUORUM)
         .clockDriftPerMille(Math.min(999, profile.clockSpreadPerMille))
         .quorumRule(profile.quorumRule)
         .build();
   }
 
-  Agenda agenda() {
+  EventSchedule agenda() {
     return agenda;
   }
 
@@ -95,8 +95,8 @@ final class SimGroup {
     return checks;
   }
 
-  Truth truth() {
-    return truth;
+  CommittedHistory committedHistory() {
+    return committedHistory;
   }
 
   SimClients clients() {
@@ -185,9 +185,9 @@ final class SimGroup {
   /** All of it: the faults, then whether the group serves again, then what clients were told. */
   void run() {
     rage();
-    new Aftermath(this).run();
+    new RecoveryChecks(this).run();
     compareLogs();
-    truth.check(clients.history());
+    committedHistory.check(clients.history());
   }
 
   void compareLogs() {

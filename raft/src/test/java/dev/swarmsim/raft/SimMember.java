@@ -15,13 +15,13 @@ final class SimMember {
   private final SplittableRandom random;
   private final SimDisk disk;
   private final long ratePerMille;
-  private final SimDesk desk;
+  private final SimRequests requests;
   private final List<Effect.Send> waiting = new ArrayList<>();
   private KvMachine machine;
   private List<Entry> unfinishedBatch = List.of();
   private RaftNode node;
   private StepWatch watch;
-  private int life;
+  private int incarnation;
   private boolean up;
   private long wakeAtNanos = Long.MAX_VALUE;
   private long slowUntilNanos;
@@ -40,7 +40,7 @@ final class SimMember {
     this.safetyRules = safetyRules.apply(this);
     this.random = random;
     this.disk = new SimDisk(this, hostRules, random.split(), found);
-    this.desk = new SimDesk(this, hostRules);
+    this.requests = new SimRequests(this, hostRules);
     this.ratePerMille = 1000L + random.nextInt(1 + group.profile().clockSpreadPerMille);
     start();
   }
@@ -66,8 +66,8 @@ final class SimMember {
     return disk;
   }
 
-  SimDesk desk() {
-    return desk;
+  SimRequests requests() {
+    return requests;
   }
 
   boolean up() {
@@ -106,11 +106,11 @@ final class SimMember {
       return;
     }
     up = false;
-    life++;
+    incarnation++;
     disk.losePower();
     waiting.clear();
     unfinishedBatch = List.of();
-    desk.close();
+    requests.close();
   }
 
   /** Keeps the timer from firing for this long; the clock keeps running. */
@@ -124,9 +124,9 @@ final class SimMember {
   }
 
   /** Its disk neither fails nor dawdles any more. */
-  void mendDisk() {
+  void repairDisk() {
     slowUntilNanos = 0;
-    disk.mend();
+    disk.repair();
   }
 
   void receive(MemberId from, Message message) {
@@ -153,7 +153,7 @@ final class SimMember {
     if (!up) {
       return;
     }
-    var before = Moment.of(node);
+    var before = MemberSnapshot.of(node);
     List<Effect> effects;
     try {
       effects = node.step(clockNanos(), input);
@@ -188,9 +188,9 @@ final class SimMember {
           group.invariants().applied(id, machine.index(), machine.digest());
         }
       }
-      case Effect.Accepted accepted -> desk.accepted(accepted);
-      case Effect.Refused refused -> desk.refused(refused);
-      case Effect.ReadReady ready -> desk.readReady(ready);
+      case Effect.Accepted accepted -> requests.accepted(accepted);
+      case Effect.Refused rejected -> requests.rejected(rejected);
+      case Effect.ReadReady ready -> requests.readReady(ready);
       case Effect.RoleChanged changed -> {}
       case Effect.MembershipChanged changed -> {}
       case Effect.TransferEnded ended -> {}
@@ -203,11 +203,11 @@ final class SimMember {
       return;
     }
     unfinishedBatch = entries;
-    int present = life;
+    int present = incarnation;
     group.after(
         random.nextLong(Harness.TICK),
         () -> {
-          if (up && life == present && unfinishedBatch.equals(entries)) {
+          if (up && incarnation == present && unfinishedBatch.equals(entries)) {
             unfinishedBatch = List.of();
             entries.forEach(this::apply);
           }
@@ -217,17 +217,17 @@ final class SimMember {
   private void apply(Entry entry) {
     var effect = machine.apply(entry);
     group.invariants().applied(id, entry.index(), machine.digest());
-    group.truth().applied(entry, effect);
-    desk.applied(entry);
+    group.committedHistory().applied(entry, effect);
+    requests.applied(entry);
   }
 
   private void write(Effect.Persist persist) {
     disk.begin(persist);
-    int present = life;
+    int present = incarnation;
     group.after(
         writeNanos(),
         () -> {
-          if (up && life == present) {
+          if (up && incarnation == present) {
             disk.finishOldest();
           }
         });
@@ -268,11 +268,11 @@ final class SimMember {
       return;
     }
     wakeAtNanos = at;
-    int present = life;
+    int present = incarnation;
     group.after(
         inNanos,
         () -> {
-          if (up && life == present && wakeAtNanos == at) {
+          if (up && incarnation == present && wakeAtNanos == at) {
             wakeAtNanos = Long.MAX_VALUE;
             step(new Input.Woken());
           }

@@ -35,16 +35,16 @@ class SnapshotReceivingTest {
         snapshot.checksum());
   }
 
-  private final Alone follower = Alone.follower(Harness.PLAIN, disk(3, 3, 1));
+  private final SingleMember follower = SingleMember.follower(Harness.PLAIN, disk(3, 3, 1));
 
   private void receive(Snapshot snapshot, int... offsets) {
     for (int offset : offsets) {
-      follower.hear(2, piece(snapshot, offset));
+      follower.receive(2, piece(snapshot, offset));
     }
   }
 
   @Test
-  void allPiecesInOrderMakeTheSnapshot() {
+  void allChunksInOrderMakeTheSnapshot() {
     receive(SNAPSHOT, 0, 4, 8);
 
     assertEquals(9, follower.node().appliedIndex());
@@ -60,14 +60,14 @@ class SnapshotReceivingTest {
   }
 
   @Test
-  void aRepeatedPieceIsLeftOut() {
+  void duplicateChunkIsDropped() {
     receive(SNAPSHOT, 0, 0, 4, 0, 4, 8);
 
     assertTrue(follower.host().takeEffects().contains(new Effect.Restore(SNAPSHOT)));
   }
 
   @Test
-  void aPieceThatComesTooEarlyIsLeftOutAndTheRightOneAskedFor() {
+  void earlyChunkIsDroppedAndTheExpectedOneRequested() {
     receive(SNAPSHOT, 8);
     assertEquals(List.of(new SnapshotReply(3, at(9, 3), 0)), follower.takeSentTo(2));
     receive(SNAPSHOT, 0, 8);
@@ -80,7 +80,7 @@ class SnapshotReceivingTest {
   }
 
   @Test
-  void aPieceOfAnotherSnapshotInBetweenBeginsThatOne() {
+  void chunkOfAnotherSnapshotStartsThatSnapshot() {
     var other = new Snapshot(at(12, 3), THREE, bytes("abcdef"));
     receive(SNAPSHOT, 0, 4);
 
@@ -94,7 +94,7 @@ class SnapshotReceivingTest {
   }
 
   @Test
-  void aPieceOfASnapshotOfTheSamePlaceWithOtherDataBeginsAnew() {
+  void samePositionWithOtherDataRestartsTheTransfer() {
     var other = new Snapshot(at(9, 3), THREE, bytes("abcdefghij"));
     receive(SNAPSHOT, 0, 4);
 
@@ -106,11 +106,11 @@ class SnapshotReceivingTest {
   }
 
   @Test
-  void whatIsNotWhatWasSentIsThrownAway() {
+  void snapshotWithAWrongChecksumIsDiscarded() {
     receive(SNAPSHOT, 0);
     var damaged =
         new SnapshotChunk(3, at(9, 3), THREE, 4, bytes("4x67"), false, SNAPSHOT.checksum());
-    follower.hear(2, damaged);
+    follower.receive(2, damaged);
     follower.takeSent();
 
     receive(SNAPSHOT, 8);
@@ -124,16 +124,16 @@ class SnapshotReceivingTest {
   }
 
   @Test
-  void anEmptySnapshotThatIsNotWhatWasSentIsNotAnswered() {
+  void emptySnapshotWithAWrongChecksumGetsNoReply() {
     // An answer that asks for byte 0 would mean that all 0 bytes are there.
-    follower.hear(2, new SnapshotChunk(3, at(9, 3), THREE, 0, ByteString.EMPTY, true, 77));
+    follower.receive(2, new SnapshotChunk(3, at(9, 3), THREE, 0, ByteString.EMPTY, true, 77));
 
     assertEquals(1, follower.node().appliedIndex());
     assertEquals(List.of(), follower.takeSentTo(2));
   }
 
   @Test
-  void anEmptySnapshotIsOnePiece() {
+  void emptySnapshotIsOneChunk() {
     var empty = new Snapshot(at(9, 3), THREE, ByteString.EMPTY);
 
     receive(empty, 0);
@@ -142,7 +142,7 @@ class SnapshotReceivingTest {
   }
 
   @Test
-  void aSecondSnapshotOfThePlaceIsAnsweredWithTheCommitAndNotRestored() {
+  void duplicateSnapshotGetsTheCommitIndexAndIsNotRestored() {
     receive(SNAPSHOT, 0, 4, 8);
     follower.takeSent();
     follower.host().takeEffects();
@@ -160,7 +160,7 @@ class SnapshotReceivingTest {
   }
 
   @Test
-  void anOlderSnapshotIsNotRestored() {
+  void olderSnapshotIsNotRestored() {
     receive(SNAPSHOT, 0, 4, 8);
     follower.takeSent();
 
@@ -171,7 +171,7 @@ class SnapshotReceivingTest {
   }
 
   @Test
-  void aNewerSnapshotReplacesOneThatIsStillBeingWritten() {
+  void newerSnapshotReplacesOneThatIsStillBeingWritten() {
     follower.host().holdWrites();
     receive(SNAPSHOT, 0, 4, 8);
     var newer = new Snapshot(at(20, 3), THREE, bytes("new"));
@@ -186,11 +186,11 @@ class SnapshotReceivingTest {
   }
 
   @Test
-  void entriesBehindASnapshotAreAppliedAfterItHoweverTheWritesEnd() {
+  void entriesAfterASnapshotAreAppliedAfterItInAnyWriteOrder() {
     follower.host().holdWrites();
     receive(SNAPSHOT, 0, 4, 8);
     var entry = new Entry(10, 3, new Entry.Noop());
-    follower.hear(2, new Message.AppendRequest(3, at(9, 3), List.of(entry), 10));
+    follower.receive(2, new Message.AppendRequest(3, at(9, 3), List.of(entry), 10));
     assertEquals(1, follower.node().appliedIndex());
     follower.host().takeEffects();
 
@@ -205,7 +205,7 @@ class SnapshotReceivingTest {
   }
 
   @Test
-  void theMembershipIsThatOfTheSnapshotWhateverItsShape() {
+  void snapshotSetsAnyKindOfMembership() {
     var shape =
         new Configuration(
             List.of(member(2), member(3), member(4)),
@@ -222,7 +222,7 @@ class SnapshotReceivingTest {
   }
 
   @Test
-  void aVoterMayBecomeALearnerThroughIt() {
+  void snapshotCanDemoteAVoter() {
     var demoting = new Configuration(List.of(member(2), member(3)), List.of(), List.of(member(1)));
 
     receive(new Snapshot(at(9, 3), demoting, bytes("x")), 0);
@@ -233,19 +233,19 @@ class SnapshotReceivingTest {
   }
 
   @Test
-  void aLearnerMayBecomeAVoterThroughIt() {
+  void snapshotCanPromoteALearner() {
     var learning = new Configuration(List.of(member(2)), List.of(), List.of(member(1)));
-    var learner = Alone.follower(Harness.PLAIN, DurableState.founding(learning));
+    var learner = SingleMember.follower(Harness.PLAIN, DurableState.founding(learning));
     var promoting = new Snapshot(at(9, 3), Harness.configuration(2), bytes("x"));
 
-    learner.hear(2, piece(promoting, 0));
+    learner.receive(2, piece(promoting, 0));
     learner.group().pass(20);
 
     assertEquals(Role.CANDIDATE, learner.node().role());
   }
 
   @Test
-  void itSurvivesARestartAndNothingBefore() {
+  void onlyACompleteSnapshotSurvivesARestart() {
     receive(SNAPSHOT, 0, 4, 8);
 
     var again = follower.group().restart(1);
@@ -257,25 +257,25 @@ class SnapshotReceivingTest {
   }
 
   @Test
-  void halfASnapshotOutlivesAPreVote() {
-    var impatient = Alone.follower(Harness.config(true, false), disk(3, 3, 1));
-    impatient.hear(2, piece(SNAPSHOT, 0));
-    impatient.hear(2, piece(SNAPSHOT, 4));
+  void partialSnapshotSurvivesAPreVote() {
+    var impatient = SingleMember.follower(Harness.config(true, false), disk(3, 3, 1));
+    impatient.receive(2, piece(SNAPSHOT, 0));
+    impatient.receive(2, piece(SNAPSHOT, 4));
     impatient.group().pass(20);
     assertEquals(Role.PRE_CANDIDATE, impatient.node().role());
 
-    impatient.hear(2, piece(SNAPSHOT, 8));
+    impatient.receive(2, piece(SNAPSHOT, 8));
 
     assertEquals(9, impatient.node().appliedIndex());
   }
 
   @Test
-  void halfASnapshotIsForgottenWithTheTerm() {
+  void partialSnapshotIsDroppedWhenTheTermChanges() {
     receive(SNAPSHOT, 0, 4);
 
-    follower.hear(3, new Message.Heartbeat(4, 0, 1));
+    follower.receive(3, new Message.Heartbeat(4, 0, 1));
     var last = piece(SNAPSHOT, 8);
-    follower.hear(
+    follower.receive(
         3, new SnapshotChunk(4, last.last(), THREE, 8, last.data(), true, last.checksum()));
 
     assertEquals(1, follower.node().appliedIndex());

@@ -19,12 +19,12 @@ class SnapshotSendingTest {
   private static final Configuration THREE = Harness.configuration(3);
 
   /** A leader of term 4 that has begun to send follower 2 a snapshot of 9 bytes in pieces of 4. */
-  private static Alone sending(RaftConfig config) {
-    var leader = Alone.leader(config, disk(3, 3, 1));
-    leader.hear(3, new AppendAccepted(4, 2));
+  private static SingleMember sending(RaftConfig config) {
+    var leader = SingleMember.leader(config, disk(3, 3, 1));
+    leader.receive(3, new AppendAccepted(4, 2));
     leader.host().step(new Input.SnapshotTaken(2, bytes("the state")));
     leader.takeSent();
-    leader.hear(2, new AppendRejected(4, 1, at(0, 0)));
+    leader.receive(2, new AppendRejected(4, 1, at(0, 0)));
     return leader;
   }
 
@@ -36,7 +36,7 @@ class SnapshotSendingTest {
   }
 
   @Test
-  void aRejectionBehindTheFirstEntryBringsASnapshot() {
+  void rejectionBeforeTheFirstEntryTriggersASnapshot() {
     var leader = sending(Harness.PLAIN);
 
     assertEquals(Sending.SNAPSHOT, leader.status(2).sending());
@@ -55,13 +55,13 @@ class SnapshotSendingTest {
   }
 
   @Test
-  void whatWaitsToBeGatheredMayBeGoneFromTheLog() {
+  void entriesWaitingForABatchMayBeCompacted() {
     var config = Harness.PLAIN.but().gatherBytes(1000).build();
-    var leader = Alone.settledLeader(config, disk(3, 3, 1));
+    var leader = SingleMember.settledLeader(config, disk(3, 3, 1));
     leader.propose(1, "under way to both");
     leader.propose(2, "waits for follower 2");
-    leader.hear(3, leader.accepted(3));
-    leader.hear(3, leader.accepted(4));
+    leader.receive(3, leader.accepted(3));
+    leader.receive(3, leader.accepted(4));
     leader.host().step(new Input.SnapshotTaken(4, bytes("the state")));
 
     leader.propose(3, "more");
@@ -70,14 +70,14 @@ class SnapshotSendingTest {
   }
 
   @Test
-  void eachAnswerBringsTheNextPieceAndTheLastOneEndsIt() {
+  void eachReplyTriggersTheNextChunkUntilTheLast() {
     var leader = sending(Harness.PLAIN);
     leader.takeSent();
 
-    leader.hear(2, new SnapshotReply(4, at(2, 4), 4));
-    leader.hear(2, new SnapshotReply(4, at(2, 4), 8));
+    leader.receive(2, new SnapshotReply(4, at(2, 4), 4));
+    leader.receive(2, new SnapshotReply(4, at(2, 4), 8));
     assertEquals(List.of(4L, 8L), offsets(leader.takeSentTo(2)));
-    leader.hear(2, new SnapshotReply(4, at(2, 4), 9));
+    leader.receive(2, new SnapshotReply(4, at(2, 4), 9));
 
     assertEquals(Sending.REPLICATE, leader.status(2).sending());
     assertEquals(2, leader.status(2).match());
@@ -85,23 +85,23 @@ class SnapshotSendingTest {
   }
 
   @Test
-  void aRepeatedAnswerBringsNothing() {
+  void duplicateReplySendsNothing() {
     var leader = sending(Harness.PLAIN);
-    leader.hear(2, new SnapshotReply(4, at(2, 4), 4));
+    leader.receive(2, new SnapshotReply(4, at(2, 4), 4));
     leader.takeSent();
 
-    leader.hear(2, new SnapshotReply(4, at(2, 4), 4));
+    leader.receive(2, new SnapshotReply(4, at(2, 4), 4));
 
     assertEquals(List.of(), leader.takeSent());
   }
 
   @Test
-  void anAnswerAboutAnotherSnapshotIsIgnored() {
+  void replyAboutAnotherSnapshotIsIgnored() {
     var leader = sending(Harness.PLAIN);
     leader.takeSent();
 
-    leader.hear(2, new SnapshotReply(4, at(1, 1), 9));
-    leader.hear(3, new SnapshotReply(4, at(2, 4), 9));
+    leader.receive(2, new SnapshotReply(4, at(1, 1), 9));
+    leader.receive(3, new SnapshotReply(4, at(2, 4), 9));
 
     assertEquals(Sending.SNAPSHOT, leader.status(2).sending());
     assertEquals(0, leader.status(2).match());
@@ -109,102 +109,102 @@ class SnapshotSendingTest {
   }
 
   @Test
-  void anAcceptanceThatSufficesEndsIt() {
+  void sufficientAcceptanceEndsTheTransfer() {
     var leader = sending(Harness.PLAIN);
 
-    leader.hear(2, new AppendAccepted(4, 1));
+    leader.receive(2, new AppendAccepted(4, 1));
     assertEquals(Sending.SNAPSHOT, leader.status(2).sending());
-    leader.hear(2, new AppendAccepted(4, 2));
+    leader.receive(2, new AppendAccepted(4, 2));
 
     assertEquals(Sending.REPLICATE, leader.status(2).sending());
   }
 
   @Test
-  void anAcceptanceFromWhichTheLogCanGoOnEndsItThoughTheSnapshotReachesFurther() {
+  void acceptanceWithinTheLogEndsTheTransferEarly() {
     var config = Harness.PLAIN.but().entriesForSlowFollowers(1).build();
-    var leader = Alone.leader(config, disk(3, 3, 1, 3, 3));
-    leader.hear(3, new AppendAccepted(4, 4));
+    var leader = SingleMember.leader(config, disk(3, 3, 1, 3, 3));
+    leader.receive(3, new AppendAccepted(4, 4));
     leader.host().step(new Input.SnapshotTaken(4, bytes("the state")));
-    leader.hear(2, new AppendRejected(4, 3, at(0, 0)));
+    leader.receive(2, new AppendRejected(4, 3, at(0, 0)));
     assertEquals(Sending.SNAPSHOT, leader.status(2).sending());
     leader.takeSent();
 
-    leader.hear(2, new AppendAccepted(4, 3));
+    leader.receive(2, new AppendAccepted(4, 3));
 
     assertEquals(Sending.REPLICATE, leader.status(2).sending());
     assertEquals(at(3, 3), leader.takeAppendsTo(2).getFirst().previous());
   }
 
   @Test
-  void aPieceIsTakenForLostWhenTheSecondHeartbeatBehindItIsAnswered() {
+  void chunkCountsAsLostAfterTwoHeartbeatReplies() {
     var leader = sending(Harness.PLAIN);
     leader.group().pass(3);
     leader.takeSent();
 
-    leader.hear(2, leader.alive(1));
+    leader.receive(2, leader.alive(1));
     assertEquals(List.of(), leader.takeSentTo(2));
-    leader.hear(2, leader.alive(2));
+    leader.receive(2, leader.alive(2));
     assertEquals(List.of(0L), offsets(leader.takeSentTo(2)));
-    leader.hear(2, leader.alive(3));
+    leader.receive(2, leader.alive(3));
 
     assertEquals(List.of(), leader.takeSentTo(2));
   }
 
   @Test
-  void aPieceIsNotTakenForLostBecauseOfEarlierHeartbeats() {
+  void earlierHeartbeatsDoNotMarkAChunkAsLost() {
     var leader = sending(Harness.PLAIN);
     leader.group().pass(3);
-    leader.hear(2, new SnapshotReply(4, at(2, 4), 4));
+    leader.receive(2, new SnapshotReply(4, at(2, 4), 4));
     leader.takeSent();
 
     for (int round = 1; round <= 3; round++) {
-      leader.hear(2, leader.alive(round));
+      leader.receive(2, leader.alive(round));
     }
 
     assertEquals(List.of(), leader.takeSentTo(2));
   }
 
   @Test
-  void aReceiverThatBeganAnewIsServedFromTheBeginning() {
+  void restartedReceiverGetsTheSnapshotFromTheStart() {
     var leader = sending(Harness.PLAIN);
-    leader.hear(2, new SnapshotReply(4, at(2, 4), 4));
+    leader.receive(2, new SnapshotReply(4, at(2, 4), 4));
     leader.takeSent();
 
-    leader.hear(2, new SnapshotReply(4, at(2, 4), 0));
+    leader.receive(2, new SnapshotReply(4, at(2, 4), 0));
 
     assertEquals(List.of(0L), offsets(leader.takeSentTo(2)));
   }
 
   @Test
-  void nobodyThatIsSilentIsSentASnapshotUntilItSpeaks() {
-    var leader = Alone.leader(Harness.config(false, true), disk(3, 3, 1));
-    leader.hear(3, new AppendAccepted(4, 2));
-    leader.hear(2, new AppendRejected(4, 1, at(0, 0)));
+  void silentFollowerGetsNoSnapshotUntilItReplies() {
+    var leader = SingleMember.leader(Harness.config(false, true), disk(3, 3, 1));
+    leader.receive(3, new AppendAccepted(4, 2));
+    leader.receive(2, new AppendRejected(4, 1, at(0, 0)));
     leader.host().step(new Input.SnapshotTaken(2, bytes("the state")));
     for (int tick = 1; tick <= 21; tick++) {
       leader.group().pass(1);
-      leader.hear(3, leader.alive(tick));
+      leader.receive(3, leader.alive(tick));
     }
     leader.propose(1, "a");
     assertEquals(Sending.PROBE, leader.status(2).sending());
     leader.takeSent();
 
-    leader.hear(2, leader.alive(21));
+    leader.receive(2, leader.alive(21));
 
     assertEquals(List.of(0L), offsets(leader.takeSentTo(2)));
   }
 
   @Test
-  void aSnapshotUnderWayIsFinishedThoughANewerOneWasTaken() {
+  void runningTransferFinishesDespiteANewerSnapshot() {
     var leader = sending(Harness.PLAIN);
     leader.propose(1, "a");
-    leader.hear(3, leader.accepted(3));
+    leader.receive(3, leader.accepted(3));
     leader.host().step(new Input.SnapshotTaken(3, bytes("newer state")));
     leader.takeSent();
 
-    leader.hear(2, new SnapshotReply(4, at(2, 4), 4));
-    leader.hear(2, new SnapshotReply(4, at(2, 4), 8));
-    leader.hear(2, new SnapshotReply(4, at(2, 4), 9));
+    leader.receive(2, new SnapshotReply(4, at(2, 4), 4));
+    leader.receive(2, new SnapshotReply(4, at(2, 4), 8));
+    leader.receive(2, new SnapshotReply(4, at(2, 4), 9));
 
     var sent = leader.takeSentTo(2);
     assertEquals(List.of(4L, 8L, 0L), offsets(sent));
@@ -212,7 +212,7 @@ class SnapshotSendingTest {
   }
 
   @Test
-  void aFollowerThatIsIsolatedOverSeveralSnapshotsCatchesUp() {
+  void followerThatIsIsolatedOverSeveralSnapshotsCatchesUp() {
     var group = Harness.group(3, Harness.PLAIN).campaign(1);
     group.cutOff(3);
     for (int round = 1; round <= 5; round++) {
@@ -231,7 +231,7 @@ class SnapshotSendingTest {
   }
 
   @Test
-  void aLearnerReceivesASnapshotLikeAnybody() {
+  void learnerReceivesSnapshots() {
     var group = Harness.group(1, Harness.PLAIN);
     group.pass(0);
     group.propose(1, "a");
@@ -246,29 +246,29 @@ class SnapshotSendingTest {
   }
 
   @Test
-  void snapshotsOfNothingNewOrOfLongAgoAreNotTaken() {
-    var alone = Alone.follower(Harness.PLAIN, disk(1, 3, 1));
-    alone.host().step(new Input.SnapshotTaken(2, bytes("two")));
+  void redundantOrOutdatedSnapshotsAreIgnored() {
+    var member = SingleMember.follower(Harness.PLAIN, disk(1, 3, 1));
+    member.host().step(new Input.SnapshotTaken(2, bytes("two")));
 
-    assertEquals(List.of(), alone.host().step(new Input.SnapshotTaken(2, bytes("again"))));
-    assertEquals(List.of(), alone.host().step(new Input.SnapshotTaken(1, bytes("older"))));
-    assertEquals(List.of(), alone.host().step(new Input.SnapshotTaken(0, bytes("nothing"))));
+    assertEquals(List.of(), member.host().step(new Input.SnapshotTaken(2, bytes("again"))));
+    assertEquals(List.of(), member.host().step(new Input.SnapshotTaken(1, bytes("older"))));
+    assertEquals(List.of(), member.host().step(new Input.SnapshotTaken(0, bytes("nothing"))));
 
-    assertEquals(at(2, 4), alone.node().log().snapshotPosition());
+    assertEquals(at(2, 4), member.node().log().snapshotPosition());
   }
 
   @Test
-  void entriesForSlowFollowersStay() {
+  void entriesAreKeptForSlowFollowers() {
     var config = Harness.PLAIN.but().entriesForSlowFollowers(2).build();
-    var alone = Alone.follower(config, disk(1, 3, 1));
+    var member = SingleMember.follower(config, disk(1, 3, 1));
     for (int i = 0; i < 5; i++) {
-      alone.propose(i, "x");
+      member.propose(i, "x");
     }
 
-    alone.host().step(new Input.SnapshotTaken(6, bytes("six")));
+    member.host().step(new Input.SnapshotTaken(6, bytes("six")));
 
-    assertEquals(5, alone.node().log().firstIndex());
-    assertEquals(7, alone.node().log().lastIndex());
-    assertEquals(at(6, 4), alone.node().log().snapshotPosition());
+    assertEquals(5, member.node().log().firstIndex());
+    assertEquals(7, member.node().log().lastIndex());
+    assertEquals(at(6, 4), member.node().log().snapshotPosition());
   }
 }

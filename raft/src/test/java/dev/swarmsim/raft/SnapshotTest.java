@@ -25,7 +25,7 @@ class SnapshotTest {
   }
 
   @Test
-  void aSnapshotShortensTheLogAndIsWritten() {
+  void snapshotShortensTheLogAndIsWritten() {
     var group = withASlowFollower();
 
     var snapshot = new Snapshot(at(4, 2), THREE, bytes("the state"));
@@ -35,7 +35,7 @@ class SnapshotTest {
   }
 
   @Test
-  void aFollowerBehindTheLogIsBroughtUpByPieces() {
+  void followerBehindTheLogCatchesUpFromChunks() {
     var group = withASlowFollower();
 
     group.heal();
@@ -52,7 +52,7 @@ class SnapshotTest {
   }
 
   @Test
-  void aLostPieceIsSentAgain() {
+  void lostChunkIsSentAgain() {
     var group = withASlowFollower();
     group.lose(
         envelope -> envelope.message() instanceof SnapshotChunk chunk && chunk.offset() == 4);
@@ -65,7 +65,7 @@ class SnapshotTest {
   }
 
   @Test
-  void aSnapshotTheLogGoesBeyondLeavesTheLog() {
+  void snapshotOfAPrefixKeepsTheRestOfTheLog() {
     var group = new Harness(Harness.PLAIN);
     var follower = group.start(1, disk(3, 3, 1, 2, 2, 3));
 
@@ -77,7 +77,7 @@ class SnapshotTest {
   }
 
   @Test
-  void aSnapshotThatContradictsTheLogReplacesAllOfIt() {
+  void snapshotThatContradictsTheLogReplacesAllOfIt() {
     var group = new Harness(Harness.PLAIN);
     var follower = group.start(1, disk(3, 3, 1, 2, 2, 2));
 
@@ -89,7 +89,7 @@ class SnapshotTest {
   }
 
   @Test
-  void itIsRestoredAndAnsweredOnlyOnceWritten() {
+  void snapshotIsRestoredAndAcknowledgedOnlyAfterItsWrite() {
     var group = new Harness(Harness.PLAIN);
     var follower = group.start(1, disk(3, 3, 1));
     follower.step(new Input.Woken());
@@ -104,7 +104,7 @@ class SnapshotTest {
   }
 
   @Test
-  void aMemberStartsFromItsSnapshot() {
+  void memberStartsFromItsSnapshot() {
     var group = withASlowFollower();
     group.propose(1, "c");
 
@@ -118,7 +118,7 @@ class SnapshotTest {
   }
 
   @Test
-  void aSnapshotOfWhatIsNotAppliedIsAMistake() {
+  void snapshotOfUnappliedEntriesIsAnError() {
     var group = Harness.group(1, Harness.PLAIN);
 
     assertThrows(

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The step that breaks a rule is named; the same course with the rule in place is not. That members
- * with all their rules are never blamed is seen in {@link SimGroupProperties} and {@link Control}.
+ * with all their rules are never blamed is seen in {@link SimGroupProperties} and {@link
+ * ControlRuns}.
  */
 class StepWatchTest {
   private static final RaftConfig BY_LEASE =
@@ -58,11 +59,11 @@ class StepWatchTest {
   }
 
   @Test
-  void aMessageOfAnOlderTermThatIsTaken() {
+  void acceptedMessageOfAnOlderTermIsDetected() {
     assertNamed(
         "acts upon a message of term 4 in term 5 (§5.1)",
         Harness.PLAIN,
-        new BugsOfElections.HearsOld(AppendRequest.class),
+        new ElectionBugs.AcceptsOldTerms(AppendRequest.class),
         group -> {
           Host follower = started(group, disk(3, 5, 1));
           Entry entry = new Entry(2, 4, new Entry.Command(bytes("late")));
@@ -71,7 +72,7 @@ class StepWatchTest {
   }
 
   @Test
-  void aCommitBeyondWhatTheRequestCovers() {
+  void commitBeyondTheRequestIsDetected() {
     assertNamed(
         "commits up to entry 3 by a request that covers 2 (figure 2)",
         Harness.PLAIN,
@@ -87,7 +88,7 @@ class StepWatchTest {
   }
 
   @Test
-  void anAcceptanceBeyondWhatTheRequestCovers() {
+  void acceptanceBeyondTheRequestIsDetected() {
     assertNamed(
         "accepts entries up to 3 by a request that covers 2 (§5.3)",
         Harness.PLAIN,
@@ -103,7 +104,7 @@ class StepWatchTest {
   }
 
   @Test
-  void aSnapshotThatTakesWhatFollowsIt() {
+  void snapshotThatDropsLaterEntriesIsDetected() {
     Configuration founders = Harness.configuration(3);
     int checksum = new Snapshot(at(3, 2), founders, bytes("x")).checksum();
     assertNamed(
@@ -122,7 +123,7 @@ class StepWatchTest {
   }
 
   @Test
-  void anEntryOfAnOlderTermThatIsCommittedByCounting() {
+  void oldTermEntryCommittedByCountingIsDetected() {
     assertNamed(
         "commits entry 3 of term 2 by counting, in term 4 (§5.4.2)",
         Harness.PLAIN,
@@ -136,7 +137,7 @@ class StepWatchTest {
   }
 
   @Test
-  void aChangeOfTheMembershipWithoutACommitOfTheOwnTerm() {
+  void membershipChangeBeforeTheFirstCommitIsDetected() {
     assertNamed(
         "changes the membership before anything of its term 4 is committed (dissertation §4.1)",
         Harness.PLAIN,
@@ -152,7 +153,7 @@ class StepWatchTest {
   }
 
   @Test
-  void aSecondChangeOfTheMembershipBeforeTheFirstIsCommitted() {
+  void overlappingMembershipChangesAreDetected() {
     assertNamed(
         "changes the membership while the change of entry 3 is not committed (dissertation §4.1)",
         Harness.PLAIN,
@@ -171,13 +172,13 @@ class StepWatchTest {
   }
 
   @Test
-  void aLeaderThatHearsNobodyAndStays() {
+  void leaderThatStaysWithoutQuorumContactIsDetected() {
     assertNamed(
         "still leads term 4 after 21 ticks without contact with a quorum (dissertation §6.2)",
         Harness.config(false, true),
         new SafetyRules() {
           @Override
-          boolean keepsLeadership(VoteResult heard) {
+          boolean keepsLeadership(VoteResult contact) {
             return true;
           }
         },
@@ -188,14 +189,14 @@ class StepWatchTest {
   }
 
   @Test
-  void aVoteWhileALeaderMayCountOnTheVoter() {
+  void voteDuringALeaseIsDetected() {
     assertNamed(
         "grants a vote 2 ticks after contact with a leader whose lease lasts 9 (dissertation"
             + " §6.4.1)",
         BY_LEASE,
         new SafetyRules() {
           @Override
-          boolean mayConsiderCandidate(boolean leaderHeard, boolean transfer) {
+          boolean mayConsiderCandidate(boolean leaderActive, boolean transfer) {
             return true;
           }
         },
@@ -208,7 +209,7 @@ class StepWatchTest {
   }
 
   @Test
-  void aReadAnsweredByALeaseThatHasRunOut() {
+  void readUnderAnExpiredLeaseIsDetected() {
     assertNamed(
         "serves a lease read after 720 ms without contact with a quorum" + " (dissertation §6.4.1)",
         BY_LEASE,

@@ -49,7 +49,7 @@ class TopologyTest {
 
   @ParameterizedTest
   @CsvSource({"false, false", "true, false", "false, true", "true, true"})
-  void aLeaderThatReachesTheOthersOnlyThroughABridgeGivesWay(boolean preVote, boolean checkQuorum) {
+  void leaderConnectedOnlyThroughABridgeIsReplaced(boolean preVote, boolean checkQuorum) {
     var group = group(5, preVote, checkQuorum);
     onlyLinks(group, Set.of("1-2", "2-3", "2-4", "2-5", "3-4", "3-5", "4-5"));
 
@@ -72,7 +72,7 @@ class TopologyTest {
   }
 
   @Test
-  void withBothGuardsTheEndOfAChainDisturbsNobody() {
+  void endOfAChainDoesNotDisruptWithPreVoteAndCheckQuorum() {
     var group = group(3, true, true);
     onlyLinks(group, Set.of("1-2", "2-3"));
 
@@ -83,7 +83,7 @@ class TopologyTest {
   }
 
   @Test
-  void aStarNeedsItsCentreToLead() {
+  void starNeedsItsCentreToLead() {
     var group = group(5, true, true);
     onlyLinks(group, Set.of("5-1", "5-2", "5-3", "5-4"));
 
@@ -95,7 +95,7 @@ class TopologyTest {
 
   @ParameterizedTest
   @CsvSource({"true", "false"})
-  void aLeaderThatIsHeardButHearsNobodyGivesWay(boolean preVote) {
+  void leaderThatCanOnlySendIsReplaced(boolean preVote) {
     var group = group(3, preVote, true);
     group.lose(envelope -> envelope.to().value() == 1);
 
@@ -107,7 +107,7 @@ class TopologyTest {
 
   @ParameterizedTest
   @CsvSource({"false, false", "true, false", "false, true", "true, true"})
-  void aLeaderThatHearsButIsNotHeardGivesWay(boolean preVote, boolean checkQuorum) {
+  void leaderThatCanOnlyReceiveIsReplaced(boolean preVote, boolean checkQuorum) {
     var group = group(3, preVote, checkQuorum);
     group.lose(envelope -> envelope.from().value() == 1);
 
@@ -119,7 +119,7 @@ class TopologyTest {
   }
 
   @Test
-  void twoEqualHalvesBothStopAndGoOnTogether() {
+  void equalHalvesBothStopAndResumeAfterHealing() {
     var group = group(4, false, true);
     long before = highestCommit(group, 4);
     group.cutOff(1, 2);
@@ -135,7 +135,7 @@ class TopologyTest {
   }
 
   @Test
-  void aRingOfFiveFindsALeader() {
+  void ringOfFiveFindsALeader() {
     var group = group(5, true, true);
     onlyLinks(group, Set.of("1-2", "2-3", "3-4", "4-5", "5-1"));
 
@@ -146,7 +146,7 @@ class TopologyTest {
   }
 
   @Test
-  void whoIsBackAfterALongTimeCatchesUpWithinAFewTicks() {
+  void longAbsentMemberCatchesUpWithinAFewTicks() {
     var group = group(5, true, true);
     group.cutOff(4, 5);
     for (int i = 0; i < 300; i++) {
@@ -161,7 +161,7 @@ class TopologyTest {
   }
 
   @Test
-  void aMemberWithAShortLogThatStandsAgainAndAgainDoesNotKeepTheOthersFromALeader() {
+  void candidateWithAShortLogDoesNotBlockElections() {
     var group = group(3, false, false);
     group.cutOff(3);
     group.propose(1, "a");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** How a leader hands over its office, and what calls that off (dissertation §3.10). */
 class TransferRulesTest {
-  private final Alone leader = Alone.settledLeader(Harness.PLAIN, disk(3, 3, 1));
+  private final SingleMember leader = SingleMember.settledLeader(Harness.PLAIN, disk(3, 3, 1));
 
   private List<Effect> transfer(long request, int to) {
     return leader.host().step(new Input.TransferLeadership(request, new MemberId(to)));
@@ -30,28 +30,28 @@ class TransferRulesTest {
   }
 
   @Test
-  void anHeirThatHasEverythingIsToldAtOnce() {
+  void upToDateTargetGetsTimeoutNowImmediately() {
     transfer(1, 2);
 
     assertEquals(List.of(new TimeoutNow(4)), leader.takeSentTo(2));
   }
 
   @Test
-  void anHeirThatLacksSomethingIsToldOnceItHasIt() {
+  void laggingTargetGetsTimeoutNowAfterCatchingUp() {
     leader.propose(1, "a");
-    leader.hear(3, leader.accepted(3));
+    leader.receive(3, leader.accepted(3));
     leader.takeSent();
 
     transfer(2, 2);
     assertEquals(
         List.of(), leader.takeSentTo(2).stream().filter(TimeoutNow.class::isInstance).toList());
-    leader.hear(2, leader.accepted(3));
+    leader.receive(2, leader.accepted(3));
 
     assertTrue(leader.takeSentTo(2).contains(new TimeoutNow(4)));
   }
 
   @Test
-  void anHeirThatNeedsASnapshotIsToldOnceItHasThatAndTheRest() {
+  void targetBehindASnapshotGetsTimeoutNowAfterCatchingUp() {
     var group = Harness.group(3, Harness.PLAIN).campaign(1);
     group.cutOff(3);
     group.propose(1, "a").propose(1, "b");
@@ -68,7 +68,7 @@ class TransferRulesTest {
   }
 
   @Test
-  void checkQuorumDoesNotStandInItsWay() {
+  void checkQuorumDoesNotBlockATransfer() {
     var group = Harness.group(3, Harness.config(true, true)).campaign(1);
     group.pass(2);
 
@@ -79,8 +79,8 @@ class TransferRulesTest {
   }
 
   @Test
-  void whoIsNoLeaderRefuses() {
-    var follower = Alone.follower(Harness.PLAIN, disk(3, 3, 1));
+  void followerRejectsATransfer() {
+    var follower = SingleMember.follower(Harness.PLAIN, disk(3, 3, 1));
 
     assertEquals(
         List.of(new Refused(1, Refusal.NOT_LEADER)),
@@ -88,10 +88,11 @@ class TransferRulesTest {
   }
 
   @Test
-  void strangersAndLearnersAreNoHeirs() {
+  void nonMembersAndLearnersAreNotValidTargets() {
     var configuration =
         new Configuration(List.of(member(1), member(2)), List.of(), List.of(member(3)));
-    var withLearner = Alone.settledLeader(Harness.PLAIN, DurableState.founding(configuration));
+    var withLearner =
+        SingleMember.settledLeader(Harness.PLAIN, DurableState.founding(configuration));
 
     for (int id : new int[] {3, 9}) {
       assertEquals(
@@ -102,7 +103,7 @@ class TransferRulesTest {
   }
 
   @Test
-  void whileItRunsNothingNewIsTaken() {
+  void proposalsAreRejectedDuringATransfer() {
     transfer(1, 2);
 
     assertEquals(List.of(new Refused(2, Refusal.TRANSFERRING)), leader.propose(2, "a"));
@@ -112,28 +113,28 @@ class TransferRulesTest {
   }
 
   @Test
-  void theVoteRequestOfTheHeirEndsIt() {
+  void voteRequestOfTheTargetEndsTheTransfer() {
     transfer(1, 2);
     leader.host().takeEffects();
 
-    leader.hear(2, new VoteRequest(5, at(2, 4), true));
+    leader.receive(2, new VoteRequest(5, at(2, 4), true));
 
     assertEquals(List.of(new TransferEnded(1, TransferOutcome.LEFT_OFFICE)), ended());
     assertEquals(Role.FOLLOWER, leader.node().role());
   }
 
   @Test
-  void aLaterTermOfAnybodyEndsIt() {
+  void anyLaterTermEndsTheTransfer() {
     transfer(1, 2);
     leader.host().takeEffects();
 
-    leader.hear(3, new VoteRequest(9, at(2, 4), false));
+    leader.receive(3, new VoteRequest(9, at(2, 4), false));
 
     assertEquals(List.of(new TransferEnded(1, TransferOutcome.LEFT_OFFICE)), ended());
   }
 
   @Test
-  void withoutAnAnswerItIsGivenUpAfterETicksAndTheLeaderLeadsOn() {
+  void transferTimesOutAndTheLeaderStays() {
     transfer(1, 2);
     leader.host().takeEffects();
 
@@ -146,7 +147,7 @@ class TransferRulesTest {
   }
 
   @Test
-  void namingItselfCallsItOff() {
+  void transferToTheLeaderCancelsTheRunningOne() {
     transfer(1, 2);
     leader.host().takeEffects();
 
@@ -161,7 +162,7 @@ class TransferRulesTest {
   }
 
   @Test
-  void anotherHeirTakesThePlaceOfTheFirst() {
+  void newTargetReplacesTheFirst() {
     transfer(1, 2);
     leader.host().takeEffects();
     leader.takeSent();
@@ -173,7 +174,7 @@ class TransferRulesTest {
   }
 
   @Test
-  void theSameHeirAgainIsRefusedAndTheFirstGoesOnWithItsOwnTime() {
+  void repeatedTransferIsRejectedAndKeepsTheFirstDeadline() {
     transfer(1, 2);
     leader.host().takeEffects();
     leader.group().pass(5);
@@ -185,13 +186,13 @@ class TransferRulesTest {
   }
 
   @Test
-  void anHeirThatIsRemovedOrDemotedByAChangeUnderWayIsNone() {
+  void targetBeingRemovedOrDemotedIsRejected() {
     // The change itself comes before the transfer; after it none is taken.
     for (MembershipChange change :
         List.of(
             new MembershipChange.Remove(new MemberId(2)),
             new MembershipChange.AddLearner(member(2)))) {
-      var other = Alone.settledLeader(Harness.PLAIN, disk(3, 3, 1));
+      var other = SingleMember.settledLeader(Harness.PLAIN, disk(3, 3, 1));
       other.change(change);
 
       assertEquals(
@@ -201,7 +202,7 @@ class TransferRulesTest {
   }
 
   @Test
-  void anHeirThatLosesItsVoteWhenAJointMembershipIsLeftCallsItOff() {
+  void transferIsCancelledWhenItsTargetLosesItsVote() {
     var joint =
         new Configuration(
             List.of(member(1), member(3)),
@@ -209,11 +210,11 @@ class TransferRulesTest {
             List.of(),
             List.of(),
             true);
-    var leader = Alone.leader(Harness.PLAIN, DurableState.founding(joint));
+    var leader = SingleMember.leader(Harness.PLAIN, DurableState.founding(joint));
     leader.host().step(new Input.TransferLeadership(1, new MemberId(2)));
     leader.host().takeEffects();
 
-    leader.hear(3, leader.accepted(2));
+    leader.receive(3, leader.accepted(2));
 
     assertEquals(Configuration.of(List.of(member(1), member(3))), leader.node().configuration());
     assertTrue(
@@ -221,19 +222,19 @@ class TransferRulesTest {
   }
 
   @Test
-  void aRemovedMemberThatIsToldToStandDoesNot() {
+  void removedMemberIgnoresTimeoutNow() {
     var without = Configuration.of(List.of(member(2), member(3)));
-    var removed = Alone.follower(Harness.PLAIN, DurableState.founding(without));
+    var removed = SingleMember.follower(Harness.PLAIN, DurableState.founding(without));
 
-    removed.hear(2, new TimeoutNow(1));
+    removed.receive(2, new TimeoutNow(1));
 
     assertEquals(Role.FOLLOWER, removed.node().role());
     assertEquals(1, removed.node().term());
   }
 
   @Test
-  void aLeaderThatLosesItsQuorumMeanwhileSaysSo() {
-    var checking = Alone.settledLeader(Harness.config(false, true), disk(3, 3, 1));
+  void quorumLossDuringATransferIsReported() {
+    var checking = SingleMember.settledLeader(Harness.config(false, true), disk(3, 3, 1));
     checking.group().pass(15);
     checking.host().step(new Input.TransferLeadership(1, new MemberId(2)));
     checking.host().takeEffects();
@@ -246,15 +247,15 @@ class TransferRulesTest {
   }
 
   @Test
-  void theOfficeGoesThereAndBack() {
+  void leadershipCanBeTransferredBack() {
     var group = Harness.group(3, Harness.config(true, true)).campaign(1);
 
-    for (int heir : new int[] {2, 1, 3, 1}) {
+    for (int target : new int[] {2, 1, 3, 1}) {
       int from = (int) group.leader().orElseThrow().id().value();
-      group.host(from).step(new Input.TransferLeadership(heir, new MemberId(heir)));
+      group.host(from).step(new Input.TransferLeadership(target, new MemberId(target)));
       group.settle();
-      assertEquals(new MemberId(heir), group.leader().orElseThrow().id());
-      group.propose(heir, "a");
+      assertEquals(new MemberId(target), group.leader().orElseThrow().id());
+      group.propose(target, "a");
     }
 
     assertEquals(group.node(1).commitIndex(), group.node(1).log().lastIndex());

@@ -18,7 +18,7 @@ class TransferTest {
   }
 
   @Test
-  void theHeirIsElectedAtOnceThoughTheOthersHearTheLeader() {
+  void targetIsElectedImmediatelyDespiteTheActiveLeader() {
     transfer(3);
 
     assertEquals(Role.LEADER, group.node(3).role());
@@ -26,7 +26,7 @@ class TransferTest {
   }
 
   @Test
-  void aSlowHeirFirstGetsTheWholeLog() {
+  void slowTargetFirstGetsTheWholeLog() {
     group.cutOff(3);
     group.propose(1, "a").propose(1, "b");
     group.heal();
@@ -39,7 +39,7 @@ class TransferTest {
   }
 
   @Test
-  void proposalsAreRefusedWhileItRunsAndTakenWhenItIsGivenUp() {
+  void proposalsAreAcceptedAgainAfterAFailedTransfer() {
     group.cutOff(3);
     group.propose(1, "a");
 
@@ -54,7 +54,7 @@ class TransferTest {
   }
 
   @Test
-  void aTransferToItselfIsCalledOffAndToAStrangerIsRefused() {
+  void transferToItselfIsCancelledAndToANonMemberRejected() {
     assertEquals(
         List.of(new Effect.TransferEnded(9, Effect.TransferOutcome.CALLED_OFF)), transfer(1));
     assertEquals(List.of(new Effect.Refused(9, Refusal.INVALID_CHANGE)), transfer(8));

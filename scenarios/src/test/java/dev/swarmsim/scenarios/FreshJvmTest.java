@@ -25,11 +25,11 @@ import org.junit.jupiter.api.TestFactory;
 @Tag("slow")
 class FreshJvmTest {
   private static final long SEED = 42;
-  private static final List<String> TWO_STORIES =
+  private static final List<String> TWO_SCENARIOS =
       List.of("quorum-loss.yaml", "worker-returns.yaml");
-  private static final List<String> A_SHORT_STORY = List.of("half-is-not-a-majority.yaml");
+  private static final List<String> ONE_SHORT_SCENARIO = List.of("half-is-not-a-majority.yaml");
 
-  private static final Map<String, List<String>> SURROUNDINGS =
+  private static final Map<String, List<String>> ENVIRONMENTS =
       new TreeMap<>(
           Map.of(
               "little memory, one processor, Turkish letters, another time zone",
@@ -49,58 +49,58 @@ class FreshJvmTest {
                   "-Dfile.encoding=ISO-8859-1")));
 
   @TestFactory
-  Stream<DynamicTest> aRunIsTheSameInEverySurroundings() {
-    List<String> here = here(TWO_STORIES, SEED);
+  Stream<DynamicTest> traceIsTheSameInEveryJvmEnvironment() {
+    List<String> here = here(TWO_SCENARIOS, SEED);
 
-    return SURROUNDINGS.entrySet().stream()
+    return ENVIRONMENTS.entrySet().stream()
         .map(
-            surroundings ->
+            environment ->
                 dynamicTest(
-                    "with " + surroundings.getKey(),
+                    "with " + environment.getKey(),
                     () ->
                         assertEquals(
                             here,
-                            fresh(thisJdk(), surroundings.getValue(), "direct", TWO_STORIES))));
+                            fresh(thisJdk(), environment.getValue(), "direct", TWO_SCENARIOS))));
   }
 
   @TestFactory
-  Stream<DynamicTest> aRunIsTheSameOnEveryJdk() {
-    List<String> here = here(TWO_STORIES, SEED);
+  Stream<DynamicTest> traceIsTheSameOnEveryJdk() {
+    List<String> here = here(TWO_SCENARIOS, SEED);
 
     return Jdks.others().stream()
         .map(
             jdk ->
                 dynamicTest(
                     "on " + jdk,
-                    () -> assertEquals(here, fresh(jdk, List.of(), "direct", TWO_STORIES))));
+                    () -> assertEquals(here, fresh(jdk, List.of(), "direct", TWO_SCENARIOS))));
   }
 
   @Test
-  void aRunIsTheSameWithoutCompiledCode() {
-    List<String> interpreted = fresh(thisJdk(), List.of("-Xint"), "direct", A_SHORT_STORY);
+  void traceIsTheSameInTheInterpreter() {
+    List<String> interpreted = fresh(thisJdk(), List.of("-Xint"), "direct", ONE_SHORT_SCENARIO);
 
-    assertEquals(here(A_SHORT_STORY, SEED), interpreted);
+    assertEquals(here(ONE_SHORT_SCENARIO, SEED), interpreted);
   }
 
   @Test
-  void aRunIsTheSameOverNettyInAFreshJvm() {
-    List<String> overNetty = fresh(thisJdk(), List.of(), "netty", A_SHORT_STORY);
+  void traceIsTheSameOverNettyInAFreshJvm() {
+    List<String> overNetty = fresh(thisJdk(), List.of(), "netty", ONE_SHORT_SCENARIO);
 
-    assertEquals(here(A_SHORT_STORY, SEED), overNetty);
+    assertEquals(here(ONE_SHORT_SCENARIO, SEED), overNetty);
   }
 
   @Test
-  void anotherSeedIsAnotherRun() {
-    List<String> other = here(TWO_STORIES, SEED + 1);
+  void anotherSeedGivesAnotherTrace() {
+    List<String> other = here(TWO_SCENARIOS, SEED + 1);
 
     for (int i = 0; i < other.size(); i++) {
-      assertNotEquals(here(TWO_STORIES, SEED).get(i), other.get(i));
+      assertNotEquals(here(TWO_SCENARIOS, SEED).get(i), other.get(i));
     }
   }
 
   @TestFactory
-  Stream<DynamicTest> everyStoryLeavesTheSameTraceOnBothWires() {
-    return Stories.files().stream()
+  Stream<DynamicTest> everyScenarioLeavesTheSameTraceOnBothWires() {
+    return ShippedScenarios.files().stream()
         .map(
             file ->
                 dynamicTest(
@@ -111,14 +111,14 @@ class FreshJvmTest {
                             PrintHashes.hash(file, SEED, NetworkModel.Wire.NETTY))));
   }
 
-  private static List<String> here(List<String> stories, long seed) {
-    return stories.stream()
-        .map(story -> PrintHashes.hash(file(story), seed, NetworkModel.Wire.DIRECT))
+  private static List<String> here(List<String> scenarios, long seed) {
+    return scenarios.stream()
+        .map(scenario -> PrintHashes.hash(file(scenario), seed, NetworkModel.Wire.DIRECT))
         .toList();
   }
 
-  private static Path file(String story) {
-    return Path.of("").toAbsolutePath().resolve(story);
+  private static Path file(String scenario) {
+    return Path.of("").toAbsolutePath().resolve(scenario);
   }
 
   private static Path thisJdk() {
@@ -126,14 +126,14 @@ class FreshJvmTest {
   }
 
   private static List<String> fresh(
-      Path jdk, List<String> options, String wire, List<String> stories) {
+      Path jdk, List<String> options, String wire, List<String> scenarios) {
     var command = new ArrayList<String>();
     command.add(jdk.resolve("bin/java").toString());
     command.addAll(options);
     command.addAll(
         List.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path")));
     command.addAll(List.of(PrintHashes.class.getName(), wire, Long.toString(SEED)));
-    stories.forEach(story -> command.add(file(story).toString()));
+    scenarios.forEach(scenario -> command.add(file(scenario).toString()));
     try {
       Process process =
           new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();

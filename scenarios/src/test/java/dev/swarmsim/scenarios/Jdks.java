@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 final class Jdks {
   private static final int OLDEST = 21;
   private static final Pattern VERSION = Pattern.compile("JAVA_VERSION=\"(\\d+)");
-  private static final List<Path> FOLDERS =
+  private static final List<Path> DIRECTORIES =
       List.of(
           Path.of("/usr/lib/jvm"),
           Path.of("/opt/java"),
@@ -24,7 +24,7 @@ final class Jdks {
   /** All that are found in the usual folders, without the one that runs this. */
   static List<Path> others() {
     Path own = real(Path.of(System.getProperty("java.home")));
-    return FOLDERS.stream()
+    return DIRECTORIES.stream()
         .filter(Files::isDirectory)
         .flatMap(Jdks::inside)
         .filter(Jdks::fits)
@@ -35,8 +35,8 @@ final class Jdks {
         .toList();
   }
 
-  private static Stream<Path> inside(Path folder) {
-    try (Stream<Path> homes = Files.list(folder)) {
+  private static Stream<Path> inside(Path directory) {
+    try (Stream<Path> homes = Files.list(directory)) {
       return homes.toList().stream();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

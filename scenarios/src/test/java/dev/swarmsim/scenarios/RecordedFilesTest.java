@@ -27,7 +27,7 @@ class RecordedFilesTest {
 
   private static String classPath;
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
 
   /**
    * @param output what it printed, errors too
@@ -46,7 +46,7 @@ class RecordedFilesTest {
   }
 
   @Test
-  void aReplayedRunIsSaidToBeAnotherVersionsAndWhereItDiffers() throws Exception {
+  void replayNamesTheOtherVersionAndTheFirstDifference() throws Exception {
     Printed replayed = type("replay", STORED.resolve("run").toString());
 
     assertEquals(5, replayed.exitCode(), replayed.output());
@@ -57,7 +57,7 @@ class RecordedFilesTest {
   }
 
   @Test
-  void aRecordedRunIsShownAsANewRun() throws Exception {
+  void recordedRunIsShownAsANewRun() throws Exception {
     Printed explained = type("explain", STORED.resolve("run").toString(), "web");
 
     assertEquals(0, explained.exitCode(), explained.output());
@@ -66,8 +66,8 @@ class RecordedFilesTest {
   }
 
   @Test
-  void anInterruptedCampaignIsResumed() throws Exception {
-    Path results = Files.createDirectories(folder.resolve("killed"));
+  void interruptedCampaignIsResumed() throws Exception {
+    Path results = Files.createDirectories(directory.resolve("killed"));
     Files.copy(STORED.resolve("killed/results.jsonl"), results.resolve("results.jsonl"));
 
     Printed resumed =
@@ -85,7 +85,7 @@ class RecordedFilesTest {
   }
 
   @Test
-  void theShardsOfACampaignAreMerged() throws Exception {
+  void shardsOfACampaignAreMerged() throws Exception {
     Printed merged =
         type(
             "fuzz",

@@ -61,7 +61,7 @@ class RecordedSessionsTest {
 
   @TestFactory
   @Tag("slow")
-  Stream<DynamicTest> aSwarmComesBackWholeInAnotherBuild() {
+  Stream<DynamicTest> swarmIsRestoredCompletelyInAnotherBuild() {
     return BUILDS.entrySet().stream()
         .flatMap(
             build -> {
@@ -88,7 +88,7 @@ class RecordedSessionsTest {
 
   @TestFactory
   @Tag("slow")
-  Stream<DynamicTest> aRenamedClassChangesNoEvent() {
+  Stream<DynamicTest> renamedClassChangesNoEvent() {
     Function<String, List<String>> there =
         summary(new ChangedBuild(new Change("(?<!\")\\bWoken\\b", "Awakened")));
     return SESSIONS.stream()

@@ -14,7 +14,7 @@ final class DefaultsTest {
   private static final long SECOND = 1_000_000_000L;
 
   @Test
-  void aSilentTaskSpecRestartsAlwaysAfterFiveSeconds() {
+  void defaultRestartPolicyIsAlwaysAfterFiveSeconds() {
     var silent = TaskSpec.getDefaultInstance();
 
     assertEquals(RestartPolicy.Condition.ANY, Defaults.restartCondition(silent));
@@ -23,7 +23,7 @@ final class DefaultsTest {
   }
 
   @Test
-  void aSpecThatSaysZeroMeansZero() {
+  void explicitZeroIsNotADefault() {
     var restart = RestartPolicy.newBuilder().setCondition(RestartPolicy.Condition.NONE).setDelay(0);
     var spec = TaskSpec.newBuilder().setRestart(restart).build();
 
@@ -35,7 +35,7 @@ final class DefaultsTest {
   }
 
   @Test
-  void aServiceWithoutAnUpdateConfigIsUpdatedOneByOneAndWatchedForFiveSeconds() {
+  void defaultUpdateIsOneAtATimeWithFiveSecondsOfMonitoring() {
     var silent = ServiceSpec.getDefaultInstance();
 
     for (var config : new UpdateConfig[] {Defaults.update(silent), Defaults.rollback(silent)}) {
@@ -48,7 +48,7 @@ final class DefaultsTest {
   }
 
   @Test
-  void anUpdateConfigThatIsSilentAboutParallelismReplacesAllAtOnce() {
+  void updateConfigWithoutParallelismReplacesAllTasksTogether() {
     var spec = ServiceSpec.newBuilder().setUpdate(UpdateConfig.getDefaultInstance()).build();
 
     assertEquals(0, Defaults.update(spec).getParallelism());

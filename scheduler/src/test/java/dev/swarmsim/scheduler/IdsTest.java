@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Ids and tokens have Docker's form and come from their generator alone. */
 final class IdsTest {
   @Test
-  void anIdIsTwentyFiveCharactersOfLowerCaseBase36() {
+  void idIsTwentyFiveCharactersOfLowerCaseBase36() {
     var random = new SplittableRandom(1);
 
     for (int n = 0; n < 1000; n++) {
@@ -40,7 +40,7 @@ final class IdsTest {
   }
 
   @Test
-  void aJoinTokenIsReadBackFromItsText() {
+  void joinTokenIsReadBackFromItsText() {
     var random = new SplittableRandom(3);
     var token = JoinToken.draw(JoinToken.drawDigest(random), random);
 
@@ -49,7 +49,7 @@ final class IdsTest {
   }
 
   @Test
-  void anythingElseIsNoJoinToken() {
+  void malformedTextIsNotAJoinToken() {
     assertEquals(Optional.empty(), JoinToken.parse("nonsense"));
     assertEquals(Optional.empty(), JoinToken.parse("SWMTKN-1-abc-def"));
     assertEquals(Optional.empty(), JoinToken.parse(""));
@@ -61,7 +61,7 @@ final class IdsTest {
   }
 
   @Test
-  void aDigestIsShownAsSixtyFourHexadecimalDigits() {
+  void digestIsShownAsSixtyFourHexadecimalDigits() {
     var token = new JoinToken("0".repeat(49) + "z", "0".repeat(25));
 
     assertEquals("0".repeat(62) + "23", token.digestHex());

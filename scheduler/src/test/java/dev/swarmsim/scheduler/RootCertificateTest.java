@@ -10,7 +10,7 @@ class RootCertificateTest {
   private final RootCertificate root = new RootCertificate("a".repeat(50));
 
   @Test
-  void aCertificateHasTheShapeOfDockers() {
+  void certificateHasTheShapeOfDockers() {
     assertTrue(
         root.pem()
             .matches(

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class UnlockKeyTest {
   @Test
-  void aKeyHasThePrefixAndFortyThreeCharacters() {
+  void keyHasThePrefixAndFortyThreeCharacters() {
     String key = UnlockKey.draw(new SplittableRandom(1)).text();
 
     assertTrue(key.matches("SWMKEY-1-[A-Za-z0-9+/]{43}"), key);
@@ -17,13 +17,13 @@ class UnlockKeyTest {
   }
 
   @Test
-  void whatIsNoKeyIsNone() {
+  void malformedTextIsNotAKey() {
     assertEquals(Optional.empty(), UnlockKey.parse("nonsense"));
     assertEquals(Optional.empty(), UnlockKey.parse("SWMKEY-1-not base 64"));
   }
 
   @Test
-  void aKeyOfAnotherLengthIsAKeyThoughItOpensNothing() {
+  void keyOfAnotherLengthParsesButUnlocksNothing() {
     assertTrue(UnlockKey.parse("SWMKEY-1-AAAA").isPresent());
   }
 }

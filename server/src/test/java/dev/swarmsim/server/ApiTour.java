@@ -58,23 +58,23 @@ final class ApiTour implements AutoCloseable {
          {"Protocol":"udp","TargetPort":53,"PublishedPort":5353,"PublishMode":"host"}]}}
       """;
 
-  private final Served swarm;
-  private final List<Answer> answers = new ArrayList<>();
+  private final ServedSwarm swarm;
+  private final List<Exchange> exchanges = new ArrayList<>();
 
   /** One answer, with what was asked. */
-  record Answer(String method, String path, int status, String type, String body) {}
+  record Exchange(String method, String path, int status, String type, String body) {}
 
-  private ApiTour(Served swarm) {
+  private ApiTour(ServedSwarm swarm) {
     this.swarm = swarm;
   }
 
   /** Asks everything; what was answered, in order. */
-  static List<Answer> answers() {
-    return answers(Served.swarm(3, 2, 2, SPEED));
+  static List<Exchange> exchanges() {
+    return exchanges(ServedSwarm.swarm(3, 2, 2, SPEED));
   }
 
   /** The same of this swarm, which is closed after it. */
-  static List<Answer> answers(Served swarm) {
+  static List<Exchange> exchanges(ServedSwarm swarm) {
     try (var tour = new ApiTour(swarm)) {
       tour.system();
       tour.joining();
@@ -84,7 +84,7 @@ final class ApiTour implements AutoCloseable {
       new ContainerTour(tour).walk();
       tour.nodes();
       tour.swarmItself();
-      return tour.answers;
+      return tour.exchanges;
     }
   }
 
@@ -310,11 +310,12 @@ final class ApiTour implements AutoCloseable {
   }
 
   HttpResponse<String> ask(String method, String node, String path, String body) {
-    HttpResponse<String> answer = swarm.ask(method, node, path, body);
-    String type = answer.headers().firstValue("Content-Type").orElse("");
-    answers.add(
-        new Answer(method, path.split("\\?", 2)[0], answer.statusCode(), type, answer.body()));
-    return answer;
+    HttpResponse<String> response = swarm.ask(method, node, path, body);
+    String type = response.headers().firstValue("Content-Type").orElse("");
+    exchanges.add(
+        new Exchange(
+            method, path.split("\\?", 2)[0], response.statusCode(), type, response.body()));
+    return response;
   }
 
   private static String update(String kind, Map<?, ?> object) {
@@ -342,12 +343,12 @@ final class ApiTour implements AutoCloseable {
     return String.valueOf(list(get("m1", path)).getFirst().get("ID"));
   }
 
-  static Map<?, ?> object(HttpResponse<String> answer) {
-    return (Map<?, ?>) Json.parse(answer.body());
+  static Map<?, ?> object(HttpResponse<String> response) {
+    return (Map<?, ?>) Json.parse(response.body());
   }
 
-  private static List<Map<?, ?>> list(HttpResponse<String> answer) {
-    return ((List<?>) Json.parse(answer.body()))
+  private static List<Map<?, ?>> list(HttpResponse<String> response) {
+    return ((List<?>) Json.parse(response.body()))
         .stream().<Map<?, ?>>map(object -> (Map<?, ?>) object).toList();
   }
 

@@ -21,9 +21,10 @@ class BranchesTest {
   @TempDir private Path directory;
 
   @Test
-  void branchHasThePastsTraceAndItsOwnRecording() throws Exception {
+  void branchSharesTheEarlierTraceAndHasItsOwnRecording() throws Exception {
     String branched;
-    try (Served swarm = Served.recorded(3, 1, 0, 20, directory.resolve("session.jsonl"))) {
+    try (ServedSwarm swarm =
+        ServedSwarm.recorded(3, 1, 0, 20, directory.resolve("session.jsonl"))) {
       swarm.type("m1", "service create -d --name web nginx");
       swarm.get("m2", "/services");
       swarm.control("POST", "/pause");
@@ -42,15 +43,15 @@ class BranchesTest {
       assertEquals(present, feed(swarm, "").get("hash"));
     }
     SessionFile recording = SessionFile.read(directory.resolve("branch-2/session.jsonl"));
-    try (Served resumed =
-        Served.resumed(recording, Long.MAX_VALUE, directory.resolve("again.jsonl"))) {
+    try (ServedSwarm resumed =
+        ServedSwarm.resumed(recording, Long.MAX_VALUE, directory.resolve("again.jsonl"))) {
       assertEquals(branched, feed(resumed, "").get("hash"));
     }
   }
 
   @Test
   void wrongRequestsAndLimitsAreExplained() {
-    try (Served swarm = Served.swarm(1, 0, 0, 0)) {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, 0)) {
       assertTrue(swarm.control("POST", "/branches?at=1h").body().contains("the swarm is at"));
       assertEquals(400, swarm.control("POST", "/branches").statusCode());
       assertEquals(400, swarm.control("POST", "/branches?at=soon").statusCode());
@@ -72,7 +73,7 @@ class BranchesTest {
 
   @Test
   void feedReportsClientsSoThatThePageKeepsRealTime() {
-    try (Served swarm = Served.swarm(1, 0, 0, 0)) {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, 0)) {
       assertEquals(false, feed(swarm, "").get("clients"));
       swarm.get("m1", "/_ping");
       assertEquals(true, feed(swarm, "").get("clients"));
@@ -84,7 +85,7 @@ class BranchesTest {
   @Test
   void clockAdvancesWhileTheRequestQueueIsNeverEmpty() throws Exception {
     Scenario scenario =
-        Served.reader().read("busy", "scenario: 1\nname: busy\ncluster: {managers: 1}\n");
+        ServedSwarm.reader().read("busy", "scenario: 1\nname: busy\ncluster: {managers: 1}\n");
     try (var world = new LiveWorld(WorldStage.open(scenario, scenario.seed(), line -> {}), 1)) {
       var clock = new AtomicLong();
       var end = new CompletableFuture<Long>();
@@ -112,7 +113,7 @@ class BranchesTest {
             });
   }
 
-  private static Map<?, ?> feed(Served swarm, String query) {
+  private static Map<?, ?> feed(ServedSwarm swarm, String query) {
     return (Map<?, ?>) Json.parse(swarm.control("GET", "/stage?" + query).body());
   }
 }

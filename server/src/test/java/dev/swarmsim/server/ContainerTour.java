@@ -33,7 +33,7 @@ final class ContainerTour {
     exec();
     change();
     remove();
-    EngineApi.unsimulatedOperations().forEach(this::refused);
+    EngineApi.unsimulatedOperations().forEach(this::assertRejected);
   }
 
   private void images() {
@@ -194,7 +194,7 @@ final class ContainerTour {
     get("/events?since=0&until=" + java.time.Instant.now().getEpochSecond());
   }
 
-  private void refused(String operation) {
+  private void assertRejected(String operation) {
     String[] parts = operation.split(" ", 2);
     tour.ask(parts[0], NODE, parts[1].replace("{}", "mine"), "");
   }

@@ -36,8 +36,8 @@ class DockerJavaTest {
   private static final double SPEED = 20;
 
   @Test
-  void itPingsAndReadsWhatAnEngineIs() throws IOException {
-    try (Served swarm = Served.swarm(1, 1, 0, SPEED);
+  void clientPingsAndReadsEngineInfo() throws IOException {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 1, 0, SPEED);
         DockerClient docker = client(swarm, "m1")) {
 
       docker.pingCmd().exec();
@@ -49,8 +49,8 @@ class DockerJavaTest {
   }
 
   @Test
-  void aServiceIsMadeChangedSeenInItsTasksAndRemoved() throws IOException {
-    try (Served swarm = Served.swarm(3, 2, 0, SPEED);
+  void serviceIsCreatedUpdatedListedAndRemoved() throws IOException {
+    try (ServedSwarm swarm = ServedSwarm.swarm(3, 2, 0, SPEED);
         DockerClient docker = client(swarm, "m2")) {
       docker.createServiceCmd(spec(3)).exec();
       swarm.pass(15);
@@ -76,8 +76,8 @@ class DockerJavaTest {
   }
 
   @Test
-  void aNodeIsDrainedAndANetworkASecretAndAConfigAreMade() throws IOException {
-    try (Served swarm = Served.swarm(1, 1, 0, SPEED);
+  void nodeIsDrainedAndNetworkSecretAndConfigAreCreated() throws IOException {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 1, 0, SPEED);
         DockerClient docker = client(swarm, "m1")) {
       SwarmNode worker =
           docker.listSwarmNodesCmd().exec().stream()
@@ -124,8 +124,8 @@ class DockerJavaTest {
   }
 
   @Test
-  void aSwarmIsBegunInspectedAndLeft() throws IOException {
-    try (Served swarm = Served.swarm(0, 0, 1, SPEED);
+  void swarmIsInitialisedInspectedAndLeft() throws IOException {
+    try (ServedSwarm swarm = ServedSwarm.swarm(0, 0, 1, SPEED);
         DockerClient docker = client(swarm, "n1")) {
       docker
           .initializeSwarmCmd(new SwarmSpec())
@@ -141,7 +141,7 @@ class DockerJavaTest {
     }
   }
 
-  static DockerClient client(Served swarm, String node) {
+  static DockerClient client(ServedSwarm swarm, String node) {
     String host = "tcp://127.0.0.1:" + swarm.address(node).getPort();
     var config =
         DefaultDockerClientConfig.createDefaultConfigBuilder()

@@ -26,14 +26,14 @@ class EngineApiPageTest {
       [`swarmsim serve`](../guides/live-swarm.md) supports. Any other path or method returns 404, `page not found`.
       For differences in behaviour, see [differences from Docker](../reference/differences.md).
 
-      `DescribedAnswersTest` checks responses, including errors, against the specifications of 1.41 and 1.50 and against
+      `DescribedResponsesTest` checks responses, including errors, against the specifications of 1.41 and 1.50 and against
       the keys and types recorded from a real Engine. A difference that is not listed below fails the build.
       `EngineApiPageTest` generates this page; the reasons are in
       [its resources](../../server/src/test/resources/engine-api/README.md).
       """;
 
   @Test
-  void thePageNamesEveryOperationThatIsServedAndWhyTheOthersAreNot() throws IOException {
+  void pageNamesEveryOperationThatIsServedAndWhyTheOthersAreNot() throws IOException {
     Deviations reasons = Deviations.read("not-served.txt");
     String page =
         INTRODUCTION
@@ -55,18 +55,18 @@ class EngineApiPageTest {
     var all = new TreeSet<>(old.operations().keySet());
     all.addAll(description.operations().keySet());
     List<String> served = EngineApi.operations();
-    List<String> refused = EngineApi.unsimulatedOperations();
+    List<String> rejected = EngineApi.unsimulatedOperations();
     var lines = new ArrayList<String>();
     int count = 0;
     for (String operation : sorted(all)) {
       var known = description.operations().containsKey(operation) ? description : old;
       String since = old.operations().containsKey(operation) ? "" : "added after 1.41";
-      boolean answered = served.contains(operation);
-      count += answered ? 1 : 0;
+      boolean completed = served.contains(operation);
+      count += completed ? 1 : 0;
       String why =
-          answered
+          completed
               ? since
-              : refused.contains(operation)
+              : rejected.contains(operation)
                   ? "returns 501 with an explanation"
                   : reasons.reason(operation).orElse("**no reason given**");
       lines.add(
@@ -74,7 +74,7 @@ class EngineApiPageTest {
               .formatted(
                   operation,
                   known.operations().get(operation).summary().strip().replaceAll("\\s+", " "),
-                  answered ? "yes" : "no",
+                  completed ? "yes" : "no",
                   why));
     }
     return "\n## %s of %s operations are supported\n\n"

@@ -24,11 +24,11 @@ class EngineApiTest {
        "Mode":{"Replicated":{"Replicas":2}}}
       """;
 
-  private static Served swarm;
+  private static ServedSwarm swarm;
 
   @BeforeAll
   static void serve() {
-    swarm = Served.swarm(3, 2, 1, 100);
+    swarm = ServedSwarm.swarm(3, 2, 1, 100);
   }
 
   @AfterAll
@@ -37,7 +37,7 @@ class EngineApiTest {
   }
 
   @Test
-  void aPingSaysVersionAndStanding() {
+  void pingReturnsVersionAndSwarmState() {
     HttpResponse<String> manager = swarm.get("m1", "/_ping");
     HttpResponse<String> worker = swarm.get("w1", "/v1.30/_ping");
     HttpResponse<String> spare = swarm.get("n1", "/_ping");
@@ -51,8 +51,8 @@ class EngineApiTest {
   }
 
   @Test
-  void everyAnswerOfAnEngineHasTheDateOfItsWorld() {
-    try (Served still = Served.swarm(1, 0, 0, 0)) {
+  void everyResponseHasTheVirtualDate() {
+    try (ServedSwarm still = ServedSwarm.swarm(1, 0, 0, 0)) {
       String now = String.valueOf(object(still.get("m1", "/info")).get("SystemTime"));
       String date =
           DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US)
@@ -65,48 +65,48 @@ class EngineApiTest {
   }
 
   @Test
-  void versionsThatAreNotServedAreRefusedInTheEnginesWords() {
-    refused(
+  void unsupportedVersionsGetTheEnginesError() {
+    assertRejected(
         swarm.get("m1", "/v1.99/info"),
         400,
         "client version 1.99 is too new. Maximum supported API version is 1.50");
-    refused(
+    assertRejected(
         swarm.get("m1", "/v1.20/info"),
         400,
         "client version 1.20 is too old. Minimum supported API version is 1.24, please upgrade your"
             + " client to a newer version");
-    refused(swarm.get("m1", "/v1.41/nosuch"), 404, "page not found");
-    refused(swarm.delete("m1", "/info"), 404, "page not found");
+    assertRejected(swarm.get("m1", "/v1.41/nosuch"), 404, "page not found");
+    assertRejected(swarm.delete("m1", "/info"), 404, "page not found");
   }
 
   @Test
-  void everyVersionThatClientsNameIsServed() {
+  void everyVersionThatClientsUseIsServed() {
     for (String version : List.of("", "/v1.24", "/v1.25", "/v1.30", "/v1.37", "/v1.41", "/v1.50")) {
       assertEquals(200, swarm.get("m1", version + "/nodes").statusCode(), version);
     }
   }
 
   @Test
-  void aFollowerAnswersAsTheLeaderDoes() {
+  void followerRespondsLikeTheLeader() {
     assertEquals(swarm.get("m1", "/nodes").body(), swarm.get("m3", "/nodes").body());
     assertEquals(5, list(swarm.get("m2", "/nodes")).size());
   }
 
   @Test
-  void workersAndNodesInNoSwarmRefuseASwarmsBusiness() {
-    refused(
+  void workersAndStandaloneNodesRejectSwarmRequests() {
+    assertRejected(
         swarm.get("w1", "/services"),
         503,
         "This node is not a swarm manager. Worker nodes can't be used to view or modify cluster"
             + " state. Please run this command on a manager node or promote the current node to a"
             + " manager.");
-    refused(
+    assertRejected(
         swarm.get("n1", "/swarm"),
         503,
         "This node is not a swarm manager. Use \"docker swarm init\" or \"docker swarm join\" to"
             + " connect this node to swarm and try again.");
-    refused(swarm.post("n1", "/swarm/leave", ""), 503, "This node is not part of a swarm");
-    refused(
+    assertRejected(swarm.post("n1", "/swarm/leave", ""), 503, "This node is not part of a swarm");
+    assertRejected(
         swarm.post("n1", "/networks/create", "{\"Name\":\"wide\",\"Driver\":\"overlay\"}"),
         500,
         "This node is not a swarm manager. Use \"docker swarm init\" or \"docker swarm join\" to"
@@ -114,15 +114,15 @@ class EngineApiTest {
   }
 
   @Test
-  void aServiceWithoutAContainerIsRefusedInTheEnginesWords() {
-    refused(
+  void serviceWithoutAContainerGetsTheEnginesError() {
+    assertRejected(
         swarm.post("m1", "/services/create", "{\"Name\":\"bare\"}"),
         400,
         "mismatched Runtime and *Spec fields");
   }
 
   @Test
-  void aServiceIsCreatedListedFilteredAndRemoved() {
+  void serviceIsCreatedListedFilteredAndRemoved() {
     HttpResponse<String> created = swarm.post("m2", "/services/create", WEB.replace("NAME", "web"));
     swarm.pass(10);
 
@@ -145,11 +145,11 @@ class EngineApiTest {
     assertEquals(0, list(swarm.get("m1", "/services?filters=" + both("name", "other"))).size());
 
     assertEquals(200, swarm.delete("m1", "/services/web").statusCode());
-    refused(swarm.get("m1", "/services/web"), 404, "service web not found");
+    assertRejected(swarm.get("m1", "/services/web"), 404, "service web not found");
   }
 
   @Test
-  void theContainersOfTasksAreSeenOnTheirNode() {
+  void containersOfTasksAreSeenOnTheirNode() {
     swarm.post(
         "m1",
         "/services/create",
@@ -182,10 +182,10 @@ class EngineApiTest {
   }
 
   @Test
-  void aStaleVersionIsRefused() {
+  void staleVersionIsRejected() {
     Map<?, ?> node = list(swarm.get("m1", "/nodes")).getFirst();
 
-    refused(
+    assertRejected(
         swarm.post(
             "m1",
             "/nodes/" + node.get("ID") + "/update?version=1",
@@ -200,18 +200,18 @@ class EngineApiTest {
   }
 
   @Test
-  void whatCannotBeReadIsRefused() {
+  void malformedRequestIsRejected() {
     assertEquals(400, swarm.post("m1", "/services/create", "{\"Name\":").statusCode());
     assertEquals(400, swarm.post("m1", "/services/create", "").statusCode());
-    refused(
+    assertRejected(
         swarm.get("m1", "/services?filters=" + both("nosuch", "x")),
         400,
         "Invalid filter 'nosuch'");
-    refused(swarm.get("m1", "/nodes?filters=nonsense"), 400, "invalid filter");
+    assertRejected(swarm.get("m1", "/nodes?filters=nonsense"), 400, "invalid filter");
   }
 
   @Test
-  void aBodyThatIsTooLargeIsRefusedAndTheServerLives() {
+  void oversizedBodyIsRejectedAndTheServerKeepsRunning() {
     String large = "x".repeat(9 << 20);
 
     try {
@@ -224,26 +224,26 @@ class EngineApiTest {
   }
 
   @Test
-  void ofImagesAndVolumesThereIsOnlyWhatContainersNeed() {
+  void imagesAndVolumesExistOnlyAsContainersNeedThem() {
     assertEquals(200, swarm.get("m1", "/images/json").statusCode());
-    refused(swarm.get("m1", "/images/nobody:1/json"), 404, "No such image: nobody:1");
+    assertRejected(swarm.get("m1", "/images/nobody:1/json"), 404, "No such image: nobody:1");
     assertTrue(swarm.get("m1", "/volumes").body().contains("\"Volumes\":[]"));
     assertEquals(200, swarm.get("m1", "/system/df").statusCode());
   }
 
-  private static void refused(HttpResponse<String> answer, int status, String message) {
-    assertEquals(message, object(answer).get("message"));
-    assertEquals(status, answer.statusCode());
+  private static void assertRejected(HttpResponse<String> response, int status, String message) {
+    assertEquals(message, object(response).get("message"));
+    assertEquals(status, response.statusCode());
   }
 
-  private static Map<?, ?> object(HttpResponse<String> answer) {
-    return (Map<?, ?>) Json.parse(answer.body());
+  private static Map<?, ?> object(HttpResponse<String> response) {
+    return (Map<?, ?>) Json.parse(response.body());
   }
 
-  private static List<Map<?, ?>> list(HttpResponse<String> answer) {
-    assertEquals(200, answer.statusCode(), answer.body());
-    assertFalse(answer.body().isEmpty());
-    return ((List<?>) Json.parse(answer.body()))
+  private static List<Map<?, ?>> list(HttpResponse<String> response) {
+    assertEquals(200, response.statusCode(), response.body());
+    assertFalse(response.body().isEmpty());
+    return ((List<?>) Json.parse(response.body()))
         .stream().<Map<?, ?>>map(o -> (Map<?, ?>) o).toList();
   }
 
@@ -266,13 +266,13 @@ class EngineApiTest {
     return java.net.URLEncoder.encode(text, java.nio.charset.StandardCharsets.UTF_8);
   }
 
-  private static String header(HttpResponse<String> answer, String name) {
-    return answer.headers().firstValue(name).orElse("");
+  private static String header(HttpResponse<String> response, String name) {
+    return response.headers().firstValue(name).orElse("");
   }
 
   @Test
-  void aCrashedNodeRefusesConnectionsUntilItIsBack() {
-    try (Served other = Served.swarm(1, 1, 0, 0)) {
+  void crashedNodeRefusesConnectionsUntilItIsBack() {
+    try (ServedSwarm other = ServedSwarm.swarm(1, 1, 0, 0)) {
       assertEquals(200, other.step("{crash: w1}").statusCode());
       other.pass(1);
       assertThrows(UncheckedIOException.class, () -> other.get("w1", "/_ping"));
@@ -285,31 +285,31 @@ class EngineApiTest {
   }
 
   @Test
-  void aPausedNodeAnswersWhenItGoesOn() {
-    try (Served other = Served.swarm(1, 1, 0, 0)) {
+  void pausedNodeRespondsAfterItResumes() {
+    try (ServedSwarm other = ServedSwarm.swarm(1, 1, 0, 0)) {
       other.step("{pause: w1}");
-      var answer = other.later("w1", "/_ping");
+      var response = other.later("w1", "/_ping");
       other.pass(3);
-      assertFalse(answer.isDone());
+      assertFalse(response.isDone());
 
       other.step("{resume: w1}");
       other.pass(1);
 
-      assertEquals(200, answer.join().statusCode());
+      assertEquals(200, response.join().statusCode());
     }
   }
 
   @Test
-  void aFaultThatIsMistypedIsRefusedWithTheNearest() {
-    HttpResponse<String> answer = swarm.step("{crsh: m1}");
+  void mistypedFaultGetsASuggestion() {
+    HttpResponse<String> response = swarm.step("{crsh: m1}");
 
-    assertEquals(400, answer.statusCode());
-    assertTrue(answer.body().contains("did you mean: crash"), answer.body());
+    assertEquals(400, response.statusCode());
+    assertTrue(response.body().contains("did you mean: crash"), response.body());
   }
 
   @Test
-  void enginesInNoSwarmCanMakeOne() {
-    try (Served other = Served.swarm(0, 0, 2, 20)) {
+  void standaloneEnginesCanFormASwarm() {
+    try (ServedSwarm other = ServedSwarm.swarm(0, 0, 2, 20)) {
       HttpResponse<String> made =
           other.post("n1", "/swarm/init", "{\"ListenAddr\":\"0.0.0.0:2377\"}");
       Map<?, ?> tokens = (Map<?, ?>) object(other.get("n1", "/swarm")).get("JoinTokens");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class FiltersApiTest {
   private static final double SPEED = 20;
 
-  private final Served swarm = Served.swarm(1, 0, 0, SPEED);
+  private final ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, SPEED);
 
   @AfterEach
   void end() {
@@ -23,7 +23,7 @@ class FiltersApiTest {
   }
 
   @Test
-  void aPruneSparesContainersWithOtherLabels() {
+  void pruneSparesContainersWithOtherLabels() {
     container("old", "{\"keep\":\"no\"}");
     container("precious", "{\"keep\":\"yes\"}");
 
@@ -39,7 +39,7 @@ class FiltersApiTest {
   }
 
   @Test
-  void aPruneSparesWhatIsYoungerThanItsFilterSays() {
+  void pruneSparesObjectsNewerThanItsFilter() {
     container("young", "{}");
 
     prune("/containers/prune", "{\"until\":[\"1h\"]}");
@@ -67,10 +67,11 @@ class FiltersApiTest {
   }
 
   @Test
-  void filtersThatAreNotAppliedAreRefused() {
-    refused("/containers/prune", "{\"name\":[\"web\"]}", 400, "Invalid filter 'name'");
-    refused("/containers/prune", "{\"until\":[\"soon\"]}", 500, "failed to parse value as time or");
-    refused("/networks/prune", "{\"until\":[\"1h\",\"2h\"]}", 500, "more than one until filter");
+  void unsupportedFiltersAreRejected() {
+    rejected("/containers/prune", "{\"name\":[\"web\"]}", 400, "Invalid filter 'name'");
+    rejected(
+        "/containers/prune", "{\"until\":[\"soon\"]}", 500, "failed to parse value as time or");
+    rejected("/networks/prune", "{\"until\":[\"1h\",\"2h\"]}", 500, "more than one until filter");
     assertEquals(400, get("/containers/json", "{\"port\":[\"80\"]}").statusCode());
   }
 
@@ -94,7 +95,7 @@ class FiltersApiTest {
   }
 
   @Test
-  void eventsAreToldOfTheImageThatIsAskedForAndOfNoDaemon() {
+  void eventsAreFilteredByImageAndDaemon() {
     container("web", "{}");
     swarm.pass(1);
 
@@ -135,10 +136,10 @@ class FiltersApiTest {
     assertEquals(200, swarm.post("m1", path + "?filters=" + coded(filters), "").statusCode());
   }
 
-  private void refused(String path, String filters, int status, String words) {
-    var refused = swarm.post("m1", path + "?filters=" + coded(filters), "");
-    assertEquals(status, refused.statusCode());
-    assertTrue(refused.body().contains(words), refused.body());
+  private void rejected(String path, String filters, int status, String words) {
+    var rejected = swarm.post("m1", path + "?filters=" + coded(filters), "");
+    assertEquals(status, rejected.statusCode());
+    assertTrue(rejected.body().contains(words), rejected.body());
   }
 
   private HttpResponse<String> get(String path, String filters) {

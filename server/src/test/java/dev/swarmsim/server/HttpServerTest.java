@@ -44,24 +44,24 @@ class HttpServerTest {
   }
 
   @Test
-  void requestsOnOneConnectionAreAnsweredInTurn() throws IOException {
-    String answer =
+  void pipelinedRequestsGetResponsesInOrder() throws IOException {
+    String response =
         say(
             "GET /a HTTP/1.1\r\nHost: x\r\n\r\n"
                 + "POST /b HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n\r\nhi"
                 + "GET /c HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
 
-    assertEquals(3, answer.split("HTTP/1.1 200", -1).length - 1, answer);
-    assertTrue(answer.indexOf("GET ") < answer.indexOf("POST hi"), answer);
+    assertEquals(3, response.split("HTTP/1.1 200", -1).length - 1, response);
+    assertTrue(response.indexOf("GET ") < response.indexOf("POST hi"), response);
   }
 
   @Test
-  void whatIsNoHttpIsRefused() throws IOException {
+  void invalidHttpIsRejected() throws IOException {
     assertTrue(say("hello\r\n\r\n").startsWith("HTTP/1.1 400"));
   }
 
   @Test
-  void aLineAHeaderAndABodyBeyondTheirLimitsAreRefused() throws IOException {
+  void lineAHeaderAndABodyBeyondTheirLimitsAreRejected() throws IOException {
     assertTrue(say("GET /" + "a".repeat(300) + " HTTP/1.1\r\n\r\n").startsWith("HTTP/1.1 414"));
     assertTrue(
         say("GET / HTTP/1.1\r\nX: " + "a".repeat(600) + "\r\n\r\n").startsWith("HTTP/1.1 431"));
@@ -71,7 +71,7 @@ class HttpServerTest {
   }
 
   @Test
-  void aClientThatSendsAByteNowAndThenIsCutOff() throws IOException, InterruptedException {
+  void slowClientIsDisconnected() throws IOException, InterruptedException {
     try (var socket = new Socket(address.getAddress(), address.getPort())) {
       socket.setSoTimeout(10_000);
       boolean open = true;
@@ -88,7 +88,7 @@ class HttpServerTest {
   }
 
   @Test
-  void aConnectionOnWhichNothingComesIsClosed() throws IOException {
+  void idleConnectionIsClosed() throws IOException {
     try (var socket = new Socket(address.getAddress(), address.getPort())) {
       socket.setSoTimeout(10_000);
 
@@ -101,17 +101,17 @@ class HttpServerTest {
       socket.setSoTimeout(10_000);
       socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
       InputStream in = socket.getInputStream();
-      var answer = new StringBuilder();
+      var response = new StringBuilder();
       byte[] buffer = new byte[4096];
       try {
         for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
-          answer.append(new String(buffer, 0, n, StandardCharsets.UTF_8));
+          response.append(new String(buffer, 0, n, StandardCharsets.UTF_8));
         }
       } catch (IOException reset) {
         // A server that refuses need not read the rest: what it said by then counts.
-        return answer.toString();
+        return response.toString();
       }
-      return answer.toString();
+      return response.toString();
     }
   }
 }

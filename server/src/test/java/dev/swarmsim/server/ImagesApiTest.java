@@ -44,7 +44,7 @@ class ImagesApiTest {
   }
 
   /** Sends a body as curl does, after {@code Expect: 100-continue}. */
-  private static String send(Served swarm, String method, String path, byte[] body)
+  private static String send(ServedSwarm swarm, String method, String path, byte[] body)
       throws IOException, InterruptedException {
     try (var client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
       var request =
@@ -62,7 +62,7 @@ class ImagesApiTest {
   }
 
   @Test
-  void aLargeBuildAndAPushWithLoginAreResumed() throws Exception {
+  void largeBuildAndAPushWithLoginAreResumed() throws Exception {
     Path journal = directory.resolve("session.jsonl");
     String passwords = Htpasswd.line("ci", "secret", "salt");
     byte[] context =
@@ -75,7 +75,7 @@ class ImagesApiTest {
                 "/large",
                 FileContent.of(new byte[20 << 20])));
     String id;
-    try (Served swarm = Served.recorded(1, 1, SPEED, ListenOptions.free(), journal);
+    try (ServedSwarm swarm = ServedSwarm.recorded(1, 1, SPEED, ListenOptions.free(), journal);
         DockerClient docker = DockerJavaTest.client(swarm, "m1")) {
       id =
           docker
@@ -91,7 +91,8 @@ class ImagesApiTest {
     }
     assertTrue(Files.size(journal) < 1 << 20);
     SessionFile past = SessionFile.read(journal);
-    try (Served swarm = Served.resumed(past, past.endNanos(), directory.resolve("resumed.jsonl"))) {
+    try (ServedSwarm swarm =
+        ServedSwarm.resumed(past, past.endNanos(), directory.resolve("resumed.jsonl"))) {
       swarm.type("w1", "login -u ci -p secret m1:5000");
       swarm.type("w1", "pull m1:5000/app:1");
       assertContains(id, swarm.get("w1", "/images/json").body());
@@ -110,7 +111,7 @@ class ImagesApiTest {
   @Test
   void passwordsOfOutsideRegistriesAreNotRecorded() throws Exception {
     Path journal = directory.resolve("session.jsonl");
-    try (Served swarm = Served.recorded(1, 0, SPEED, ListenOptions.free(), journal);
+    try (ServedSwarm swarm = ServedSwarm.recorded(1, 0, SPEED, ListenOptions.free(), journal);
         DockerClient docker = DockerJavaTest.client(swarm, "m1")) {
       assertContains(
           "Login Succeeded",
@@ -135,9 +136,9 @@ class ImagesApiTest {
   }
 
   @Test
-  void aCopiedFileComesBackUnchangedOrNotAtAll() throws Exception {
+  void copiedFileComesBackUnchangedOrNotAtAll() throws Exception {
     String binary = FileContent.of(new byte[] {0, -1, -61});
-    try (Served swarm = Served.swarm(1, 0, 0, SPEED)) {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, SPEED)) {
       swarm.type("m1", "create --name box alpine");
       send(
           swarm,
@@ -157,7 +158,7 @@ class ImagesApiTest {
 
   @Test
   void badArchivesAndBuildKitAreRejectedWithTheCause() throws Exception {
-    try (Served swarm = Served.swarm(1, 0, 0, SPEED)) {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, SPEED)) {
       swarm.type("m1", "pull alpine");
       var saved =
           Tar.read(send(swarm, "GET", "/images/alpine/get", new byte[0]), ArchiveBudget.IMAGES);

@@ -34,19 +34,19 @@ import org.junit.jupiter.api.io.TempDir;
 class ListenersTest {
   private static final double SPEED = 20;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
-  void aClientWithACertificateOfTheAuthorityIsServedAndNoOther() throws Exception {
+  void onlyClientsWithACertificateOfTheAuthorityAreServed() throws Exception {
     X509Bundle authority = authority();
     X509Bundle server = issued(authority, "localhost");
-    ListenOptions doors = ListenOptions.free().with(written(server, Optional.of(authority)));
-    try (Served swarm = Served.swarm(1, 0, 0, SPEED, doors)) {
+    ListenOptions listeners = ListenOptions.free().with(written(server, Optional.of(authority)));
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, SPEED, listeners)) {
       SSLContext known = context(authority, Optional.of(issued(authority, "client")));
-      SSLContext stranger = context(authority, Optional.empty());
+      SSLContext untrusted = context(authority, Optional.empty());
 
       assertEquals("OK", ping(swarm, known).body());
-      assertThrows(IOException.class, () -> ping(swarm, stranger));
+      assertThrows(IOException.class, () -> ping(swarm, untrusted));
       assertThrows(IOException.class, () -> swarm.plainly("m1", "/_ping"));
     }
   }
@@ -54,21 +54,21 @@ class ListenersTest {
   @Test
   void withoutAnAuthorityEveryClientIsServedOverTls() throws Exception {
     X509Bundle authority = authority();
-    ListenOptions doors =
+    ListenOptions listeners =
         ListenOptions.free().with(written(issued(authority, "localhost"), Optional.empty()));
-    try (Served swarm = Served.swarm(1, 0, 0, SPEED, doors)) {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, SPEED, listeners)) {
 
       assertEquals("OK", ping(swarm, context(authority, Optional.empty())).body());
     }
   }
 
   @Test
-  void anEngineThatStartsAgainNeedsTheFilesOfItsCertificateNoMore() throws Exception {
+  void restartedEngineDoesNotRereadItsCertificateFiles() throws Exception {
     X509Bundle authority = authority();
-    ListenOptions doors =
+    ListenOptions listeners =
         ListenOptions.free().with(written(issued(authority, "localhost"), Optional.empty()));
-    try (Served swarm = Served.swarm(1, 0, 0, SPEED, doors)) {
-      Files.delete(folder.resolve("cert.pem"));
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, SPEED, listeners)) {
+      Files.delete(directory.resolve("cert.pem"));
 
       swarm.step("{crash: m1}");
       swarm.pass(1);
@@ -80,53 +80,55 @@ class ListenersTest {
   }
 
   @Test
-  void certificatesThatAreNoneAreNamed() throws IOException {
-    Path nothing = Files.writeString(folder.resolve("nothing.pem"), "nothing");
+  void invalidCertificatesAreReported() throws IOException {
+    Path nothing = Files.writeString(directory.resolve("nothing.pem"), "nothing");
 
-    var refused =
+    var error =
         assertThrows(
             IllegalArgumentException.class,
             () -> Certificates.read(nothing, nothing, Optional.empty()));
 
-    assertTrue(refused.getMessage().contains("nothing.pem"), refused.getMessage());
-    assertTrue(refused.getMessage().contains("PEM"), refused.getMessage());
+    assertTrue(error.getMessage().contains("nothing.pem"), error.getMessage());
+    assertTrue(error.getMessage().contains("PEM"), error.getMessage());
   }
 
   @Test
-  void eachEngineHasASocketOfItsOwnForItsOwnerOnly() throws IOException {
+  void eachEngineHasItsOwnOwnerOnlySocket() throws IOException {
     Path socket;
-    try (Served swarm = Served.swarm(1, 1, 0, SPEED, ListenOptions.free().withSocketsIn(folder))) {
+    try (ServedSwarm swarm =
+        ServedSwarm.swarm(1, 1, 0, SPEED, ListenOptions.free().withSocketsIn(directory))) {
       socket = swarm.server().sockets().get("w1");
 
       assertTrue(over(socket, "/info").contains("\"Name\":\"w1\""));
       assertEquals(
           "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(socket)));
-      assertEquals(folder.resolve("m1.sock"), swarm.server().sockets().get("m1"));
+      assertEquals(directory.resolve("m1.sock"), swarm.server().sockets().get("m1"));
     }
 
     assertFalse(Files.exists(socket), "it is gone with its server");
   }
 
   @Test
-  void aSocketThatSomebodyLeftBehindIsTakenOverAndOneInUseIsNot() throws IOException {
-    Path socket = folder.resolve("m1.sock");
+  void staleSocketIsReplacedAndAnActiveOneIsNot() throws IOException {
+    Path socket = directory.resolve("m1.sock");
     try (var left = java.nio.channels.ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
       left.bind(UnixDomainSocketAddress.of(socket));
     }
-    ListenOptions doors = ListenOptions.free().withSocketsIn(folder);
+    ListenOptions listeners = ListenOptions.free().withSocketsIn(directory);
 
-    try (Served swarm = Served.swarm(1, 0, 0, SPEED, doors)) {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, SPEED, listeners)) {
       assertTrue(over(swarm.server().sockets().get("m1"), "/_ping").endsWith("OK"));
-      var refused =
+      var error =
           assertThrows(
-              IllegalStateException.class, () -> Served.swarm(1, 0, 0, SPEED, doors).close());
-      assertTrue(refused.getMessage().contains("already in use"), refused.getMessage());
+              IllegalStateException.class,
+              () -> ServedSwarm.swarm(1, 0, 0, SPEED, listeners).close());
+      assertTrue(error.getMessage().contains("already in use"), error.getMessage());
     }
   }
 
   @Test
-  void aPublishedPortIsAnsweredByTheTasksInTurnOnEveryNode() throws Exception {
-    try (Served swarm = Served.swarm(1, 2, 0, SPEED, ListenOptions.free().publishing())) {
+  void publishedPortBalancesOverTheTasksOnEveryNode() throws Exception {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 2, 0, SPEED, ListenOptions.free().publishing())) {
       int port = LoopbackPorts.free();
       swarm.post("m1", "/services/create", service(port));
       swarm.pass(20);
@@ -145,8 +147,8 @@ class ListenersTest {
   }
 
   @Test
-  void aPortBeyondTheLastIsPublishedByNoTaskAndTheWorldGoesOn() {
-    try (Served swarm = Served.swarm(1, 0, 0, SPEED, ListenOptions.free().publishing())) {
+  void portAboveTheMaximumIsNotPublishedAndTheWorldKeepsRunning() {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, SPEED, ListenOptions.free().publishing())) {
       String onHosts =
           service(70_000).replace("\"Protocol\"", "\"PublishMode\": \"host\", \"Protocol\"");
 
@@ -170,8 +172,8 @@ class ListenersTest {
   }
 
   @Test
-  void metricsTellTheLeaderTheTermAndTheTasks() {
-    try (Served swarm = Served.swarm(3, 1, 0, SPEED)) {
+  void metricsReportLeaderTermAndTasks() {
+    try (ServedSwarm swarm = ServedSwarm.swarm(3, 1, 0, SPEED)) {
       swarm.post("m1", "/services/create", service(0));
       swarm.pass(20);
       swarm.step("{crash: m3}");
@@ -221,7 +223,7 @@ class ListenersTest {
         .formatted(published);
   }
 
-  private static String curl(Served swarm, String node, int port)
+  private static String curl(ServedSwarm swarm, String node, int port)
       throws IOException, InterruptedException {
     String address = swarm.server().publishedAt(node).orElseThrow().getHostAddress();
     try (var client = HttpClient.newHttpClient()) {
@@ -242,7 +244,7 @@ class ListenersTest {
     }
   }
 
-  private static HttpResponse<String> ping(Served swarm, SSLContext context)
+  private static HttpResponse<String> ping(ServedSwarm swarm, SSLContext context)
       throws IOException, InterruptedException {
     try (var client = HttpClient.newBuilder().sslContext(context).build()) {
       return client.send(
@@ -271,15 +273,16 @@ class ListenersTest {
 
   private Certificates written(X509Bundle server, Optional<X509Bundle> authority)
       throws IOException {
-    Path certificate = folder.resolve("cert.pem");
-    Path key = folder.resolve("key.pem");
+    Path certificate = directory.resolve("cert.pem");
+    Path key = directory.resolve("key.pem");
     Files.writeString(certificate, server.getCertificatePathPEM());
     Files.writeString(key, server.getPrivateKeyPEM());
     Optional<Path> clients = Optional.empty();
     if (authority.isPresent()) {
       clients =
           Optional.of(
-              Files.writeString(folder.resolve("ca.pem"), authority.get().getCertificatePathPEM()));
+              Files.writeString(
+                  directory.resolve("ca.pem"), authority.get().getCertificatePathPEM()));
     }
     return Certificates.read(certificate, key, clients);
   }

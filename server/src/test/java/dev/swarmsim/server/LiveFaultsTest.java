@@ -17,19 +17,19 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class LiveFaultsTest {
   @Test
-  void aBodyNestedTooDeeplyIsRefusedAndTheNextRequestIsServed() {
-    try (Served swarm = Served.swarm(1, 0, 0, 0)) {
-      var refused = swarm.post("m1", "/services/create", "[".repeat(9_999));
+  void bodyNestedTooDeeplyIsRejectedAndTheNextRequestIsServed() {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, 0)) {
+      var rejected = swarm.post("m1", "/services/create", "[".repeat(9_999));
 
-      assertEquals(400, refused.statusCode());
-      assertEquals("{\"message\":\"exceeded max depth\"}", refused.body().strip());
+      assertEquals(400, rejected.statusCode());
+      assertEquals("{\"message\":\"exceeded max depth\"}", rejected.body().strip());
       assertEquals(200, swarm.get("m1", "/info").statusCode());
     }
   }
 
   @Test
-  void aFilterNeedsNoStackForALongName() {
-    try (Served swarm = Served.swarm(1, 0, 0, 20)) {
+  void filterNeedsNoStackForALongName() {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, 20)) {
       swarm.post("m1", "/images/create?fromImage=nginx&tag=1", "");
       swarm.post("m1", "/containers/create?name=" + "a".repeat(10_000), "{\"Image\":\"nginx:1\"}");
       String filters = URLEncoder.encode("{\"name\":[\"(a|b)*$\"]}", StandardCharsets.UTF_8);
@@ -41,8 +41,8 @@ class LiveFaultsTest {
   }
 
   @Test
-  void aTaskThatFillsTheStackFailsAlone() {
-    try (Served swarm = Served.swarm(1, 0, 0, 20)) {
+  void taskThatFillsTheStackFailsAlone() {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, 20)) {
       var failed =
           swarm
               .world()
@@ -58,8 +58,8 @@ class LiveFaultsTest {
   }
 
   @Test
-  void anOnlookerThatFailsStopsTheWorldWhichSaysSo() {
-    try (Served swarm = Served.swarm(1, 0, 0, 0)) {
+  void failingObserverStopsTheWorldWithAMessage() {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, 0)) {
       var fault = new IllegalStateException("an onlooker fell");
       var looked = new CompletableFuture<Void>();
       swarm
@@ -71,12 +71,12 @@ class LiveFaultsTest {
               });
       looked.join();
 
-      var told =
+      var failure =
           assertThrows(
               ExecutionException.class,
               () -> swarm.world().submit(stage -> "here").get(10, TimeUnit.SECONDS));
 
-      assertEquals(fault, told.getCause());
+      assertEquals(fault, failure.getCause());
       assertTrue(swarm.get("m1", "/info").body().contains("an onlooker fell"));
     }
   }

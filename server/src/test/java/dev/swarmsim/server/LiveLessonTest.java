@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class LiveLessonTest {
   @Test
   void branchRestoresTheProgressOfItsTime() {
-    try (Served served = withLesson()) {
+    try (ServedSwarm served = withLesson()) {
       for (String move : List.of("guess?n=1&", "do?", "skip?")) {
         assertEquals(200, served.control("POST", "/lesson/" + move + "branch=2").statusCode());
       }
@@ -29,7 +29,7 @@ class LiveLessonTest {
 
   @Test
   void wrongRequestsChangeAndRevealNothing() {
-    try (Served served = withLesson()) {
+    try (ServedSwarm served = withLesson()) {
       String before = state(served, 2);
 
       assertEquals(
@@ -48,13 +48,13 @@ class LiveLessonTest {
     }
   }
 
-  private static Served withLesson() {
-    Served served = Served.swarm(1, 0, 0, 0);
+  private static ServedSwarm withLesson() {
+    ServedSwarm served = ServedSwarm.swarm(1, 0, 0, 0);
     served.control("POST", "/lessons?name=leader-election");
     return served;
   }
 
-  private static String state(Served served, int branch) {
+  private static String state(ServedSwarm served, int branch) {
     return served.control("GET", "/lesson?branch=" + branch).body();
   }
 }

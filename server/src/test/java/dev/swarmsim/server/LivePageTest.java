@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The routes behind the live page. The page itself is tested in the cli module, in Chromium. */
 class LivePageTest {
   @Test
-  void theStateTellsWhoCanDecideAlsoWhenNobodyCan() {
-    try (Served swarm = Served.swarm(3, 1, 0, 0)) {
+  void stateShowsTheQuorumAlsoWhenItIsLost() {
+    try (ServedSwarm swarm = ServedSwarm.swarm(3, 1, 0, 0)) {
       Map<?, ?> before = quorum(swarm);
       swarm.step("{crash: [m1, m2]}");
       swarm.pass(20);
@@ -41,8 +41,8 @@ class LivePageTest {
   }
 
   @Test
-  void aManagerThatIsCutOffDoesNotCountAlthoughItLeads() {
-    try (Served swarm = Served.swarm(3, 0, 0, 0)) {
+  void isolatedLeaderDoesNotCountForTheQuorum() {
+    try (ServedSwarm swarm = ServedSwarm.swarm(3, 0, 0, 0)) {
       swarm.step("{isolate: leader}");
 
       Map<?, ?> quorum = quorum(swarm);
@@ -55,7 +55,7 @@ class LivePageTest {
 
   @Test
   void stateCanOmitTheCutLinksAmongWorkers() {
-    try (Served swarm = Served.swarm(1, 2, 0, 0)) {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 2, 0, 0)) {
       swarm.step("{isolate: w1}");
 
       String all = swarm.control("GET", "/state").body();
@@ -69,7 +69,7 @@ class LivePageTest {
 
   @Test
   void stateWithTooManyCutLinksIsRejectedWithAdvice() {
-    try (Served swarm = Served.swarm(1, 0, 3200, 0)) {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 0, 3200, 0)) {
       swarm.step(
           "{isolate: " + IntStream.rangeClosed(1, 1600).mapToObj(i -> "n" + i).toList() + "}");
 
@@ -86,8 +86,8 @@ class LivePageTest {
   }
 
   @Test
-  void aStateIsMadeOnceForAllWhoLookAtTheSameTime() {
-    try (Served swarm = Served.swarm(1, 0, 0, 0)) {
+  void concurrentReadersShareOneState() {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, 0)) {
       String first = swarm.control("GET", "/state").body();
       swarm.step("{crash: m1}");
 
@@ -99,7 +99,7 @@ class LivePageTest {
 
   @Test
   void onlyThisMachineAndThePageItselfMayAct() throws IOException {
-    try (Served swarm = Served.swarm(1, 0, 0, 0)) {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, 0)) {
       int port = swarm.server().control().getPort();
 
       assertEquals(200, status(port, "GET /nodes", "Host: localhost:" + port));
@@ -123,8 +123,8 @@ class LivePageTest {
   }
 
   @Test
-  void thePageLoadsNothingFromAnywhereElse() {
-    try (Served swarm = Served.swarm(1, 0, 0, 0)) {
+  void pageLoadsNothingFromAnywhereElse() {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, 0)) {
       HttpResponse<String> page = swarm.control("GET", "/");
 
       String policy = page.headers().firstValue("Content-Security-Policy").orElse("");
@@ -141,7 +141,7 @@ class LivePageTest {
 
   @Test
   void timeIsPausedSteppedAndResumed() {
-    try (Served swarm = Served.swarm(1, 0, 0, 3)) {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, 3)) {
       assertEquals("time stands still\n", swarm.control("POST", "/pause").body());
       long before = nanos(swarm);
       swarm.control("POST", "/skip?for=2s");
@@ -157,16 +157,16 @@ class LivePageTest {
     }
   }
 
-  private static Map<?, ?> quorum(Served swarm) {
+  private static Map<?, ?> quorum(ServedSwarm swarm) {
     return (Map<?, ?>) state(swarm).get("quorum");
   }
 
-  private static long nanos(Served swarm) {
+  private static long nanos(ServedSwarm swarm) {
     return (Long) state(swarm).get("nanos");
   }
 
   /** A state that is made now. */
-  private static Map<?, ?> state(Served swarm) {
+  private static Map<?, ?> state(ServedSwarm swarm) {
     return (Map<?, ?>)
         Json.parse(
             swarm
@@ -182,8 +182,8 @@ class LivePageTest {
           (line + " HTTP/1.1\r\n" + String.join("\r\n", headers) + "\r\nConnection: close\r\n\r\n")
               .getBytes(StandardCharsets.US_ASCII));
       InputStream in = socket.getInputStream();
-      String answer = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-      return Integer.parseInt(answer.split(" ", 3)[1]);
+      String response = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+      return Integer.parseInt(response.split(" ", 3)[1]);
     }
   }
 
@@ -201,8 +201,8 @@ class LivePageTest {
           403 | Host: rebound.example; Origin: http://rebound.example; X-Forwarded-For: 10.0.0.9
           403 | Host: rebound.example; User-Agent: Mozilla/5.0; Accept-Language: en
           """)
-  void anEngineRejectsOnlyThePagesOfOtherSites(int status, String headers) throws IOException {
-    try (Served swarm = Served.swarm(1, 0, 0, 0)) {
+  void engineRejectsOnlyThePagesOfOtherSites(int status, String headers) throws IOException {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, 0)) {
       int port = swarm.server().addresses().get("m1").getPort();
 
       assertEquals(status, status(port, "GET /_ping", headers.split("; ", -1)));

@@ -24,24 +24,24 @@ class RealDockerTest {
   /** Virtual time runs ahead of the client's clock: an hour from now is soon. */
   private static final String LATER = "-2m";
 
-  private static final long PATIENCE_SECONDS = 90;
+  private static final long TIMEOUT_SECONDS = 90;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   /** What a command printed. */
-  private record Said(int exitCode, String out, String err) {}
+  private record CommandResult(int exitCode, String out, String err) {}
 
   @BeforeAll
   static void needsTheDockerCommand() {
     boolean there =
         List.of(System.getenv().getOrDefault("PATH", "").split(":")).stream()
-            .anyMatch(folder -> Files.isExecutable(Path.of(folder, "docker")));
+            .anyMatch(directory -> Files.isExecutable(Path.of(directory, "docker")));
     assumeTrue(there, "no docker command on the PATH");
   }
 
   @Test
-  void aSwarmIsMadeJoinedAndLeft() {
-    try (Served swarm = Served.swarm(0, 0, 3, SPEED)) {
+  void swarmIsInitialisedJoinedAndLeft() {
+    try (ServedSwarm swarm = ServedSwarm.swarm(0, 0, 3, SPEED)) {
       assertTrue(works(swarm, "n1", "swarm", "init").contains("docker swarm join --token"));
       String worker = works(swarm, "n1", "swarm", "join-token", "-q", "worker").strip();
       String manager = works(swarm, "n1", "swarm", "join-token", "-q", "manager").strip();
@@ -59,15 +59,15 @@ class RealDockerTest {
       works(swarm, "n1", "node", "update", "--availability", "drain", "n2");
       assertTrue(works(swarm, "n1", "node", "ls").contains("Drain"));
       works(swarm, "n2", "swarm", "leave");
-      refused(swarm, "n2", "This node is not a swarm manager", "node", "ls");
+      assertRejected(swarm, "n2", "This node is not a swarm manager", "node", "ls");
     }
   }
 
   @Test
-  void servicesAndAllTheyNeedAreDrivenByDocker() throws IOException {
-    try (Served swarm = Served.swarm(1, 2, 0, SPEED)) {
+  void dockerManagesServicesAndTheirDependencies() throws IOException {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 2, 0, SPEED)) {
       works(swarm, "m1", "network", "create", "--driver", "overlay", "front");
-      Path secret = Files.writeString(folder.resolve("secret"), "s3cret");
+      Path secret = Files.writeString(directory.resolve("secret"), "s3cret");
       works(swarm, "m1", "secret", "create", "key", secret.toString());
       works(swarm, "m1", "config", "create", "conf", secret.toString());
       works(
@@ -104,7 +104,7 @@ class RealDockerTest {
       works(swarm, "m1", "service", "scale", "-d", "web=1");
       works(swarm, "m1", "service", "rollback", "-d", "web");
       assertTrue(works(swarm, "m1", "network", "ls").contains("front"));
-      refused(swarm, "m1", "is in use by the following service", "secret", "rm", "key");
+      assertRejected(swarm, "m1", "is in use by the following service", "secret", "rm", "key");
       assertTrue(works(swarm, "m1", "info").contains("Swarm: active"));
       works(swarm, "m1", "system", "df");
       works(swarm, "w1", "ps", "-a");
@@ -113,10 +113,10 @@ class RealDockerTest {
   }
 
   @Test
-  void aStackIsDeployedListedAndRemoved() throws IOException {
+  void stackIsDeployedListedAndRemoved() throws IOException {
     Path file =
         Files.writeString(
-            folder.resolve("stack.yml"),
+            directory.resolve("stack.yml"),
             """
             version: "3.8"
             services:
@@ -125,7 +125,7 @@ class RealDockerTest {
             networks: {front: {}}
             """,
             StandardCharsets.UTF_8);
-    try (Served swarm = Served.swarm(1, 1, 0, SPEED)) {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 1, 0, SPEED)) {
       works(swarm, "m1", "stack", "deploy", "-c", file.toString(), "shop");
       swarm.pass(15);
 
@@ -138,8 +138,8 @@ class RealDockerTest {
   }
 
   @Test
-  void eventsAndLogsAreTold() {
-    try (Served swarm = Served.swarm(1, 1, 0, SPEED)) {
+  void eventsAndLogsAreStreamed() {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 1, 0, SPEED)) {
       works(
           swarm,
           "m1",
@@ -167,8 +167,8 @@ class RealDockerTest {
   }
 
   @Test
-  void theLossOfTheQuorumLooksAsItDoesInADockerSwarm() {
-    try (Served swarm = Served.swarm(3, 1, 0, SPEED)) {
+  void quorumLossLooksAsInARealSwarm() {
+    try (ServedSwarm swarm = ServedSwarm.swarm(3, 1, 0, SPEED)) {
       works(
           swarm,
           "m1",
@@ -184,8 +184,9 @@ class RealDockerTest {
       swarm.step("{crash: [m2, m3]}");
       swarm.pass(60);
 
-      refused(swarm, "m1", "The swarm does not have a leader.", "service", "create", "-d", "nginx");
-      refused(swarm, "m1", "The swarm does not have a leader.", "node", "ls");
+      assertRejected(
+          swarm, "m1", "The swarm does not have a leader.", "service", "create", "-d", "nginx");
+      assertRejected(swarm, "m1", "The swarm does not have a leader.", "node", "ls");
       assertTrue(works(swarm, "m1", "info").contains("The swarm does not have a leader."));
       assertTrue(works(swarm, "w1", "ps").contains("web.1."));
 
@@ -195,34 +196,34 @@ class RealDockerTest {
     }
   }
 
-  private String works(Served swarm, String node, String... words) {
-    Said said = docker(swarm, node, words);
-    assertEquals(0, said.exitCode(), () -> String.join(" ", words) + ": " + said);
-    return said.out();
+  private String works(ServedSwarm swarm, String node, String... words) {
+    CommandResult result = docker(swarm, node, words);
+    assertEquals(0, result.exitCode(), () -> String.join(" ", words) + ": " + result);
+    return result.out();
   }
 
-  private void refused(Served swarm, String node, String text, String... words) {
-    Said said = docker(swarm, node, words);
-    assertEquals(1, said.exitCode(), () -> String.join(" ", words) + ": " + said);
-    assertTrue(said.err().contains(text), said.err());
+  private void assertRejected(ServedSwarm swarm, String node, String text, String... words) {
+    CommandResult result = docker(swarm, node, words);
+    assertEquals(1, result.exitCode(), () -> String.join(" ", words) + ": " + result);
+    assertTrue(result.err().contains(text), result.err());
   }
 
-  private Said docker(Served swarm, String node, String... words) {
+  private CommandResult docker(ServedSwarm swarm, String node, String... words) {
     var line = new ArrayList<String>();
     line.add("docker");
     line.add("-H");
     line.add("tcp://127.0.0.1:" + swarm.address(node).getPort());
     line.addAll(List.of(words));
     try {
-      Path out = Files.createTempFile(folder, "out", "");
-      Path err = Files.createTempFile(folder, "err", "");
+      Path out = Files.createTempFile(directory, "out", "");
+      Path err = Files.createTempFile(directory, "err", "");
       var builder =
           new ProcessBuilder(line).redirectOutput(out.toFile()).redirectError(err.toFile());
-      builder.environment().put("DOCKER_CONFIG", folder.toString());
+      builder.environment().put("DOCKER_CONFIG", directory.toString());
       builder.environment().remove("DOCKER_HOST");
       Process process = builder.start();
-      assertTrue(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS), line + " did not end");
-      return new Said(process.exitValue(), Files.readString(out), Files.readString(err));
+      assertTrue(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS), line + " did not end");
+      return new CommandResult(process.exitValue(), Files.readString(out), Files.readString(err));
     } catch (IOException failure) {
       throw new java.io.UncheckedIOException(failure);
     } catch (InterruptedException stopped) {

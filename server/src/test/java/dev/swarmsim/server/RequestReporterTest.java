@@ -29,18 +29,18 @@ class RequestReporterTest {
       """;
 
   private final Scenario scenario = scenario();
-  private final TimelineRecorder camera = new TimelineRecorder(scenario, BEGINS);
-  private final RequestReporter reel = new RequestReporter(camera);
+  private final TimelineRecorder recorder = new TimelineRecorder(scenario, BEGINS);
+  private final RequestReporter reporter = new RequestReporter(recorder);
   private final SessionWorld world =
       SessionWorld.open(
-          new SessionHeader(42, BEGINS, 1, false, Served.BUILD, TEXT),
+          new SessionHeader(42, BEGINS, 1, false, ServedSwarm.BUILD, TEXT),
           scenario,
-          camera.on(RunOptions.DEFAULT),
-          EngineServer.handlers(scenario.cluster(), Served.reader()),
-          reel);
+          recorder.on(RunOptions.DEFAULT),
+          EngineServer.handlers(scenario.cluster(), ServedSwarm.reader()),
+          reporter);
 
   @Test
-  void whatChangesSomethingIsShownAndWhatOnlyReadsIfItIsRefused() {
+  void writesAreAlwaysShownAndReadsOnlyWhenRejected() {
     ask("engine m1", "POST", "/v1.41/services/create", WEB);
     ask("engine m1", "GET", "/v1.41/services/web", "");
     ask("engine m1", "GET", "/v1.41/services/wbe", "");
@@ -54,19 +54,19 @@ class RequestReporterTest {
         shown());
     assertEquals(
         List.of("POST /services/create web"),
-        camera.timeline().logLines().stream()
+        recorder.timeline().logLines().stream()
             .filter(line -> line.kind() == StoryLine.Kind.COMMAND)
             .map(StoryLine::text)
             .toList());
   }
 
   @Test
-  void whatWasNotAnsweredByTheEndIsShownAsOpen() {
+  void unfinishedRequestIsShownAsOpen() {
     ask("control", "POST", "/step", "{crash: m2}");
     ask("engine m1", "POST", "/services/create", WEB);
 
     assertEquals(List.of(), shown());
-    reel.end();
+    reporter.end();
     assertEquals(List.of("m1 POST /services/create web, open"), shown());
   }
 
@@ -75,11 +75,11 @@ class RequestReporterTest {
     ask("control", "POST", "/docker", "secret create pin - <<< 'four two'");
     ask("control", "POST", "/docker", "service rm ghost");
     ask("control", "POST", "/docker", "events");
-    reel.end();
+    reporter.end();
 
     assertEquals(
         List.of("m1 secret create pin - <<< ... 0", "m1 service rm ghost 1"),
-        camera.timeline().commands().stream()
+        recorder.timeline().commands().stream()
             .map(end -> end.node() + " " + end.line() + " " + end.exitCode())
             .toList());
     assertEquals(List.of("m1 docker events, open"), shown());
@@ -89,40 +89,40 @@ class RequestReporterTest {
   void typedCommandsAreShownWithoutTheirVariables() {
     ask("control", "POST", "/docker", "'PIN=four <<< two' TAG=2 service ls -f name=web");
 
-    assertEquals("service ls -f name=web", camera.timeline().commands().getFirst().line());
+    assertEquals("service ls -f name=web", recorder.timeline().commands().getFirst().line());
   }
 
   @Test
-  void whatIsChangedIsCalledByItsName() {
+  void changedObjectIsShownByName() {
     ask("engine m1", "POST", "/v1.41/services/412kv5ldkbdrablyvj7mfq201/update", WEB);
 
-    assertEquals("POST /services/web/update", camera.timeline().requests().getFirst().line());
+    assertEquals("POST /services/web/update", recorder.timeline().requests().getFirst().line());
   }
 
   @Test
   void idsAreAsShortAsDockerPrintsThem() {
     ask("engine m1", "DELETE", "/services/412kv5ldkbdrablyvj7mfq201", "");
 
-    assertEquals("DELETE /services/412kv5ldkbdr", camera.timeline().requests().getFirst().line());
+    assertEquals("DELETE /services/412kv5ldkbdr", recorder.timeline().requests().getFirst().line());
   }
 
   private static Scenario scenario() {
     try {
-      return Served.reader().read("asked.yaml", TEXT);
-    } catch (ScenarioException mistake) {
-      throw new IllegalStateException(mistake);
+      return ServedSwarm.reader().read("asked.yaml", TEXT);
+    } catch (ScenarioException error) {
+      throw new IllegalStateException(error);
     }
   }
 
   /** Asks, and lets as much time pass as a sound swarm needs for an answer. */
-  private void ask(String door, String method, String path, String body) {
+  private void ask(String address, String method, String path, String body) {
     CompletableFuture<?> unused =
-        world.endpoint(door).handle(new HttpRequest(method, path, Map.of(), Map.of(), body));
+        world.endpoint(address).handle(new HttpRequest(method, path, Map.of(), Map.of(), body));
     world.stage().runTo(world.stage().nowNanos() + TimeUnit.SECONDS.toNanos(3));
   }
 
   private List<String> shown() {
-    return camera.timeline().requests().stream().map(RequestReporterTest::text).toList();
+    return recorder.timeline().requests().stream().map(RequestReporterTest::text).toList();
   }
 
   private static String text(RunTimeline.Request request) {

@@ -38,7 +38,7 @@ final class SchemaCheck {
   }
 
   private void check(String where, Map<?, ?> schema, Object value) {
-    Flat flat = Flat.of(description, schema);
+    FlatSchema flat = FlatSchema.of(description, schema);
     if (value == null) {
       if (!flat.nullable()) {
         problems.add(where + " is null");
@@ -57,7 +57,7 @@ final class SchemaCheck {
     }
   }
 
-  private void object(String where, Flat flat, Object value) {
+  private void object(String where, FlatSchema flat, Object value) {
     if (!(value instanceof Map<?, ?> map)) {
       problems.add(where + " is no object");
       return;
@@ -80,7 +80,7 @@ final class SchemaCheck {
         });
   }
 
-  private void array(String where, Flat flat, Object value) {
+  private void array(String where, FlatSchema flat, Object value) {
     if (!(value instanceof List<?> list)) {
       problems.add(where + " is no array");
       return;
@@ -90,7 +90,7 @@ final class SchemaCheck {
     }
   }
 
-  private void string(String where, Flat flat, Object value) {
+  private void string(String where, FlatSchema flat, Object value) {
     if (!(value instanceof String text)) {
       problems.add(where + " is no string");
       return;
@@ -116,7 +116,7 @@ final class SchemaCheck {
     }
   }
 
-  private void integer(String where, Flat flat, Object value) {
+  private void integer(String where, FlatSchema flat, Object value) {
     if (!(value instanceof Number number)) {
       problems.add(where + " is no integer");
       return;
@@ -134,8 +134,8 @@ final class SchemaCheck {
     if (flat.get("minimum") instanceof Number least) {
       expect(whole.longValue() >= least.longValue(), where, "is below " + least);
     }
-    if (flat.get("maximum") instanceof Number most) {
-      expect(whole.longValue() <= most.longValue(), where, "is above " + most);
+    if (flat.get("maximum") instanceof Number max) {
+      expect(whole.longValue() <= max.longValue(), where, "is above " + max);
     }
   }
 

@@ -23,9 +23,9 @@ final class ServerLoad {
   private static final Pattern HEAD =
       Pattern.compile("(?s)HTTP/1.1 200 .*?Content-Length: (\\d+).*?\r\n\r\n");
 
-  private final Served swarm;
+  private final ServedSwarm swarm;
 
-  private ServerLoad(Served swarm) {
+  private ServerLoad(ServedSwarm swarm) {
     this.swarm = swarm;
   }
 
@@ -38,7 +38,7 @@ final class ServerLoad {
     int nodes = args.length > 0 ? Integer.parseInt(args[0]) : 1_000;
     int tasks = args.length > 1 ? Integer.parseInt(args[1]) : 10_000;
     int seconds = args.length > 2 ? Integer.parseInt(args[2]) : 5;
-    try (Served swarm = Served.swarm(MANAGERS, nodes - MANAGERS, 0, 1)) {
+    try (ServedSwarm swarm = ServedSwarm.swarm(MANAGERS, nodes - MANAGERS, 0, 1)) {
       var load = new ServerLoad(swarm);
       load.fill(tasks);
       System.out.println(

@@ -48,19 +48,19 @@ class SessionTest {
         [{"Protocol": "tcp", "TargetPort": 80, "PublishedPort": 18080}]}}\
       """;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
-  void aSessionWithFaultsAndManyClientsIsRepeatedToTheSameHash() throws Exception {
-    Path journal = folder.resolve("session.jsonl");
-    try (Served swarm = Served.recorded(3, 2, SPEED, ListenOptions.free(), journal)) {
+  void sessionWithFaultsAndManyClientsReplaysToTheSameHash() throws Exception {
+    Path journal = directory.resolve("session.jsonl");
+    try (ServedSwarm swarm = ServedSwarm.recorded(3, 2, SPEED, ListenOptions.free(), journal)) {
       assertEquals(201, swarm.post("m1", "/v1.41/services/create", WEB).statusCode());
-      var answers = new ArrayList<CompletableFuture<HttpResponse<String>>>();
+      var responses = new ArrayList<CompletableFuture<HttpResponse<String>>>();
       for (int i = 0; i < 20; i++) {
-        answers.add(swarm.later("m" + (1 + i % 3), "/v1.41/tasks"));
-        answers.add(swarm.later("w1", "/containers/json"));
+        responses.add(swarm.later("m" + (1 + i % 3), "/v1.41/tasks"));
+        responses.add(swarm.later("w1", "/containers/json"));
       }
-      answers.forEach(CompletableFuture::join);
+      responses.forEach(CompletableFuture::join);
       assertEquals(200, swarm.step("{crash: leader}").statusCode());
       swarm.control("POST", "/skip?for=20s");
       swarm.step("{restart: all}");
@@ -84,9 +84,9 @@ class SessionTest {
   }
 
   @Test
-  void aSessionThatStoodStillAndWentOnIsRepeatedToTheSameAnswers() throws Exception {
-    Path journal = folder.resolve("session.jsonl");
-    try (Served swarm = Served.recorded(1, 0, 2.5, ListenOptions.free(), journal)) {
+  void pausedAndResumedSessionReplaysToTheSameResponses() throws Exception {
+    Path journal = directory.resolve("session.jsonl");
+    try (ServedSwarm swarm = ServedSwarm.recorded(1, 0, 2.5, ListenOptions.free(), journal)) {
       swarm.control("POST", "/pause");
       assertEquals(
           "2.5 virtual seconds for each real one\n", swarm.control("POST", "/resume").body());
@@ -100,21 +100,22 @@ class SessionTest {
   }
 
   @Test
-  void everyOperationOfTheApiIsRepeatedToTheSameAnswer() throws Exception {
-    Path journal = folder.resolve("tour.jsonl");
-    List<ApiTour.Answer> answers = ApiTour.answers(Served.recorded(3, 2, 2, 20, journal));
+  void everyApiOperationReplaysToTheSameResponse() throws Exception {
+    Path journal = directory.resolve("tour.jsonl");
+    List<ApiTour.Exchange> exchanges =
+        ApiTour.exchanges(ServedSwarm.recorded(3, 2, 2, 20, journal));
 
     SessionFile file = SessionFile.read(journal);
     SessionReplayResult replayed = replay(file);
 
     assertTrue(replayed.same(), String.join("\n", replayed.differingResponses()));
-    assertTrue(replayed.responses() >= answers.size(), replayed.toString());
+    assertTrue(replayed.responses() >= exchanges.size(), replayed.toString());
   }
 
   @Test
-  void streamsAndTheirReadersThatLeaveArePartOfTheSession() throws Exception {
-    Path journal = folder.resolve("session.jsonl");
-    try (Served swarm = Served.recorded(1, 1, SPEED, ListenOptions.free(), journal)) {
+  void streamsAndDisconnectsArePartOfTheSession() throws Exception {
+    Path journal = directory.resolve("session.jsonl");
+    try (ServedSwarm swarm = ServedSwarm.recorded(1, 1, SPEED, ListenOptions.free(), journal)) {
       swarm.post("m1", "/services/create", WEB);
       swarm.control("POST", "/skip?for=10s");
       swarm.get("m1", "/events?since=0&until=1");
@@ -132,10 +133,10 @@ class SessionTest {
   }
 
   @Test
-  void aSessionGoesOnWhereItEndedAndIsRepeatedAsOne() throws Exception {
-    Path first = folder.resolve("first.jsonl");
-    Path both = folder.resolve("both.jsonl");
-    try (Served swarm = Served.recorded(3, 1, SPEED, ListenOptions.free(), first)) {
+  void resumedSessionReplaysAsOne() throws Exception {
+    Path first = directory.resolve("first.jsonl");
+    Path both = directory.resolve("both.jsonl");
+    try (ServedSwarm swarm = ServedSwarm.recorded(3, 1, SPEED, ListenOptions.free(), first)) {
       swarm.post("m1", "/services/create", WEB);
       swarm.step("{crash: m2}");
       swarm.pass(40);
@@ -146,7 +147,7 @@ class SessionTest {
     }
 
     SessionFile past = SessionFile.read(first);
-    try (Served swarm = Served.resumed(past, past.endNanos(), both)) {
+    try (ServedSwarm swarm = ServedSwarm.resumed(past, past.endNanos(), both)) {
       assertTrue(swarm.get("m3", "/services").body().contains("\"web\""));
       assertEquals(1, count(swarm.get("m3", "/nodes").body(), "unreachable"));
       swarm.step("{restart: m2}");
@@ -164,10 +165,10 @@ class SessionTest {
   }
 
   @Test
-  void orFromAnEarlierMomentAsIfNothingHadComeLater() throws Exception {
-    Path first = folder.resolve("first.jsonl");
+  void sessionResumesFromAnEarlierTimeWithoutLaterRequests() throws Exception {
+    Path first = directory.resolve("first.jsonl");
     long before;
-    try (Served swarm = Served.recorded(1, 1, SPEED, ListenOptions.free(), first)) {
+    try (ServedSwarm swarm = ServedSwarm.recorded(1, 1, SPEED, ListenOptions.free(), first)) {
       swarm.post("m1", "/services/create", WEB);
       swarm.pass(20);
       before = swarm.world().nowNanos();
@@ -177,8 +178,8 @@ class SessionTest {
       swarm.endRecording();
     }
 
-    Path other = folder.resolve("other.jsonl");
-    try (Served swarm = Served.resumed(SessionFile.read(first), before, other)) {
+    Path other = directory.resolve("other.jsonl");
+    try (ServedSwarm swarm = ServedSwarm.resumed(SessionFile.read(first), before, other)) {
       assertTrue(swarm.get("m1", "/services").body().contains("\"web\""));
       swarm.endRecording();
     }
@@ -187,9 +188,9 @@ class SessionTest {
   }
 
   @Test
-  void aJournalKnowsWhetherItsWorldStillLives() throws Exception {
-    Path journal = folder.resolve("session.jsonl");
-    try (Served swarm = Served.recorded(1, 0, 0, ListenOptions.free(), journal)) {
+  void journalKnowsWhetherItsWorldIsRunning() throws Exception {
+    Path journal = directory.resolve("session.jsonl");
+    try (ServedSwarm swarm = ServedSwarm.recorded(1, 0, 0, ListenOptions.free(), journal)) {
       assertTrue(SessionJournal.isBeingWritten(journal));
       swarm.endRecording();
     }
@@ -198,11 +199,11 @@ class SessionTest {
   }
 
   @Test
-  void aSessionEndsWithItsLastAnswerAndNotWithItsLastRequest() throws Exception {
-    Path journal = folder.resolve("session.jsonl");
+  void sessionEndsWithItsLastResponse() throws Exception {
+    Path journal = directory.resolve("session.jsonl");
     long ended;
     // Nothing ever happens to an Engine that is alone, so only the answer tells the time.
-    try (Served swarm = Served.recorded(0, 0, 1, 0, journal)) {
+    try (ServedSwarm swarm = ServedSwarm.recorded(0, 0, 1, 0, journal)) {
       swarm.control("POST", "/skip?for=1h");
       ended = swarm.world().nowNanos();
     }
@@ -211,18 +212,18 @@ class SessionTest {
   }
 
   @Test
-  void aMomentThatWasSkippedIsGoneOnFrom() throws Exception {
-    Path first = folder.resolve("first.jsonl");
-    Path other = folder.resolve("other.jsonl");
-    try (Served swarm = Served.recorded(1, 1, 0, ListenOptions.free(), first)) {
+  void sessionResumesFromASkippedTime() throws Exception {
+    Path first = directory.resolve("first.jsonl");
+    Path other = directory.resolve("other.jsonl");
+    try (ServedSwarm swarm = ServedSwarm.recorded(1, 1, 0, ListenOptions.free(), first)) {
       swarm.control("POST", "/skip?for=10s");
       swarm.control("POST", "/skip?for=1h");
     }
 
     SessionFile past = SessionFile.read(first);
-    long moment = past.header().beginsNanos() + Duration.ofMinutes(30).toNanos();
-    try (Served swarm = Served.resumed(past, moment, other)) {
-      assertEquals(moment, swarm.world().nowNanos());
+    long timeNanos = past.header().beginsNanos() + Duration.ofMinutes(30).toNanos();
+    try (ServedSwarm swarm = ServedSwarm.resumed(past, timeNanos, other)) {
+      assertEquals(timeNanos, swarm.world().nowNanos());
       swarm.endRecording();
     }
 
@@ -230,8 +231,8 @@ class SessionTest {
   }
 
   @Test
-  void nothingEntersAWorldThatHasEnded() throws Exception {
-    try (Served swarm = Served.swarm(1, 0, 0, SPEED)) {
+  void endedWorldAcceptsNoRequests() throws Exception {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, SPEED)) {
       LiveWorld world = swarm.world();
       var end = new AtomicReference<CompletableFuture<Long>>();
       var late = new AtomicReference<CompletableFuture<Long>>();
@@ -259,14 +260,14 @@ class SessionTest {
   private static void askElsewhere(
       LiveWorld world,
       Function<WorldStage, Long> question,
-      AtomicReference<CompletableFuture<Long>> answer) {
-    CompletableFuture.runAsync(() -> answer.set(world.submit(question))).join();
+      AtomicReference<CompletableFuture<Long>> response) {
+    CompletableFuture.runAsync(() -> response.set(world.submit(question))).join();
   }
 
   @Test
-  void aJournalThatIsBeingWrittenIsNotBegunAnew() throws Exception {
-    Path journal = folder.resolve("session.jsonl");
-    try (Served swarm = Served.recorded(1, 0, 0, ListenOptions.free(), journal)) {
+  void openJournalIsNotRecreated() throws Exception {
+    Path journal = directory.resolve("session.jsonl");
+    try (ServedSwarm swarm = ServedSwarm.recorded(1, 0, 0, ListenOptions.free(), journal)) {
       SessionHeader header = SessionFile.read(journal).header();
 
       assertThrows(IOException.class, () -> SessionJournal.begin(journal, header, Long.MAX_VALUE));
@@ -278,9 +279,9 @@ class SessionTest {
 
   @Test
   void onlyRequestsThatAreInAFullJournalAreCounted() throws Exception {
-    Path full = folder.resolve("full.jsonl");
-    Path journal = folder.resolve("session.jsonl");
-    try (Served swarm = Served.recorded(1, 0, 0, ListenOptions.free(), journal);
+    Path full = directory.resolve("full.jsonl");
+    Path journal = directory.resolve("session.jsonl");
+    try (ServedSwarm swarm = ServedSwarm.recorded(1, 0, 0, ListenOptions.free(), journal);
         SessionJournal small = SessionJournal.begin(full, SessionFile.read(journal).header(), 0)) {
       var request = new HttpRequest("POST", "/pause", Map.of(), Map.of(), "");
       for (int i = 0; i < 3; i++) {
@@ -298,8 +299,9 @@ class SessionTest {
 
   @Test
   void publishedPortsAndTypedCommandsArePartOfTheSession() throws Exception {
-    Path journal = folder.resolve("session.jsonl");
-    try (Served swarm = Served.recorded(1, 1, SPEED, ListenOptions.free().publishing(), journal)) {
+    Path journal = directory.resolve("session.jsonl");
+    try (ServedSwarm swarm =
+        ServedSwarm.recorded(1, 1, SPEED, ListenOptions.free().publishing(), journal)) {
       swarm.type("m1", "docker service create --name web --replicas 2 --publish 18081:80 nginx");
       swarm.control("POST", "/skip?for=1s");
       String one = swarm.published("m1", 18081);
@@ -315,10 +317,10 @@ class SessionTest {
   }
 
   @Test
-  void aSessionThatWasKilledIsRepeatedAsFarAsItGoes() throws Exception {
+  void killedSessionReplaysUpToItsLastRecord() throws Exception {
     String text = recordedText();
     int cut = text.lastIndexOf("\"door\"");
-    Path torn = Files.writeString(folder.resolve("torn.jsonl"), text.substring(0, cut + 20));
+    Path torn = Files.writeString(directory.resolve("torn.jsonl"), text.substring(0, cut + 20));
 
     SessionFile file = SessionFile.read(torn);
     SessionReplayResult replayed = replay(file);
@@ -330,9 +332,9 @@ class SessionTest {
   }
 
   @Test
-  void aRequestThatWasNotTheSameIsNamedByItsEventsAndItsAnswer() throws Exception {
+  void changedRequestIsReportedWithItsEventsAndResponse() throws Exception {
     String text = recordedText();
-    Path changed = folder.resolve("changed.jsonl");
+    Path changed = directory.resolve("changed.jsonl");
     Files.writeString(
         changed,
         unsealed(text).replace("\\\"Replicas\\\": 3", "\\\"Replicas\\\": 9"),
@@ -354,18 +356,18 @@ class SessionTest {
   }
 
   @Test
-  void aMemberThatDrawsOnceMoreThanBeforeIsFoundOut() throws Exception {
+  void extraRandomDrawIsDetected() throws Exception {
     recordedText();
-    SessionFile file = SessionFile.read(folder.resolve("some.jsonl"));
+    SessionFile file = SessionFile.read(directory.resolve("some.jsonl"));
     int[] made = {0};
     RunOptions otherwise =
         RunOptions.DEFAULT.withMembers(
-            (id, config, durable, dice, nowNanos) -> {
+            (id, config, durable, random, nowNanos) -> {
               made[0]++;
               if (made[0] == 1) {
-                dice.nextLong();
+                random.nextLong();
               }
-              return new RaftNode(id, config, durable, dice, nowNanos);
+              return new RaftNode(id, config, durable, random, nowNanos);
             });
 
     SessionReplayResult replayed = replay(file, otherwise);
@@ -376,9 +378,9 @@ class SessionTest {
   }
 
   @Test
-  void anAnswerThatDiffersIsNamedWithItsCall() throws Exception {
+  void differentResponseIsReportedWithItsRequest() throws Exception {
     String text = recordedText();
-    Path changed = folder.resolve("changed.jsonl");
+    Path changed = directory.resolve("changed.jsonl");
     Files.writeString(changed, unsealed(text).replaceFirst("\"status\":201", "\"status\":409"));
 
     SessionReplayResult replayed = replay(SessionFile.read(changed));
@@ -391,27 +393,27 @@ class SessionTest {
   }
 
   @Test
-  void aLineThatWasChangedIsNamed() throws Exception {
+  void lineThatWasChangedIsNamed() throws Exception {
     List<String> lines = new ArrayList<>(recordedText().lines().toList());
     lines.set(2, "{\"nothing\":1}");
-    Path changed = Files.write(folder.resolve("changed.jsonl"), lines);
+    Path changed = Files.write(directory.resolve("changed.jsonl"), lines);
 
-    var refused = assertThrows(SessionException.class, () -> SessionFile.read(changed));
+    var error = assertThrows(SessionException.class, () -> SessionFile.read(changed));
 
-    assertTrue(refused.getMessage().startsWith("line 3: "), refused.getMessage());
+    assertTrue(error.getMessage().startsWith("line 3: "), error.getMessage());
   }
 
   @Test
-  void whatIsNoSessionIsRefused() throws Exception {
-    Path other = Files.writeString(folder.resolve("other.json"), "{\"a\":1}\n");
+  void fileThatIsNotASessionIsRejected() throws Exception {
+    Path other = Files.writeString(directory.resolve("other.json"), "{\"a\":1}\n");
 
-    var refused = assertThrows(SessionException.class, () -> SessionFile.read(other));
+    var error = assertThrows(SessionException.class, () -> SessionFile.read(other));
 
-    assertTrue(refused.getMessage().contains("not a session journal"), refused.getMessage());
+    assertTrue(error.getMessage().contains("not a session journal"), error.getMessage());
   }
 
   @Test
-  void credentialsInHeadersAreNotWrittenDown() throws Exception {
+  void credentialsInHeadersAreNotRecorded() throws Exception {
     assertFalse(recordedText().contains("c2VjcmV0"));
   }
 
@@ -421,8 +423,8 @@ class SessionTest {
   }
 
   private String recordedText() throws Exception {
-    Path journal = folder.resolve("some.jsonl");
-    try (Served swarm = Served.recorded(1, 1, SPEED, ListenOptions.free(), journal)) {
+    Path journal = directory.resolve("some.jsonl");
+    try (ServedSwarm swarm = ServedSwarm.recorded(1, 1, SPEED, ListenOptions.free(), journal)) {
       swarm.post("m1", "/services/create", WEB);
       swarm.control("POST", "/skip?for=30s");
       swarm.get("m1", "/tasks");
@@ -436,12 +438,12 @@ class SessionTest {
   }
 
   private static SessionReplayResult replay(SessionFile file, RunOptions options) throws Exception {
-    Scenario scenario = Served.reader().read("session", file.header().scenario());
+    Scenario scenario = ServedSwarm.reader().read("session", file.header().scenario());
     return SessionReplay.run(
         file,
         scenario,
         options,
-        EngineServer.handlers(scenario.cluster(), Served.reader()),
+        EngineServer.handlers(scenario.cluster(), ServedSwarm.reader()),
         TraceBuffer.lastOf(0),
         true,
         () -> false);

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Specs that the docker command never sends. The expected values are those of dockerd 20.10.24. */
 class SpecsApiTest {
-  private final Served swarm = Served.swarm(1, 0, 0, 20);
+  private final ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, 20);
 
   @AfterEach
   void end() {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class StandalonePortsTest {
   @Test
   void createWarnsAndThePortIsServedOnLocalhost() throws Exception {
-    try (Served swarm = Served.swarm(1, 0, 0, 100, ListenOptions.free().publishing());
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, 100, ListenOptions.free().publishing());
         var client = HttpClient.newHttpClient()) {
       int port = LoopbackPorts.free();
       swarm.post("m1", "/images/create?fromImage=caddy", "");

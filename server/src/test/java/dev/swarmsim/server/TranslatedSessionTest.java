@@ -35,16 +35,16 @@ class TranslatedSessionTest {
        "Mode": {"Replicated": {"Replicas": 2}}}\
       """;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
-  void aJournalNamesWhatIdsInRequestsMean() throws Exception {
-    Path journal = folder.resolve("session.jsonl");
+  void journalRecordsWhatIdsInRequestsReferTo() throws Exception {
+    Path journal = directory.resolve("session.jsonl");
     String node;
     String task;
     String container;
     String token;
-    try (Served swarm = Served.recorded(1, 1, 20, ListenOptions.free(), journal)) {
+    try (ServedSwarm swarm = ServedSwarm.recorded(1, 1, 20, ListenOptions.free(), journal)) {
       swarm.post("m1", "/services/create", WEB);
       swarm.control("POST", "/skip?for=20s");
       node = id(swarm.get("m1", "/nodes/w1").body());
@@ -84,9 +84,9 @@ class TranslatedSessionTest {
   }
 
   @Test
-  void aStepIsRecordedWithTheMachineThatItHit() throws Exception {
-    Path journal = folder.resolve("session.jsonl");
-    try (Served swarm = Served.recorded(3, 0, 20, ListenOptions.free(), journal)) {
+  void stepIsRecordedWithTheMachineThatItHit() throws Exception {
+    Path journal = directory.resolve("session.jsonl");
+    try (ServedSwarm swarm = ServedSwarm.recorded(3, 0, 20, ListenOptions.free(), journal)) {
       swarm.step("{crash: leader}");
       swarm.endRecording();
     }
@@ -102,9 +102,9 @@ class TranslatedSessionTest {
   }
 
   @Test
-  void aWorldWithOtherIdsIsToldTheSame() throws Exception {
-    Path journal = folder.resolve("session.jsonl");
-    try (Served swarm = Served.recorded(3, 1, 20, ListenOptions.free(), journal)) {
+  void sessionIsTranslatedToAWorldWithOtherIds() throws Exception {
+    Path journal = directory.resolve("session.jsonl");
+    try (ServedSwarm swarm = ServedSwarm.recorded(3, 1, 20, ListenOptions.free(), journal)) {
       String service = id(swarm.post("m1", "/services/create", WEB).body());
       swarm.control("POST", "/skip?for=20s");
       String version = value(swarm.get("m1", "/services/web").body(), "Index");
@@ -117,7 +117,7 @@ class TranslatedSessionTest {
       swarm.endRecording();
     }
     SessionFile past = SessionFile.read(journal);
-    Scenario scenario = Served.reader().read("session", past.header().scenario());
+    Scenario scenario = ServedSwarm.reader().read("session", past.header().scenario());
 
     // Another seed gives other ids, another leader and other times.
     SessionHeader header = past.header();
@@ -127,7 +127,7 @@ class TranslatedSessionTest {
                 7, header.beginsNanos(), header.speed(), false, header.build(), header.scenario()),
             scenario,
             RunOptions.DEFAULT,
-            EngineServer.handlers(scenario.cluster(), Served.reader()),
+            EngineServer.handlers(scenario.cluster(), ServedSwarm.reader()),
             Journal.NONE);
     RestoreResult relived = world.restore(past, past.endNanos(), () -> false);
 
@@ -138,9 +138,9 @@ class TranslatedSessionTest {
   }
 
   @Test
-  void changesThatFindNoQuorumAreRepeatedAndTheLastUpdateStays() throws Exception {
-    Path journal = folder.resolve("session.jsonl");
-    try (Served swarm = Served.recorded(3, 2, 5, ListenOptions.free(), journal)) {
+  void changesWithoutAQuorumAreReplayedAndTheLastUpdateStays() throws Exception {
+    Path journal = directory.resolve("session.jsonl");
+    try (ServedSwarm swarm = ServedSwarm.recorded(3, 2, 5, ListenOptions.free(), journal)) {
       swarm.control("POST", "/skip?for=20s");
       String service = id(swarm.post("m1", "/services/create", WEB).body());
       for (int replicas : List.of(3, 5)) {
@@ -156,7 +156,7 @@ class TranslatedSessionTest {
     SessionFile past = SessionFile.read(journal);
     SessionHeader header = past.header();
     Scenario scenario =
-        Served.reader()
+        ServedSwarm.reader()
             .read(
                 "session",
                 header.scenario()
@@ -168,7 +168,7 @@ class TranslatedSessionTest {
                 header.seed(), header.beginsNanos(), 5, true, header.build(), header.scenario()),
             scenario,
             RunOptions.DEFAULT,
-            EngineServer.handlers(scenario.cluster(), Served.reader()),
+            EngineServer.handlers(scenario.cluster(), ServedSwarm.reader()),
             Journal.NONE);
     RestoreResult relived = world.restore(past, past.endNanos(), () -> false);
 
@@ -180,8 +180,8 @@ class TranslatedSessionTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   void noChangedByteIsReadAsAnotherSession(long seed) throws Exception {
-    Path journal = folder.resolve("session.jsonl");
-    try (Served swarm = Served.recorded(1, 0, 20, ListenOptions.free(), journal)) {
+    Path journal = directory.resolve("session.jsonl");
+    try (ServedSwarm swarm = ServedSwarm.recorded(1, 0, 20, ListenOptions.free(), journal)) {
       swarm.post("m1", "/services/create", WEB);
       swarm.control("POST", "/skip?for=10s");
       swarm.get("m1", "/services");

@@ -56,8 +56,8 @@ class DeprecatedNamesTest {
         .watchedBy(
             new Observer() {
               @Override
-              public void told(StoryLine told) {
-                seen.add(told);
+              public void told(StoryLine received) {
+                seen.add(received);
               }
             });
 

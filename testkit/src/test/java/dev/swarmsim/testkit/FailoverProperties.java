@@ -7,7 +7,7 @@ import net.jqwik.api.Property;
 /** The example: what holds for a swarm of five managers whatever happens to two of them. */
 class FailoverProperties {
   @Property(tries = 25, seed = "20260101")
-  void aServiceIsWholeAgainAfterAnyFaultsThatLeaveAQuorum(
+  void serviceConvergesAfterAnyFaultsThatLeaveAQuorum(
       @ForAll long seed, @ForAll FaultSchedule faults) {
     SimulatedSwarm swarm = SimulatedSwarm.of(5, 3).seed(seed).start();
     swarm.docker("service create --detach --name web --replicas 6 nginx");

@@ -14,16 +14,16 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 class ScenarioTestsTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @TestFactory
-  Stream<DynamicNode> storiesOfThisModule() {
+  Stream<DynamicNode> scenariosOfThisModulePass() {
     return ScenarioTests.in(Path.of("src/test/scenarios"), 1, 2, 3);
   }
 
   @Test
-  void aStoryThatDoesNotHoldFailsWithWhatDidNot() throws IOException {
-    Path file = folder.resolve("wrong.yaml");
+  void failingScenarioFailsWithItsViolation() throws IOException {
+    Path file = directory.resolve("wrong.yaml");
     Files.writeString(
         file,
         """
@@ -47,13 +47,13 @@ class ScenarioTestsTest {
   }
 
   @Test
-  void aFolderWithoutStoriesIsNoSuccess() {
-    assertThrows(IllegalArgumentException.class, () -> ScenarioTests.in(folder));
+  void directoryWithoutScenariosFails() {
+    assertThrows(IllegalArgumentException.class, () -> ScenarioTests.in(directory));
   }
 
   @Test
-  void aFileThatIsNoScenarioFailsWithItsMistake() throws IOException {
-    Path file = folder.resolve("mistake.yaml");
+  void invalidFileFailsWithItsError() throws IOException {
+    Path file = directory.resolve("mistake.yaml");
     Files.writeString(file, "scenario: 1\nname: x\ncluster: {manager: 3}\n");
 
     var failure = assertThrows(AssertionError.class, () -> ScenarioTests.read(file));

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class SimulatedSwarmTest {
   @Test
-  void aServiceSurvivesTheLossOfItsLeader() {
+  void serviceSurvivesTheLossOfItsLeader() {
     SimulatedSwarm swarm = SimulatedSwarm.of(3, 4).seed(42).start();
     swarm.docker("service create --name web --replicas 6 nginx");
     swarm.expect("running(web) == 6");
@@ -21,7 +21,7 @@ class SimulatedSwarmTest {
   }
 
   @Test
-  void withoutAQuorumNothingCanBeOrderedAndWorkersGoOn() {
+  void withoutAQuorumWritesFailAndWorkersKeepRunning() {
     SimulatedSwarm swarm = SimulatedSwarm.of(3, 2).start();
     swarm.docker("service create --name web --replicas 2 --constraint node.role==worker nginx");
 
@@ -32,7 +32,7 @@ class SimulatedSwarmTest {
   }
 
   @Test
-  void aConditionThatDoesNotComeTrueIsToldWithItsFactsTheSeedAndTheStory() {
+  void unmetConditionReportsItsFactsSeedAndLog() {
     SimulatedSwarm swarm = SimulatedSwarm.of(1, 0).seed(7).start();
     swarm.docker("service create --detach --name web --constraint node.labels.a==b nginx");
 
@@ -48,7 +48,7 @@ class SimulatedSwarmTest {
   }
 
   @Test
-  void whatIsNoStepOrNoConditionIsRefusedWithTheNearestWord() {
+  void invalidStepOrConditionGetsASuggestion() {
     SimulatedSwarm swarm = SimulatedSwarm.of(1, 0).start();
 
     var step = assertThrows(IllegalArgumentException.class, () -> swarm.inject("{crsh: m1}"));
@@ -71,7 +71,7 @@ class SimulatedSwarmTest {
   }
 
   @Test
-  void aFaultThatWasHealedHoldsNoMachineInALaterOne() {
+  void healedFaultDoesNotAffectALaterOne() {
     SimulatedSwarm swarm = SimulatedSwarm.of(3, 1).start();
 
     swarm.inject("{crash: w1}").heal().inject("{kill: w1, for: 10s}");
@@ -80,7 +80,7 @@ class SimulatedSwarmTest {
   }
 
   @Test
-  void aRefusedCommandFailsTheTestWithDockersWords() {
+  void rejectedCommandFailsTheTestWithDockersMessage() {
     SimulatedSwarm swarm = SimulatedSwarm.of(1, 0).start();
 
     var failure = assertThrows(AssertionError.class, () -> swarm.docker("service rm web"));
@@ -89,7 +89,7 @@ class SimulatedSwarmTest {
   }
 
   @Test
-  void equalSeedsTellEqualStories() {
+  void equalSeedsGiveEqualLogs() {
     assertEquals(election(3), election(3));
   }
 

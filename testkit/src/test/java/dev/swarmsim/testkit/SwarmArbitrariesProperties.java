@@ -23,7 +23,7 @@ class SwarmArbitrariesProperties {
   }
 
   @Property(tries = 15, seed = "20260101")
-  void whateverIsOrderedTheSwarmComesToRest(
+  void swarmConvergesAfterAnyCommands(
       @ForAll("smallClusters") ClusterPlan cluster,
       @ForAll("operations") List<String> operations,
       @ForAll long seed) {
@@ -36,7 +36,7 @@ class SwarmArbitrariesProperties {
   }
 
   @Property(tries = 100, seed = "20260101")
-  void aScheduleIsAsLongAsItsParts(@ForAll FaultSchedule schedule) {
+  void scheduleIsAsLongAsItsParts(@ForAll FaultSchedule schedule) {
     Duration parts = Duration.ZERO;
     for (FaultSchedule.Fault fault : schedule.faults()) {
       parts = parts.plus(fault.pause()).plus(fault.length());

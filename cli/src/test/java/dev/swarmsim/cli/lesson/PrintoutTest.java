@@ -16,7 +16,7 @@ class PrintoutTest {
   }
 
   @Test
-  void aLongRefusalIsBrokenBetweenWords() {
+  void longErrorIsWrappedBetweenWords() {
     assertEquals(
         List.of("Error: nobody", "  leads here"),
         Printout.lines(List.of("Error: nobody leads here"), 14));

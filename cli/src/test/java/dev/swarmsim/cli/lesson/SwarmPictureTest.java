@@ -13,7 +13,7 @@ class SwarmPictureTest {
   private final SwarmPicture picture = new SwarmPicture(Paint.PLAIN);
 
   @Test
-  void theLeaderIsMarkedTheDeadAreCrossedOutAndTasksStandInTheirWorker() {
+  void pictureShowsLeaderDeadNodesAndTasks() {
     List<String> lines =
         picture.draw(
             List.of(

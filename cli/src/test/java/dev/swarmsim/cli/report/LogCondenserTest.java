@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 
 class LogCondenserTest {
   @Test
-  void aTaskThatCameBeforeTheLastOfAnotherServiceIsToldFirst() {
-    var told = new ArrayList<StoryLine>();
-    var digest = new LogCondenser(told::add);
+  void earlierTaskIsLoggedBeforeTheLastTaskOfAnotherService() {
+    var lines = new ArrayList<StoryLine>();
+    var digest = new LogCondenser(lines::add);
 
     digest.accept(new StoryLine(1, Kind.TASK, "w1", "web.1 is running"));
     digest.accept(new StoryLine(2, Kind.TASK, "w2", "db.1 is running"));
@@ -23,6 +23,6 @@ class LogCondenserTest {
         List.of(
             new StoryLine(2, Kind.TASK, "w2", "db.1 is running"),
             new StoryLine(3, Kind.TASK, "", "web: 2 tasks are running")),
-        told);
+        lines);
   }
 }

@@ -19,10 +19,10 @@ class WireTypesProperties {
   }
 
   @Property(tries = 1000, seed = "20260111")
-  void anyBytesAreARecordOrAnIllegalArgument(@ForAll long seed) {
-    var dice = new Random(seed);
-    byte[] bytes = new byte[dice.nextInt(80)];
-    dice.nextBytes(bytes);
+  void anyBytesDecodeOrThrowIllegalArgument(@ForAll long seed) {
+    var random = new Random(seed);
+    byte[] bytes = new byte[random.nextInt(80)];
+    random.nextBytes(bytes);
 
     tryOut(bytes, all -> WireTypes.fromWire(WireEntry.parseFrom(all)));
     tryOut(bytes, all -> WireTypes.fromWire(WireMember.parseFrom(all)));
@@ -31,17 +31,17 @@ class WireTypesProperties {
   }
 
   @Property(tries = 1000, seed = "20260112")
-  void anyNumbersAreARecordOrAnIllegalArgument(@ForAll long seed) {
-    var dice = new Random(seed);
+  void anyNumbersDecodeOrThrowIllegalArgument(@ForAll long seed) {
+    var random = new Random(seed);
     var members = WireConfiguration.newBuilder();
-    for (int i = dice.nextInt(4); i >= 0; i--) {
-      members.addVoters(member(dice));
+    for (int i = random.nextInt(4); i >= 0; i--) {
+      members.addVoters(member(random));
     }
-    if (dice.nextBoolean()) {
-      members.addLearners(member(dice)).addOutgoing(member(dice)).addDemoted(member(dice));
+    if (random.nextBoolean()) {
+      members.addLearners(member(random)).addOutgoing(member(random)).addDemoted(member(random));
     }
-    var entry = WireEntry.newBuilder().setIndex(number(dice)).setTerm(number(dice));
-    if (dice.nextBoolean()) {
+    var entry = WireEntry.newBuilder().setIndex(number(random)).setTerm(number(random));
+    if (random.nextBoolean()) {
       entry.setMembership(members);
     } else {
       entry.setCommand(ByteString.copyFromUtf8("c"));
@@ -55,23 +55,26 @@ class WireTypesProperties {
         });
   }
 
-  private static WireMember member(Random dice) {
-    return WireMember.newBuilder().setId(number(dice)).setAddress("a" + dice.nextInt(3)).build();
+  private static WireMember member(Random random) {
+    return WireMember.newBuilder()
+        .setId(number(random))
+        .setAddress("a" + random.nextInt(3))
+        .build();
   }
 
-  private static long number(Random dice) {
-    return switch (dice.nextInt(4)) {
+  private static long number(Random random) {
+    return switch (random.nextInt(4)) {
       case 0 -> 0;
-      case 1 -> -1 - dice.nextInt(3);
-      case 2 -> dice.nextLong();
-      default -> 1 + dice.nextInt(4);
+      case 1 -> -1 - random.nextInt(3);
+      case 2 -> random.nextLong();
+      default -> 1 + random.nextInt(4);
     };
   }
 
   private static void tryOut(byte[] bytes, Parse parse) {
     try {
       parse.from(bytes);
-    } catch (InvalidProtocolBufferException | IllegalArgumentException refused) {
+    } catch (InvalidProtocolBufferException | IllegalArgumentException error) {
       // Either is caught where bytes come in, and told with the place they came from.
     }
   }

@@ -22,7 +22,7 @@ class WireTypesTest {
       new Configuration(List.of(member(1), member(2)), List.of(member(3)), List.of(member(4)));
 
   @Test
-  void everyKindOfEntryComesBackAsItWas() {
+  void everyKindOfEntryRoundTrips() {
     var entries =
         List.of(
             new Entry(1, 1, new Entry.Noop()),
@@ -36,14 +36,14 @@ class WireTypesTest {
   }
 
   @Test
-  void positionsComeBackAsTheyWere() {
+  void positionsRoundTrip() {
     for (var position : List.of(LogPosition.ORIGIN, new LogPosition(7, 3))) {
       assertEquals(position, WireTypes.fromWire(WireTypes.toWire(position)));
     }
   }
 
   @Test
-  void anEntryOfAnUnknownKindIsNotANoop() {
+  void entryOfAnUnknownKindIsNotANoop() {
     var newer =
         WireEntry.newBuilder()
             .setIndex(5)
@@ -54,33 +54,33 @@ class WireTypesTest {
                     .build())
             .build();
 
-    var refusal = assertThrows(IllegalArgumentException.class, () -> WireTypes.fromWire(newer));
+    var error = assertThrows(IllegalArgumentException.class, () -> WireTypes.fromWire(newer));
 
     assertEquals(
-        "entry 5@2 is of a kind that this version does not know (field [9])", refusal.getMessage());
+        "entry 5@2 is of a kind that this version does not know (field [9])", error.getMessage());
   }
 
   @Test
-  void anEntryWithoutAPlaceIsRefused() {
+  void entryWithoutAPositionIsRejected() {
     var nowhere = WireEntry.newBuilder().setTerm(2).build();
 
-    var refusal = assertThrows(IllegalArgumentException.class, () -> WireTypes.fromWire(nowhere));
+    var error = assertThrows(IllegalArgumentException.class, () -> WireTypes.fromWire(nowhere));
 
-    assertEquals("an entry has an index and a term of 1 or more, not 0@2", refusal.getMessage());
+    assertEquals("an entry has an index and a term of 1 or more, not 0@2", error.getMessage());
   }
 
   @Test
-  void aMemberWithoutAnIdIsRefusedWhereverItStands() {
+  void memberWithoutAnIdIsRejectedInAnyField() {
     var wire =
         WireConfiguration.newBuilder().addLearners(WireMember.newBuilder().setAddress("a")).build();
 
-    var refusal = assertThrows(IllegalArgumentException.class, () -> WireTypes.fromWire(wire));
+    var error = assertThrows(IllegalArgumentException.class, () -> WireTypes.fromWire(wire));
 
-    assertEquals("a member id is 1 or more, not 0", refusal.getMessage());
+    assertEquals("a member id is 1 or more, not 0", error.getMessage());
   }
 
   @Test
-  void aNegativePositionIsRefused() {
+  void negativePositionIsRejected() {
     var wire = WirePosition.newBuilder().setIndex(-1).build();
 
     assertThrows(IllegalArgumentException.class, () -> WireTypes.fromWire(wire));

@@ -17,20 +17,20 @@ final class Histories {
 
   private final List<Operation<Call<String>, Answer<String>>> operations = new ArrayList<>();
 
-  Histories read(int client, long from, long to, String answer) {
-    return answered(client, new Read<>(), from, to, new Holds<>(answer));
+  Histories read(int client, long from, long to, String result) {
+    return returned(client, new Read<>(), from, to, new Holds<>(result));
   }
 
   Histories write(int client, long from, long to, String value) {
-    return answered(client, new Write<>(value), from, to, new Written<>());
+    return returned(client, new Write<>(value), from, to, new Written<>());
   }
 
   Histories swap(int client, long from, long to, String expected, String value) {
-    return answered(client, new CompareAndSet<>(expected, value), from, to, new Written<>());
+    return returned(client, new CompareAndSet<>(expected, value), from, to, new Written<>());
   }
 
   Histories swapFails(int client, long from, long to, String expected, String value) {
-    return answered(client, new CompareAndSet<>(expected, value), from, to, new NotAsExpected<>());
+    return returned(client, new CompareAndSet<>(expected, value), from, to, new NotAsExpected<>());
   }
 
   Histories lost(int client, long from, Call<String> call) {
@@ -38,8 +38,8 @@ final class Histories {
     return this;
   }
 
-  Histories answered(int client, Call<String> call, long from, long to, Answer<String> answer) {
-    operations.add(Operation.answered(client, "x", call, answer, from, to));
+  Histories returned(int client, Call<String> call, long from, long to, Answer<String> result) {
+    operations.add(Operation.answered(client, "x", call, result, from, to));
     return this;
   }
 

@@ -25,7 +25,7 @@ class HistoryPageTest {
   }
 
   @Test
-  void theOrderThatCameFurthestEndsBeforeTheFirstErrorAndIsNamed() {
+  void longestOrderEndsBeforeTheFirstErrorAndIsShown() {
     Verdict.Broken broken = assertInstanceOf(Verdict.Broken.class, stale().verdict());
 
     assertEquals(
@@ -36,7 +36,7 @@ class HistoryPageTest {
   }
 
   @Test
-  void thePageJumpsToTheFirstErrorAndNumbersTheOrder() {
+  void pageJumpsToTheFirstErrorAndNumbersTheOrder() {
     String page = page(stale());
 
     assertTrue(page.contains("<a href=\"#first-error\">"));
@@ -47,7 +47,7 @@ class HistoryPageTest {
   }
 
   @Test
-  void thePageNeedsNothingButItself() {
+  void pageIsSelfContained() {
     String page = page(stale());
 
     assertFalse(page.contains("http"));
@@ -56,7 +56,7 @@ class HistoryPageTest {
   }
 
   @Test
-  void aHistoryThatHoldsIsDrawnWithoutAnError() {
+  void linearizableHistoryIsDrawnWithoutAnError() {
     String page = page(new Histories().write(1, 0, 10, "a").read(2, 20, 30, "a"));
 
     assertTrue(page.contains("The history is linearizable."));
@@ -65,7 +65,7 @@ class HistoryPageTest {
   }
 
   @Test
-  void whatNobodyAnsweredGoesOnToTheEdge() {
+  void operationWithoutAResultExtendsToTheEdge() {
     String page =
         page(new Histories().lost(1, 0, new Register.Write<>("<b>")).read(2, 20, 30, "-"));
 
@@ -75,7 +75,7 @@ class HistoryPageTest {
   }
 
   @Test
-  void aFailedOperationIsDrawnThoughNoOrderNeedsIt() {
+  void failedOperationIsDrawnThoughNoOrderNeedsIt() {
     List<Operation<Call<String>, Answer<String>>> history = stale().operations();
     var page = new HistoryPage("a title").addFailed(9, "x", "put: nobody was there", 5, 15);
     history.forEach(page::add);
@@ -86,7 +86,7 @@ class HistoryPageTest {
   }
 
   @Test
-  void ofALongHistoryAWindowAroundTheErrorIsDrawn() {
+  void longHistoryIsDrawnAsAWindowAroundTheError() {
     var history = new Histories();
     for (int i = 0; i < 2_000; i++) {
       history.write(1, 10L * i, 10L * i + 5, "v" + i);

@@ -19,7 +19,7 @@ import net.jqwik.api.Property;
 /** The search against the enumeration of all orders. */
 class LinearizabilityProperties {
   @Property(tries = 5_000, seed = "20260101")
-  void theSearchAgreesWithTheEnumerationOfAllOrders(@ForAll long seed) {
+  void searchAgreesWithTheEnumerationOfAllOrders(@ForAll long seed) {
     var history = anyHistory(new SplittableRandom(seed));
 
     boolean some = someOrderExplains(Histories.REGISTER.initial(), new ArrayList<>(history));
@@ -39,7 +39,7 @@ class LinearizabilityProperties {
           random.nextInt(5) == 0
               ? Operation.unanswered(i, "x", call, from)
               : Operation.answered(
-                  i, "x", call, anyAnswer(call, random), from, from + random.nextInt(12)));
+                  i, "x", call, anyResult(call, random), from, from + random.nextInt(12)));
     }
     return history;
   }
@@ -52,7 +52,7 @@ class LinearizabilityProperties {
     };
   }
 
-  private static Answer<String> anyAnswer(Call<String> call, SplittableRandom random) {
+  private static Answer<String> anyResult(Call<String> call, SplittableRandom random) {
     return switch (call) {
       case Read<String> read -> new Holds<>(anyValue(random));
       case Write<String> write -> new Written<>();
@@ -71,11 +71,11 @@ class LinearizabilityProperties {
     if (left.stream().allMatch(operation -> operation.answer().isEmpty())) {
       return true;
     }
-    long firstAnswer = left.stream().mapToLong(Operation::answeredNanos).min().orElseThrow();
+    long firstReturn = left.stream().mapToLong(Operation::answeredNanos).min().orElseThrow();
     for (var operation : left) {
       var step = Histories.REGISTER.apply(state, operation.call());
       boolean possible =
-          operation.calledNanos() <= firstAnswer
+          operation.calledNanos() <= firstReturn
               && operation.answer().map(step.answer()::equals).orElse(true);
       List<Operation<Call<String>, Answer<String>>> rest = new ArrayList<>(left);
       rest.remove(operation);

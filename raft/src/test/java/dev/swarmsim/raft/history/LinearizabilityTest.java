@@ -19,36 +19,36 @@ import org.junit.jupiter.api.Test;
 
 class LinearizabilityTest {
   @Test
-  void anEmptyHistoryIsLinearizable() {
+  void emptyHistoryIsLinearizable() {
     assertTrue(new Histories().verdict().holds());
   }
 
   @Test
-  void aReadDuringAWriteMaySeeEither() {
+  void readDuringAWriteMaySeeEitherValue() {
     assertTrue(new Histories().write(1, 0, 10, "a").read(2, 1, 9, "-").verdict().holds());
     assertTrue(new Histories().write(1, 0, 10, "a").read(2, 1, 9, "a").verdict().holds());
   }
 
   @Test
-  void onceSomebodySawAWriteEverybodyDoes() {
+  void writeSeenByOneClientIsSeenByAll() {
     var history = new Histories().write(1, 0, 100, "a").read(2, 10, 20, "a").read(3, 30, 40, "-");
 
     assertBroken(history);
   }
 
   @Test
-  void aStaleReadIsFound() {
+  void staleReadIsFound() {
     assertBroken(new Histories().write(1, 0, 1, "a").write(1, 2, 3, "b").read(2, 4, 5, "a"));
   }
 
   @Test
-  void aLostUpdateIsFound() {
+  void lostUpdateIsFound() {
     assertBroken(
         new Histories().write(1, 0, 1, "a").swap(1, 2, 6, "a", "b").swap(2, 3, 7, "a", "c"));
   }
 
   @Test
-  void aWriteThatIsAppliedTwiceIsFound() {
+  void writeThatIsAppliedTwiceIsFound() {
     assertBroken(
         new Histories()
             .write(1, 0, 1, "a")
@@ -58,12 +58,12 @@ class LinearizabilityTest {
   }
 
   @Test
-  void aReadOfAFailedSwapIsFound() {
+  void readOfAFailedSwapIsFound() {
     assertBroken(new Histories().swapFails(1, 0, 1, "z", "a").read(2, 2, 3, "a"));
   }
 
   @Test
-  void aSwapThatFailsThoughItMustNotIsFound() {
+  void swapThatWronglyFailsIsFound() {
     assertBroken(new Histories().write(1, 0, 1, "a").swapFails(2, 2, 3, "a", "b"));
   }
 
@@ -73,7 +73,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void aWriteWithoutAnAnswerMayHappenLateOrNever() {
+  void writeWithoutAResultMayHappenLateOrNever() {
     var write = new Write<>("a");
 
     assertTrue(new Histories().lost(1, 0, write).read(2, 5, 6, "-").verdict().holds());
@@ -82,7 +82,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void aWriteWithoutAnAnswerHappensOnceAndNotBeforeItsCall() {
+  void writeWithoutAResultHappensOnceAndNotBeforeItsCall() {
     var write = new Write<>("a");
 
     assertBroken(
@@ -96,7 +96,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void keysAreJudgedApart() {
+  void keysAreCheckedIndependently() {
     List<Operation<Call<String>, Answer<String>>> history =
         List.of(
             Operation.answered(1, "y", new Write<>("a"), new Written<>(), 0, 1),
@@ -106,7 +106,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void theReportShowsThePlaceThatNothingExplains() {
+  void reportShowsTheFirstUnexplainedOperation() {
     var verdict =
         new Histories()
             .write(1, 0, 1, "a")
@@ -129,7 +129,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void tooLittleBudgetIsSaidAndNotGuessed() {
+  void exhaustedBudgetIsReportedAsUndecided() {
     var history = new Histories();
     for (int client = 0; client < 12; client++) {
       history.write(client, 0, 100, "v" + client);
@@ -143,7 +143,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void aHundredThousandOperationsOfOneKeyTakeSeconds() {
+  void hundredThousandOperationsOfOneKeyTakeSeconds() {
     var history = simulated(100_000, 8, 5, new SplittableRandom(1));
 
     var verdict = Linearizability.check(Histories.REGISTER, history);
@@ -153,7 +153,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void oneWrongAnswerAmongManyIsFound() {
+  void oneWrongResultAmongManyIsFound() {
     var history = new ArrayList<>(simulated(20_000, 8, 0, new SplittableRandom(2)));
     long end = history.stream().mapToLong(Operation::calledNanos).max().orElseThrow() + 1_000;
     history.add(
@@ -163,7 +163,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void anAnswerBeforeItsCallIsRefused() {
+  void resultBeforeItsCallIsRejected() {
     assertThrows(
         IllegalArgumentException.class,
         () -> Operation.answered(1, "x", new Read<String>(), "a", 5, 4));

@@ -11,7 +11,7 @@ class RecorderTest {
       new Recorder<>(new AtomicLong()::getAndIncrement);
 
   @Test
-  void whatHasNoAnswerIsUnknown() {
+  void operationWithoutAResultIsUnknown() {
     var first = recorder.calls(1, "x", "get");
     recorder.calls(2, "x", "put");
 
@@ -25,7 +25,7 @@ class RecorderTest {
   }
 
   @Test
-  void whatCertainlyHadNoEffectIsStruckOut() {
+  void operationWithoutAnyEffectIsRemoved() {
     recorder.calls(1, "x", "put").hadNoEffect();
 
     assertEquals(List.of(), recorder.history());

@@ -31,7 +31,7 @@ class LibraryPageTest {
 
   @Test
   @Timeout(60)
-  void theMembersOfTheExampleHandOutNumbers() throws Exception {
+  void exampleMembersReturnIncreasingNumbers() throws Exception {
     String example = examples().getFirst().replace("/var/lib/tickets", directory.toString());
     for (int id = 1; id <= 3; id++) {
       example = example.replace("10.0.0.%d:7101".formatted(id), LoopbackPorts.freeAddress());
@@ -44,17 +44,17 @@ class LibraryPageTest {
       for (int id = 1; id <= 3; id++) {
         members.add((RaftServer) start.invoke(null, id));
       }
-      ByteString answer =
+      ByteString result =
           awaitLeader(members).propose(ByteString.copyFromUtf8("Ada")).get(20, TimeUnit.SECONDS);
 
-      assertEquals("Ada has number 1", answer.toStringUtf8());
+      assertEquals("Ada has number 1", result.toStringUtf8());
     } finally {
       members.forEach(RaftServer::close);
     }
   }
 
   @Test
-  void theExampleWithCertificatesCompiles() throws Exception {
+  void exampleWithCertificatesCompiles() throws Exception {
     compile(
         "Secured",
         """

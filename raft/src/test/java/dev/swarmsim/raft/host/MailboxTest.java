@@ -23,14 +23,14 @@ class MailboxTest {
     calls.add(delivery);
   }
 
-  private void post(String... letters) {
-    for (String letter : letters) {
-      mailbox.post(letter);
+  private void post(String... messages) {
+    for (String message : messages) {
+      mailbox.post(message);
     }
   }
 
   @Test
-  void theReaderIsCalledOnceForAllThatCameMeanwhile() {
+  void consumerIsCalledOnceForAllQueuedMessages() {
     post("a", "b", "c");
 
     assertEquals(1, calls.size());
@@ -39,7 +39,7 @@ class MailboxTest {
   }
 
   @Test
-  void whatIsTooMuchForOneDeliveryComesBeforeWhatWasPostedLater() {
+  void overflowOfOneDeliveryPrecedesLaterMessages() {
     post("a", "b", "c", "d");
     calls.remove().run();
     post("e", "f", "g");
@@ -52,7 +52,7 @@ class MailboxTest {
   }
 
   @Test
-  void lettersToAReaderThatIsGoneAreReturned() {
+  void messagesForAStoppedConsumerAreRejected() {
     gone = true;
 
     post("a", "b");
@@ -61,7 +61,7 @@ class MailboxTest {
   }
 
   @Test
-  void aReaderThatGoesWithLettersInItsHandsReturnsThem() {
+  void stoppingConsumerRejectsItsPendingMessages() {
     post("a", "b", "c", "d", "e");
     gone = true;
 

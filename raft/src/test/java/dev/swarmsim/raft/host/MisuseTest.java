@@ -26,7 +26,7 @@ class MisuseTest {
   @TempDir private Path directory;
 
   @Test
-  void whatIsNullIsRefusedWhereItIsSaidAndTheMemberGoesOn() throws Exception {
+  void nullArgumentIsRejectedAndTheMemberKeepsRunning() throws Exception {
     try (var group = LocalGroup.start(1, Optional.empty(), ListMachine::new)) {
       RaftServer member = group.awaitLeader(20, TimeUnit.SECONDS);
 
@@ -40,7 +40,7 @@ class MisuseTest {
   }
 
   @Test
-  void anAddressThatIsNoneIsSaidAndTheFilesAreLetGo() throws Exception {
+  void invalidAddressIsReportedAndTheFilesAreReleased() throws Exception {
     var nowhere = assertThrows(IllegalArgumentException.class, () -> start("nowhere").close());
 
     assertTrue(nowhere.getMessage().contains("nowhere"), nowhere.getMessage());
@@ -48,22 +48,21 @@ class MisuseTest {
   }
 
   @Test
-  void aDirectoryThatIsAFileIsSaid() throws Exception {
+  void fileInPlaceOfADirectoryIsReported() throws Exception {
     directory = Files.createFile(directory.resolve("file"));
 
-    var refused =
-        assertThrows(DiskException.class, () -> start(LoopbackPorts.freeAddress()).close());
+    var error = assertThrows(DiskException.class, () -> start(LoopbackPorts.freeAddress()).close());
 
-    assertTrue(refused.getMessage().contains("file"), refused.getMessage());
+    assertTrue(error.getMessage().contains("file"), error.getMessage());
   }
 
   @Test
-  void theStorageOfAnotherMemberIsRefused() throws Exception {
+  void storageOfAnotherMemberIsRejected() throws Exception {
     start(LoopbackPorts.freeAddress()).close();
     var other = new Member(new MemberId(2), LoopbackPorts.freeAddress(), "");
     var settings = RaftSettings.joiner(other, "misuse", new Storage.Files(directory));
 
-    var refused =
+    var error =
         assertThrows(
             IllegalArgumentException.class,
             () -> RaftServer.start(settings, new ListMachine()).close());
@@ -72,27 +71,27 @@ class MisuseTest {
         "owner/name: the storage belongs to member 1 of cluster \"misuse\", not to member 2 of"
             + " cluster \"misuse\"; use this member's own directory, or delete the file if"
             + " the directory is correct and the file is damaged",
-        refused.getMessage());
+        error.getMessage());
     start(LoopbackPorts.freeAddress()).close();
   }
 
   @Test
-  void messagesLongerThanAFrameAreRefusedHoweverLong() {
+  void messagesLongerThanAFrameAreRejectedAtAnyLength() {
     var self = new Member(ONE, "10.0.0.1:7101", "");
     var settings = RaftSettings.joiner(self, "misuse", new Storage.Memory());
     for (int bytes : new int[] {4 << 20, Integer.MAX_VALUE}) {
       var config = settings.raft().but().maxMessageBytes(bytes).build();
 
-      var refused = assertThrows(IllegalArgumentException.class, () -> settings.withRaft(config));
+      var error = assertThrows(IllegalArgumentException.class, () -> settings.withRaft(config));
 
       assertEquals(
           "maxFrameBytes (4194304) must be 65536 more than the largest message (" + bytes + ")",
-          refused.getMessage());
+          error.getMessage());
     }
   }
 
   @Test
-  void aMemberMayBeClosedTwice() throws Exception {
+  void memberMayBeClosedTwice() throws Exception {
     RaftServer member = start(LoopbackPorts.freeAddress());
 
     member.close();
@@ -102,17 +101,16 @@ class MisuseTest {
   }
 
   @Test
-  void aMemberThatIsNamedTwiceIsRefused() {
+  void memberThatIsNamedTwiceIsRejected() {
     var twice =
         List.of(
             new Member(ONE, "10.0.0.1:7101", ""),
             new Member(new MemberId(2), "10.0.0.2:7101", ""),
             new Member(ONE, "10.0.0.3:7101", ""));
 
-    var refused = assertThrows(IllegalArgumentException.class, () -> Configuration.of(twice));
+    var error = assertThrows(IllegalArgumentException.class, () -> Configuration.of(twice));
 
-    assertEquals(
-        "member 1 is named twice, at 10.0.0.1:7101 and 10.0.0.3:7101", refused.getMessage());
+    assertEquals("member 1 is named twice, at 10.0.0.1:7101 and 10.0.0.3:7101", error.getMessage());
   }
 
   private RaftServer start(String address) {

@@ -18,17 +18,17 @@ import org.junit.jupiter.api.Test;
 
 class PendingClientRequestsTest {
   @Test
-  void theOutcomeOfAChangeThatIsUnderWayWhenTheOfficeIsLostIsUnknown() {
+  void pendingChangeHasAnUnknownOutcomeAfterLeadershipLoss() {
     var requests = new PendingClientRequests(input -> {}, Optional::empty);
-    var answer = new CompletableFuture<ByteString>();
+    var response = new CompletableFuture<ByteString>();
     requests.take(
         List.of(
             new Request.Place(
-                number -> new Input.Change(number, new MembershipChange.LeaveJoint()), answer)));
+                number -> new Input.Change(number, new MembershipChange.LeaveJoint()), response)));
 
     requests.leadershipLost(7);
 
-    assertInstanceOf(RaftException.OutcomeUnknown.class, answer.exceptionNow());
+    assertInstanceOf(RaftException.OutcomeUnknown.class, response.exceptionNow());
   }
 
   @Test

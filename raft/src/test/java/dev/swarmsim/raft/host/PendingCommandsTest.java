@@ -13,29 +13,29 @@ import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
 
 class PendingCommandsTest {
-  private static final ByteString ANSWER = ByteString.copyFromUtf8("answer");
+  private static final ByteString RESULT = ByteString.copyFromUtf8("answer");
 
   private final PendingCommands pending = new PendingCommands(Optional::empty);
   private final CompletableFuture<ByteString> fourth = accepted(4);
   private final CompletableFuture<ByteString> fifth = accepted(5);
 
   @Test
-  void anEntryAnswersTheCommandOfItsIndexAndTerm() throws Exception {
-    pending.applied(new Entry(4, 2, new Entry.Noop()), ANSWER);
+  void entryCompletesTheCommandOfItsIndexAndTerm() throws Exception {
+    pending.applied(new Entry(4, 2, new Entry.Noop()), RESULT);
 
-    assertEquals(ANSWER, fourth.get());
+    assertEquals(RESULT, fourth.get());
     assertFalse(fifth.isDone());
   }
 
   @Test
-  void anotherLeadersEntryAnswersNobody() {
-    pending.applied(new Entry(4, 3, new Entry.Noop()), ANSWER);
+  void entryOfAnotherLeaderCompletesNoCommand() {
+    pending.applied(new Entry(4, 3, new Entry.Noop()), RESULT);
 
     assertInstanceOf(RaftException.NotLeader.class, cause(fourth));
   }
 
   @Test
-  void whatASnapshotCoversIsUnknownAtOnce() {
+  void commandsCoveredByASnapshotBecomeUnknown() {
     pending.coveredThrough(4);
 
     assertInstanceOf(RaftException.OutcomeUnknown.class, cause(fourth));
@@ -43,7 +43,7 @@ class PendingCommandsTest {
   }
 
   @Test
-  void whatIsNotCommittedFailsWithTheOffice() {
+  void uncommittedCommandsFailOnLeadershipLoss() {
     pending.failAfter(4, new RaftException.OutcomeUnknown("the office is lost", null));
 
     assertFalse(fourth.isDone());
@@ -51,9 +51,9 @@ class PendingCommandsTest {
   }
 
   private CompletableFuture<ByteString> accepted(long index) {
-    var answer = new CompletableFuture<ByteString>();
-    pending.accepted(index, 2, answer);
-    return answer;
+    var result = new CompletableFuture<ByteString>();
+    pending.accepted(index, 2, result);
+    return result;
   }
 
   private static Throwable cause(CompletableFuture<?> future) {

@@ -96,8 +96,8 @@ public final class RaftBenchmark {
   private static Result measure(Target target, int depth, long nanos) throws InterruptedException {
     var histogram = new Histogram(TimeUnit.MINUTES.toNanos(1), 3);
     var permits = new Semaphore(depth);
-    long begun = System.nanoTime();
-    long end = begun + nanos;
+    long startNanos = System.nanoTime();
+    long end = startNanos + nanos;
     long sent = 0;
     while (System.nanoTime() < end) {
       permits.acquire();
@@ -111,7 +111,7 @@ public final class RaftBenchmark {
       sent++;
     }
     permits.acquire(depth);
-    double elapsedSeconds = (System.nanoTime() - begun) / 1e9;
+    double elapsedSeconds = (System.nanoTime() - startNanos) / 1e9;
     return new Result(
         sent / elapsedSeconds,
         histogram.getValueAtPercentile(50) / 1e3,
@@ -143,7 +143,7 @@ public final class RaftBenchmark {
           leader
               .propose(command)
               .whenComplete(
-                  (answer, failure) -> {
+                  (response, failure) -> {
                     if (failure != null) {
                       throw new IllegalStateException("a command was not committed", failure);
                     }

@@ -39,7 +39,7 @@ class RaftServerTest {
   }
 
   @Test
-  void aCommandIsAnsweredWhenItIsApplied() throws Exception {
+  void commandCompletesWhenItIsApplied() throws Exception {
     group.found(3, id -> new Storage.Memory());
 
     assertEquals("1", group.propose("a"));
@@ -48,20 +48,20 @@ class RaftServerTest {
   }
 
   @Test
-  void whoDoesNotLeadNamesTheLeader() throws Exception {
+  void followerNamesTheLeader() throws Exception {
     group.found(3, id -> new Storage.Memory());
     RaftServer leader = group.awaitLeader();
     RaftServer follower = group.anyBut(leader);
     group.await("the follower knows its leader", () -> follower.status().leader().isPresent());
 
-    var refusal = cause(follower.propose(bytes("a")));
+    var error = cause(follower.propose(bytes("a")));
 
-    var notLeader = assertInstanceOf(RaftException.NotLeader.class, refusal);
+    var notLeader = assertInstanceOf(RaftException.NotLeader.class, error);
     assertEquals(leader.status().id(), notLeader.leader().orElseThrow().id());
   }
 
   @Test
-  void withTheLeaderGoneAnotherServes() throws Exception {
+  void anotherMemberServesAfterTheLeaderStops() throws Exception {
     group.found(3, id -> new Storage.Memory());
     group.propose("a");
 
@@ -71,7 +71,7 @@ class RaftServerTest {
   }
 
   @Test
-  void everybodyReadsWhatWasAnsweredBefore() throws Exception {
+  void everyMemberReadsAcknowledgedWrites() throws Exception {
     group.found(3, id -> new Storage.Memory());
     group.propose("a");
     RaftServer follower = group.anyBut(group.awaitLeader());
@@ -83,7 +83,7 @@ class RaftServerTest {
   }
 
   @Test
-  void whatWasAnsweredIsThereAfterARestart() throws Exception {
+  void acknowledgedWritesSurviveARestart() throws Exception {
     group.found(3, id -> new Storage.Files(directory.resolve("member-" + id)));
     group.propose("a");
     group.propose("b");
@@ -96,7 +96,7 @@ class RaftServerTest {
   }
 
   @Test
-  void aMemberThatJoinsGetsASnapshot() throws Exception {
+  void memberThatJoinsGetsASnapshot() throws Exception {
     group.found(1, id -> new Storage.Files(directory.resolve("member-" + id)), 10);
     for (int i = 0; i < 25; i++) {
       group.propose("c" + i);
@@ -110,20 +110,20 @@ class RaftServerTest {
   }
 
   @Test
-  void theOfficeIsHandedOver() throws Exception {
+  void leadershipIsTransferred() throws Exception {
     group.found(3, id -> new Storage.Memory());
     RaftServer leader = group.awaitLeader();
-    MemberId heir = group.anyBut(leader).status().id();
+    MemberId target = group.anyBut(leader).status().id();
 
-    leader.transferLeadership(heir).get();
+    leader.transferLeadership(target).get();
 
     group.await(
         "the heir leads",
-        () -> group.leader().map(one -> one.status().id()).equals(Optional.of(heir)));
+        () -> group.leader().map(one -> one.status().id()).equals(Optional.of(target)));
   }
 
   @Test
-  void whatIsNotAnsweredAtTheEndFails() throws Exception {
+  void pendingRequestsFailOnClose() throws Exception {
     group.found(3, id -> new Storage.Memory());
     RaftServer leader = group.awaitLeader();
     group.members().stream().filter(one -> !one.equals(leader)).toList().forEach(RaftServer::close);
@@ -136,12 +136,12 @@ class RaftServerTest {
   }
 
   @Test
-  void aSickDiskStopsTheMemberForGood() throws Exception {
+  void failingDiskStopsTheMemberPermanently() throws Exception {
     var disk = new MemoryDisk();
     group.found(1, id -> new Storage.OnDisk(disk));
     group.propose("a");
 
-    disk.fallIll();
+    disk.startFailing();
     var proposal = cause(group.awaitLeader().propose(bytes("b")));
 
     assertInstanceOf(RaftException.OutcomeUnknown.class, proposal);
@@ -151,7 +151,7 @@ class RaftServerTest {
   }
 
   @Test
-  void aMemberThatLostItsLogStopsAndSaysWhatToDoWhileTheOthersGoOn() throws Exception {
+  void memberThatLostItsLogStopsWithAdviceWhileTheGroupContinues() throws Exception {
     group.found(3, id -> new Storage.Memory());
     group.propose("a");
     group.awaitApplied(List.of("a"));
@@ -168,7 +168,7 @@ class RaftServerTest {
   }
 
   @Test
-  void anApplicationThatThrowsStopsTheMember() throws Exception {
+  void applicationThatThrowsStopsTheMember() throws Exception {
     group.found(1, id -> new Storage.Memory());
 
     var proposal = cause(group.awaitLeader().propose(bytes("explode")));
@@ -180,32 +180,32 @@ class RaftServerTest {
   }
 
   @Test
-  void whatIsTooLargeIsRefused() throws Exception {
+  void oversizedCommandIsRejected() throws Exception {
     group.found(1, id -> new Storage.Memory());
 
-    var refusal = cause(group.awaitLeader().propose(ByteString.copyFrom(new byte[2 << 20])));
+    var error = cause(group.awaitLeader().propose(ByteString.copyFrom(new byte[2 << 20])));
 
     assertEquals(
-        Effect.Refusal.TOO_LARGE, assertInstanceOf(RaftException.Refused.class, refusal).reason());
+        Effect.Refusal.TOO_LARGE, assertInstanceOf(RaftException.Refused.class, error).reason());
   }
 
   @Test
-  void manyAtOnceKeepTheirOrder() throws Exception {
+  void concurrentCommandsKeepTheirOrder() throws Exception {
     group.found(3, id -> new Storage.Files(directory.resolve("member-" + id)));
     RaftServer leader = group.awaitLeader();
-    List<CompletableFuture<ByteString>> answers = new ArrayList<>();
+    List<CompletableFuture<ByteString>> results = new ArrayList<>();
 
     for (int i = 1; i <= 2000; i++) {
-      answers.add(leader.propose(bytes("c" + i)));
+      results.add(leader.propose(bytes("c" + i)));
     }
 
     for (int i = 1; i <= 2000; i++) {
-      assertEquals(Integer.toString(i), answers.get(i - 1).get().toStringUtf8());
+      assertEquals(Integer.toString(i), results.get(i - 1).get().toStringUtf8());
     }
   }
 
   @Test
-  void whoCannotListenLeavesNothingBehind() throws Exception {
+  void failedBindReleasesAllResources() throws Exception {
     Configuration founders = group.found(1, id -> new Storage.Memory());
     var files = new Storage.Files(directory);
     var again =
@@ -218,7 +218,7 @@ class RaftServerTest {
   }
 
   @Test
-  void whoHasClosedAnswersThatHeHas() throws Exception {
+  void closedMemberRejectsRequests() throws Exception {
     Configuration founders = group.found(1, id -> new Storage.Memory());
     group.stopAll();
     var alone =
@@ -238,7 +238,7 @@ class RaftServerTest {
   }
 
   @Test
-  void aLeaderThatIsClosedNoLongerSaysThatItLeads() throws Exception {
+  void closedLeaderNoLongerReportsLeadership() throws Exception {
     group.found(3, id -> new Storage.Memory());
     RaftServer leader = group.awaitLeader();
 
@@ -250,7 +250,7 @@ class RaftServerTest {
   }
 
   @Test
-  void aLeaderThatRemovesItselfIsToldThatItIsDone() throws Exception {
+  void removalOfTheLeaderByItselfCompletes() throws Exception {
     group.found(3, id -> new Storage.Memory());
     group.propose("a");
 
@@ -259,7 +259,7 @@ class RaftServerTest {
   }
 
   @Test
-  void whatComesBehindACommandThatStopsTheMemberIsAnsweredToo() throws Exception {
+  void requestsQueuedBehindAFatalCommandComplete() throws Exception {
     group.found(1, id -> new Storage.Memory());
     RaftServer member = group.awaitLeader();
 
@@ -273,7 +273,7 @@ class RaftServerTest {
   }
 
   @Test
-  void aQueryThatThrowsHarmsOnlyWhoAsked() throws Exception {
+  void throwingQueryFailsOnlyItsCaller() throws Exception {
     group.found(1, id -> new Storage.Memory());
     RaftServer member = group.awaitLeader();
 

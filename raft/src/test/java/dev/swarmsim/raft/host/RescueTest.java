@@ -21,19 +21,19 @@ import org.junit.jupiter.api.io.TempDir;
 /** A survivor of a lost quorum goes on alone. Over real sockets and files. */
 @Timeout(120)
 class RescueTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
-  void aSurvivorGoesOnAloneWithAllThatWasAcknowledged() throws Exception {
+  void rescuedSurvivorKeepsAllAcknowledgedWrites() throws Exception {
     Member self;
     Storage storage;
-    try (var group = LocalGroup.start(3, Optional.of(folder), ListMachine::new)) {
+    try (var group = LocalGroup.start(3, Optional.of(directory), ListMachine::new)) {
       RaftServer leader = group.awaitLeader(60, TimeUnit.SECONDS);
       for (String command : List.of("a", "b", "c")) {
         leader.propose(ByteString.copyFromUtf8(command)).get(60, TimeUnit.SECONDS);
       }
       self = leader.status().configuration().member(leader.status().id()).orElseThrow();
-      storage = new Storage.Files(folder.resolve("member-" + self.id()));
+      storage = new Storage.Files(directory.resolve("member-" + self.id()));
       var running = assertThrows(DiskException.class, () -> Rescue.alone(storage, self));
       assertTrue(running.getMessage().contains("member-" + self.id()), running.getMessage());
     }
@@ -57,13 +57,13 @@ class RescueTest {
   }
 
   @Test
-  void whereNothingIsThereIsNothingToGoOnFrom() {
+  void rescueOfAnEmptyDirectoryIsRejected() {
     var self = new Member(new MemberId(1), "127.0.0.1:1", "");
 
     var empty =
         assertThrows(
             IllegalArgumentException.class,
-            () -> Rescue.alone(new Storage.Files(folder.resolve("empty")), self));
+            () -> Rescue.alone(new Storage.Files(directory.resolve("empty")), self));
     var memory =
         assertThrows(
             IllegalArgumentException.class, () -> Rescue.alone(new Storage.Memory(), self));

@@ -22,7 +22,7 @@ import java.util.function.LongFunction;
 /** Members over TCP that a test starts, stops and waits for. */
 final class TestGroup implements AutoCloseable {
   static final String CLUSTER = "test";
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private final TcpWiring wiring = new TcpWiring();
   private final SortedMap<MemberId, RaftSettings> settings = new TreeMap<>();
@@ -41,12 +41,12 @@ final class TestGroup implements AutoCloseable {
     }
     Configuration founders = Configuration.of(members);
     for (Member member : members) {
-      RaftSettings founding =
+      RaftSettings initialMembers =
           RaftSettings.founder(member.id(), CLUSTER, founders, storage.apply(member.id().value()));
       start(
-          founding
+          initialMembers
               .withSnapshotEveryEntries(snapshotEvery)
-              .withRaft(founding.raft().but().entriesForSlowFollowers(0).build()));
+              .withRaft(initialMembers.raft().but().entriesForSlowFollowers(0).build()));
     }
     return founders;
   }
@@ -58,11 +58,11 @@ final class TestGroup implements AutoCloseable {
     return joining;
   }
 
-  private void start(RaftSettings wanted) {
+  private void start(RaftSettings requested) {
     var machine = new ListMachine();
-    settings.put(wanted.id(), wanted);
-    machines.put(wanted.id(), machine);
-    running.put(wanted.id(), RaftServer.start(wanted, machine, wiring.wiring()));
+    settings.put(requested.id(), requested);
+    machines.put(requested.id(), machine);
+    running.put(requested.id(), RaftServer.start(requested, machine, wiring.wiring()));
   }
 
   private static Member member(int id) {
@@ -131,17 +131,17 @@ final class TestGroup implements AutoCloseable {
   /**
    * Has the leader change the membership, and asks again as long as it says that it is too early.
    *
-   * @param wanted what to ask of that leader
+   * @param requested what to ask of that leader
    */
-  void change(Function<RaftServer, MembershipChange> wanted) throws Exception {
+  void change(Function<RaftServer, MembershipChange> requested) throws Exception {
     while (true) {
       RaftServer leader = awaitLeader();
       try {
-        leader.change(wanted.apply(leader)).get(PATIENCE_NANOS, TimeUnit.NANOSECONDS);
+        leader.change(requested.apply(leader)).get(TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
         return;
       } catch (ExecutionException e) {
-        if (!(e.getCause() instanceof RaftException.Refused refused
-            && refused.reason() == Effect.Refusal.CHANGE_PENDING)) {
+        if (!(e.getCause() instanceof RaftException.Refused rejected
+            && rejected.reason() == Effect.Refusal.CHANGE_PENDING)) {
           throw e;
         }
         TimeUnit.MILLISECONDS.sleep(2);
@@ -158,7 +158,7 @@ final class TestGroup implements AutoCloseable {
   }
 
   void await(String what, BooleanSupplier condition) throws InterruptedException {
-    long end = System.nanoTime() + PATIENCE_NANOS;
+    long end = System.nanoTime() + TIMEOUT_NANOS;
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() > end) {
         throw new AssertionError("not within 30 s: " + what);

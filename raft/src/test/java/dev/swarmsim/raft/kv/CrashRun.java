@@ -115,13 +115,13 @@ final class CrashRun {
   }
 
   private List<Integer> victims(NodeProcesses nodes) {
-    int dice = random.nextInt(10);
-    if (dice == 0) {
+    int roll = random.nextInt(10);
+    if (roll == 0) {
       ofAll++;
       return List.of(0, 1, 2);
     }
     int chosen = random.nextInt(NodeProcesses.SIZE);
-    if (dice < 6) {
+    if (roll < 6) {
       var leader = nodes.leader();
       ofLeaders += leader.isPresent() ? 1 : 0;
       chosen = leader.orElse(chosen);

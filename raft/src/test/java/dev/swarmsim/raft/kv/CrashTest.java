@@ -29,8 +29,7 @@ class CrashTest {
 
   @ParameterizedTest
   @EnumSource
-  void whatClientsSawHappenedOnOneCopyAndNothingAcknowledgedIsLost(CrashRun.Fault fault)
-      throws Exception {
+  void historyIsLinearizableAndNoAcknowledgedWriteIsLost(CrashRun.Fault fault) throws Exception {
     assumeTrue(
         Files.isExecutable(Path.of("/bin/kill")) || Files.isExecutable(Path.of("/usr/bin/kill")),
         "there is no kill here: nodes cannot be killed or paused");

@@ -13,7 +13,7 @@ class KeyValueMachineTest {
   private final KeyValueMachine machine = new KeyValueMachine();
 
   @Test
-  void eachCommandDoesWhatItSays() {
+  void eachCommandHasItsEffect() {
     assertEquals("none", apply("delete a"));
     assertEquals("ok", apply("put a 1"));
     assertEquals("ok", apply("append a 2"));
@@ -28,16 +28,16 @@ class KeyValueMachineTest {
   }
 
   @Test
-  void aLineThatIsNoCommandIsAnsweredWithThoseThereAre() {
-    String answer = apply("pot a 1");
+  void unknownCommandListsTheValidCommands() {
+    String result = apply("pot a 1");
 
     assertTrue(
-        answer.startsWith("error \"pot\" with 2 arguments is not a command; valid commands: "),
-        answer);
+        result.startsWith("error \"pot\" with 2 arguments is not a command; valid commands: "),
+        result);
   }
 
   @Test
-  void aSnapshotHoldsWhateverCharactersThereAre() {
+  void snapshotPreservesAllCharacters() {
     String odd = "\u2003a b%\n\t\u00fc \ud83d\ude00\u2003";
     apply(new KeyValueCommand.Put(odd, odd).line());
     apply(new KeyValueCommand.Put("empty", "").line());
@@ -51,7 +51,7 @@ class KeyValueMachineTest {
   }
 
   @Test
-  void commandsAreLinesAndLinesAreCommands() {
+  void commandsRoundTripThroughLines() {
     for (KeyValueCommand command :
         List.of(
             new KeyValueCommand.Put("k", "two words"),
@@ -64,7 +64,7 @@ class KeyValueMachineTest {
   }
 
   @Test
-  void aPerCentSignThatStandsForNothingIsRefused() {
+  void invalidPercentEscapeIsRejected() {
     for (String line : List.of("put a 5%", "put a %2", "put a %zz")) {
       assertThrows(IllegalArgumentException.class, () -> KeyValueCommand.parse(line), line);
     }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 /** Nodes in this process, over real sockets. */
 @Timeout(60)
 class KeyValueNodeTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private final SortedMap<String, KeyValueNode> nodes = new TreeMap<>();
   private KeyValueClient client;
 
@@ -41,7 +41,7 @@ class KeyValueNodeTest {
       var settings = RaftSettings.founder(member.id(), "kv", members, new Storage.Memory());
       nodes.put(member.name(), KeyValueNode.start(settings, member.name()));
     }
-    client = new KeyValueClient(List.copyOf(nodes.keySet()), PATIENCE);
+    client = new KeyValueClient(List.copyOf(nodes.keySet()), TIMEOUT);
   }
 
   @AfterEach
@@ -51,7 +51,7 @@ class KeyValueNodeTest {
   }
 
   @Test
-  void aClientReadsWhatItWrote() {
+  void clientReadsWhatItWrote() {
     client.put("colour", "dark red");
     client.append("colour", "!");
 
@@ -64,7 +64,7 @@ class KeyValueNodeTest {
   }
 
   @Test
-  void aClientFindsTheNextLeader() {
+  void clientFindsTheNextLeader() {
     client.put("a", "1");
 
     nodes.remove(leader()).close();
@@ -74,7 +74,7 @@ class KeyValueNodeTest {
   }
 
   @Test
-  void aRepeatedLineIsAppliedOnce() throws IOException {
+  void repeatedLineIsAppliedOnce() throws IOException {
     client.put("a", "");
     try (var line = LineConnection.open(leader(), 5000)) {
       String session = line.request("open", 5000).replace("session ", "");
@@ -87,7 +87,7 @@ class KeyValueNodeTest {
   }
 
   @Test
-  void aFollowerAnswersReadsAndSaysWhereWritesGo() throws IOException {
+  void followerServesReadsAndRedirectsWrites() throws IOException {
     client.put("a", "1");
     String leader = leader();
     String follower =
@@ -99,7 +99,7 @@ class KeyValueNodeTest {
   }
 
   @Test
-  void whatIsNotUnderstoodIsAnsweredInWords() throws IOException {
+  void invalidRequestGetsAnErrorMessage() throws IOException {
     try (var line = LineConnection.open(nodes.firstKey(), 5000)) {
       assertTrue(line.request("fetch a", 5000).startsWith("error \"fetch\" with 1 arguments"));
       assertTrue(line.request("in 1 2", 5000).startsWith("error usage: in SESSION"));
@@ -110,16 +110,16 @@ class KeyValueNodeTest {
   }
 
   @Test
-  void aLineThatIsTooLongIsAnsweredInWords() throws IOException {
+  void overlongLineGetsAnErrorMessage() throws IOException {
     try (var line = LineConnection.open(nodes.firstKey(), 5000)) {
-      String answer = line.request("put a " + "x".repeat(2 << 20), 5000);
+      String result = line.request("put a " + "x".repeat(2 << 20), 5000);
 
-      assertEquals("error a line is longer than 1048576 bytes", answer);
+      assertEquals("error a line is longer than 1048576 bytes", result);
     }
   }
 
   @Test
-  void aLostMemberIsReplacedByOneOfAnotherId() {
+  void lostMemberIsReplacedUnderAnotherId() {
     client.put("a", "1");
     String lost = nodes.keySet().stream().filter(node -> !node.equals(leader())).findAny().get();
     MemberId lostId = nodes.get(lost).status().id();
@@ -132,7 +132,7 @@ class KeyValueNodeTest {
     client.removeMember(lostId.toString());
     client.addMember(text);
 
-    try (var other = new KeyValueClient(List.of(newcomer.name()), PATIENCE)) {
+    try (var other = new KeyValueClient(List.of(newcomer.name()), TIMEOUT)) {
       assertEquals(Optional.of("1"), other.get("a"));
     }
     var again =
@@ -141,7 +141,7 @@ class KeyValueNodeTest {
   }
 
   @Test
-  void aClientWithoutAQuorumGetsNoReadAnswered() {
+  void readFailsWithoutAQuorum() {
     client.put("a", "1");
     String leader = leader();
     for (String node : List.copyOf(nodes.keySet())) {
@@ -155,16 +155,16 @@ class KeyValueNodeTest {
   }
 
   @Test
-  void aClientAddressThatIsTakenIsRefusedInWords() {
+  void clientAddressInUseIsReported() {
     String taken = nodes.firstKey();
     var members = KeyValueMembers.parse(List.of("9=127.0.0.1:1/" + taken));
     var self = new Member(members.voters().getFirst().id(), LoopbackPorts.freeAddress(), taken);
     var settings = RaftSettings.joiner(self, "kv", new Storage.Memory());
 
-    var refusal =
+    var error =
         assertThrows(IllegalArgumentException.class, () -> KeyValueNode.start(settings, taken));
 
-    assertTrue(refusal.getMessage().startsWith("cannot listen for clients on " + taken));
+    assertTrue(error.getMessage().startsWith("cannot listen for clients on " + taken));
   }
 
   private String leader() {

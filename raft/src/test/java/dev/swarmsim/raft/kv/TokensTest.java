@@ -13,19 +13,19 @@ class TokensTest {
           new Tokens.Token("l", "c", true));
 
   @Test
-  void anUnansweredTokenMayBeThereOrNot() {
+  void unacknowledgedTokenMayBePresentOrAbsent() {
     assertEquals(List.of(), wrong("a;b;c;"));
     assertEquals(List.of(), wrong("a;c;"));
   }
 
   @Test
-  void aLostTokenIsFound() {
+  void lostTokenIsFound() {
     assertEquals(List.of("l: c is not in its place"), wrong("a;b;"));
     assertEquals(List.of("l: a is not in its place", "l: c is not in its place"), wrong(""));
   }
 
   @Test
-  void aTokenThatIsThereTwiceIsFound() {
+  void duplicateTokenIsFound() {
     assertEquals(List.of("l: c does not belong there"), wrong("a;c;c;"));
     assertEquals(List.of("l: b does not belong there"), wrong("a;c;b;"));
   }

@@ -23,8 +23,8 @@ final class Workload {
   private static final int CLIENTS = 6;
   private static final int KEYS = 4;
   private static final int TOKENS_A_LIST = 100;
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
-  private static final Duration READER_PATIENCE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
 
   private final Recorder<Register.Call<Optional<String>>, Register.Answer<Optional<String>>>
       recorder = new Recorder<>(System::nanoTime);
@@ -62,8 +62,8 @@ final class Workload {
   private void run(int number, List<String> nodes, Random random) {
     SortedMap<String, String> seen = new TreeMap<>();
     String read = nodes.get(number % nodes.size());
-    try (var client = new KeyValueClient(nodes, PATIENCE);
-        var reader = new KeyValueClient(List.of(read), READER_PATIENCE)) {
+    try (var client = new KeyValueClient(nodes, TIMEOUT);
+        var reader = new KeyValueClient(List.of(read), READ_TIMEOUT)) {
       for (int count = 0; !stopped; count++) {
         if (random.nextInt(4) == 0) {
           append(

@@ -12,7 +12,7 @@ import net.jqwik.api.constraints.Size;
 /** Each function against the enumeration of all sets of voters. */
 class QuorumsProperties {
   @Property(tries = 300, seed = "20260101")
-  void theCommittedIndexIsTheBestThatSomeQuorumHas(
+  void commitIndexIsTheHighestThatAQuorumHas(
       @ForAll QuorumRule rule, @ForAll @Size(min = 1, max = 7) long[] anyMatches) {
     long[] matches = indexes(anyMatches);
     long best = 0;
@@ -26,7 +26,7 @@ class QuorumsProperties {
   }
 
   @Property(tries = 300, seed = "20260101")
-  void aJointConfigurationCommitsWhatBothHalvesHave(
+  void jointConfigurationCommitsWhatBothHalvesHave(
       @ForAll @Size(min = 1, max = 5) long[] anyIncoming,
       @ForAll @Size(max = 5) long[] anyOutgoing) {
     long[] incoming = indexes(anyIncoming);
@@ -40,13 +40,13 @@ class QuorumsProperties {
   }
 
   @Property(tries = 300, seed = "20260101")
-  void anElectionIsDecidedWhenTheRestCannotChangeIt(
+  void electionIsDecidedWhenTheRestCannotChangeIt(
       @ForAll QuorumRule rule,
       @ForAll @IntRange(min = 1, max = 9) int voters,
       @ForAll @IntRange(min = 0, max = 9) int granted,
-      @ForAll @IntRange(min = 0, max = 9) int refused) {
+      @ForAll @IntRange(min = 0, max = 9) int rejected) {
     int yes = Math.min(granted, voters);
-    int no = Math.min(refused, voters - yes);
+    int no = Math.min(rejected, voters - yes);
     boolean won = yes >= rule.quorum(voters);
     boolean couldWin = voters - no >= rule.quorum(voters);
 
@@ -67,7 +67,7 @@ class QuorumsProperties {
   }
 
   @Property(seed = "20260101")
-  void twoHalvesOfAnEvenGroupDoNot(@ForAll @IntRange(min = 1, max = 9) int half) {
+  void twoHalvesOfAnEvenGroupShareNoVoter(@ForAll @IntRange(min = 1, max = 9) int half) {
     assertEquals(half, QuorumRule.HALF.quorum(2 * half));
     assertNotEquals(QuorumRule.HALF.quorum(2 * half), QuorumRule.MAJORITY.quorum(2 * half));
   }

@@ -26,7 +26,7 @@ class DamageProperties {
   private static final String OWNER = "owner/name";
 
   @Property(tries = 150, seed = "20261222")
-  void aChangedByteInAnyFileIsFound(@ForAll long seed) {
+  void changedByteInAnyFileIsFound(@ForAll long seed) {
     var random = new Random(seed);
     for (String name : recordings()) {
       Recording recording = Recording.of(name);
@@ -45,7 +45,7 @@ class DamageProperties {
   }
 
   @Property(tries = 150, seed = "20261223")
-  void aChangedByteInTheOwnersNameIsFound(@ForAll long seed) {
+  void changedByteInTheOwnersNameIsFound(@ForAll long seed) {
     var random = new Random(seed);
     Recording recording = Recording.of(Recording.MEMBERS.getFirst());
     MemoryDisk disk = recording.disk();

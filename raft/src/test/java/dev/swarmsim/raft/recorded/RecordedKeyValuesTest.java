@@ -47,7 +47,7 @@ class RecordedKeyValuesTest {
   @TempDir private Path directory;
 
   @Test
-  void everyAcknowledgedValueIsReadAtEveryMemberAndMoreAreWritten() throws Exception {
+  void allAcknowledgedValuesAreReadAndWritesContinue() throws Exception {
     for (String member : Recording.MEMBERS) {
       Recording.of(member).copyTo(directory.resolve(member));
     }

@@ -44,7 +44,7 @@ class RecordedLogTest {
   }
 
   @Test
-  void aSnapshotAndTheEntriesBehindItAreRead() throws IOException {
+  void snapshotAndTheEntriesBehindItAreRead() throws IOException {
     var group = Configuration.of(List.of(new Member(new MemberId(1), "one:2377", "n1")));
     var snapshot =
         new Snapshot(new LogPosition(4, 2), group, ByteString.copyFromUtf8("state at 4"));
@@ -58,7 +58,7 @@ class RecordedLogTest {
   }
 
   @Test
-  void aRecordThatWasCutOffIsDropped() throws IOException {
+  void truncatedRecordIsDropped() throws IOException {
     DurableState expected =
         new DurableState(
             state(1, 1, 1), Optional.empty(), List.of(command(1, 1), command(2, 1), command(3, 1)));

@@ -14,7 +14,7 @@ class SessionMachineTest {
   private long index;
 
   @Test
-  void aRepeatedCommandGetsTheAnswerOfTheFirstTime() {
+  void repeatedCommandGetsTheFirstResult() {
     long session = open();
 
     SessionAnswer first = apply(in(session, 1, 1, "a"));
@@ -25,7 +25,7 @@ class SessionMachineTest {
   }
 
   @Test
-  void whatTheClientNoLongerWaitsForIsNotAppliedLate() {
+  void abandonedCommandIsNotAppliedLate() {
     long session = open();
     apply(in(session, 2, 2, "b"));
 
@@ -34,7 +34,7 @@ class SessionMachineTest {
   }
 
   @Test
-  void aNewSessionTakesThePlaceOfTheOneLeastRecentlyUsed() {
+  void newSessionEvictsTheLeastRecentlyUsed() {
     long first = open();
     long second = open();
     apply(in(first, 1, 1, "a"));
@@ -47,7 +47,7 @@ class SessionMachineTest {
   }
 
   @Test
-  void aClientThatAcknowledgesNothingLosesItsOldestAnswersNotItsOnce() {
+  void evictedResultsAreStillNotAppliedTwice() {
     long session = open();
     for (int i = 1; i <= SessionMachine.MAX_CACHED_RESULTS + 1; i++) {
       apply(in(session, i, 1, "token " + i));
@@ -69,7 +69,7 @@ class SessionMachineTest {
   }
 
   @Test
-  void whatIsNoSessionCommandIsAnsweredAndStopsNobody() {
+  void invalidSessionCommandGetsAnErrorResult() {
     for (ByteString bytes :
         List.of(
             ByteString.EMPTY,
@@ -81,13 +81,13 @@ class SessionMachineTest {
   }
 
   @Test
-  void aSnapshotOfSomethingElseIsRefused() {
+  void foreignSnapshotIsRejected() {
     assertThrows(
         IllegalArgumentException.class, () -> machine.restore(ByteString.copyFromUtf8("nonsense")));
   }
 
   @Test
-  void numbersThatCannotBeAreRefusedBeforeTheyGetIntoTheLog() {
+  void invalidNumbersAreRejectedBeforeTheyReachTheLog() {
     assertThrows(IllegalArgumentException.class, () -> in(1, 0, 0, "a"));
     assertThrows(IllegalArgumentException.class, () -> in(1, 1, 2, "a"));
   }

@@ -12,8 +12,8 @@ import java.util.TreeSet;
 final class SessionModel {
   private final int maxSessions;
   private final List<Long> byLastUse = new ArrayList<>();
-  private final SortedMap<String, String> answers = new TreeMap<>();
-  private final SortedMap<Long, SortedSet<Long>> wanted = new TreeMap<>();
+  private final SortedMap<String, String> results = new TreeMap<>();
+  private final SortedMap<Long, SortedSet<Long>> requested = new TreeMap<>();
   private int applied;
 
   SessionModel(int maxSessions) {
@@ -27,7 +27,7 @@ final class SessionModel {
           byLastUse.removeFirst();
         }
         byLastUse.add(index);
-        wanted.put(index, new TreeSet<>());
+        requested.put(index, new TreeSet<>());
         yield new SessionAnswer.Opened(index);
       }
       case SessionCommand.Alone(var alone) -> done(application(alone));
@@ -40,12 +40,12 @@ final class SessionModel {
       return new SessionAnswer.Expired(in.session());
     }
     byLastUse.add(in.session());
-    wanted.get(in.session()).add(in.lowestUnanswered());
-    if (in.sequence() < wanted.get(in.session()).last()) {
+    requested.get(in.session()).add(in.lowestUnanswered());
+    if (in.sequence() < requested.get(in.session()).last()) {
       return new SessionAnswer.Settled(in.sequence());
     }
     return done(
-        answers.computeIfAbsent(
+        results.computeIfAbsent(
             in.session() + "/" + in.sequence(), first -> application(in.command())));
   }
 
@@ -54,7 +54,7 @@ final class SessionModel {
     return applied + ". " + command.toStringUtf8();
   }
 
-  private static SessionAnswer done(String answer) {
-    return new SessionAnswer.Done(ByteString.copyFromUtf8(answer));
+  private static SessionAnswer done(String result) {
+    return new SessionAnswer.Done(ByteString.copyFromUtf8(result));
   }
 }

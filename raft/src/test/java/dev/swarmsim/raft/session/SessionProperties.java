@@ -17,7 +17,7 @@ class SessionProperties {
 
   /** Some commands are on their way, come late, come again; members come back from snapshots. */
   @Property(tries = 300, shrinking = ShrinkingMode.OFF, seed = "20260101")
-  void whateverIsRepeatedAndReorderedEachCommandIsAppliedOnceAndAnsweredAlike(
+  void duplicatedAndReorderedCommandsApplyOnceWithEqualResults(
       @ForAll long seed, @ForAll @IntRange(min = 1, max = 6) int maxSessions) {
     var random = new Random(seed);
     var model = new SessionModel(maxSessions);
@@ -27,9 +27,9 @@ class SessionProperties {
 
     for (long index = 1; index <= ENTRIES; index++) {
       SessionCommand command = clients.next();
-      SessionAnswer answer = SessionAnswer.decode(machine.apply(index, command.encode()));
-      assertEquals(model.apply(index, command), answer, "entry " + index + ": " + command);
-      clients.heard(answer);
+      SessionAnswer result = SessionAnswer.decode(machine.apply(index, command.encode()));
+      assertEquals(model.apply(index, command), result, "entry " + index + ": " + command);
+      clients.onResult(result);
       if (random.nextInt(20) == 0) {
         ByteString snapshot = machine.snapshot();
         tokens = new Tokens();
@@ -54,11 +54,11 @@ class SessionProperties {
     }
 
     SessionCommand next() {
-      int dice = random.nextInt(10);
-      if (sessions.isEmpty() || dice == 0) {
+      int roll = random.nextInt(10);
+      if (sessions.isEmpty() || roll == 0) {
         return new SessionCommand.Open();
       }
-      if (dice < 5 || underWay.isEmpty()) {
+      if (roll < 5 || underWay.isEmpty()) {
         underWay.add(fresh());
       }
       int which = random.nextInt(underWay.size());
@@ -75,8 +75,8 @@ class SessionProperties {
           sessions.get(client), sequence, lowest, ByteString.copyFromUtf8(token));
     }
 
-    void heard(SessionAnswer answer) {
-      if (answer instanceof SessionAnswer.Opened(var session)) {
+    void onResult(SessionAnswer result) {
+      if (result instanceof SessionAnswer.Opened(var session)) {
         sessions.add(session);
         highest.add(0L);
       }

@@ -23,7 +23,7 @@ class BrokenRecordTest {
   /** The first record moves the second one: 477 bytes put a sector's border into its length. */
   @ParameterizedTest
   @CsvSource({"10, 9, 0", "10, 9, 7", "10, 0, 0", "477, 300, 0", "478, 300, 3"})
-  void aChangedByteOfTheLastRecordIsFoundUnlessItIsLostAtTheEnd(int before, int bytes, int zeros) {
+  void changedByteOfTheLastRecordIsFoundUnlessItIsLostAtTheEnd(int before, int bytes, int zeros) {
     byte[] whole = written(before, bytes, zeros);
     int last = (int) LogDump.lastRecord(disk, PATH).orElseThrow();
     int used = usedBytes(whole);
@@ -41,7 +41,7 @@ class BrokenRecordTest {
   }
 
   @Test
-  void theErrorNamesFilePlaceAndWhatToDo() {
+  void errorNamesFileOffsetAndRemedy() {
     byte[] bytes = written(10, 9, 0);
     int last = (int) LogDump.lastRecord(disk, PATH).orElseThrow();
     bytes[last + 20] ^= 1;
@@ -65,7 +65,7 @@ class BrokenRecordTest {
   /** Sectors may be written in any order. */
   @ParameterizedTest
   @CsvSource({"10, 3000", "477, 3000", "478, 1200"})
-  void aRecordWithoutSomeOfItsSectorsIsDropped(int before, int bytes) {
+  void recordWithoutSomeOfItsSectorsIsDropped(int before, int bytes) {
     byte[] whole = written(before, bytes, 0);
     int last = (int) LogDump.lastRecord(disk, PATH).orElseThrow();
     int end = last + recordBytes(whole, last);

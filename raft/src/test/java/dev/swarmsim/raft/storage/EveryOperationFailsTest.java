@@ -31,7 +31,8 @@ class EveryOperationFailsTest {
     "FULL, SECTORS, 9000, 3000",
     "FULL, NOTHING, 100000, 9000",
   })
-  void noOperationIsABadMomentToFail(Fault fault, Cut cut, long segmentBytes, int commandBytes) {
+  void logRecoversFromAFailureAtEveryOperation(
+      Fault fault, Cut cut, long segmentBytes, int commandBytes) {
     for (int seed = 0; seed < SEEDS; seed++) {
       long n = 0;
       while (failsAndRecovers(n, fault, cut, segmentBytes, commandBytes, seed)) {
@@ -45,12 +46,12 @@ class EveryOperationFailsTest {
   private static boolean failsAndRecovers(
       long n, Fault fault, Cut cut, long segmentBytes, int commandBytes, int seed) {
     var disk = new FaultDisk();
-    var ledger = new Ledger(disk, segmentBytes);
+    var ledger = new RecoverableStates(disk, segmentBytes);
     disk.failAfter(n, fault);
-    var dice = new Random(seed);
+    var random = new Random(seed);
     try {
       ledger.open();
-      ledger.work(24, commandBytes, dice);
+      ledger.work(24, commandBytes, random);
       if (!disk.failed()) {
         return false;
       }
@@ -69,13 +70,13 @@ class EveryOperationFailsTest {
   }
 
   private static void recovers(
-      FaultDisk disk, Ledger ledger, Cut cut, long n, int commandBytes, Random dice) {
-    if (dice.nextInt(3) == 0) {
+      FaultDisk disk, RecoverableStates ledger, Cut cut, long n, int commandBytes, Random random) {
+    if (random.nextInt(3) == 0) {
       // The process alone ends first, and its successor reads what is in the cache.
       disk.heal();
       ledger.open();
     }
-    disk.cutPower(cut, dice);
+    disk.cutPower(cut, random);
     boolean failsAgain = n % 8 == 0;
     for (int m = 0; failsAgain; m++) {
       // The recovery is disturbed as well, at each of its operations.
@@ -86,12 +87,12 @@ class EveryOperationFailsTest {
       } catch (DiskException expected) {
         failsAgain = true;
       }
-      disk.cutPower(cut, dice);
+      disk.cutPower(cut, random);
     }
     ledger.open();
-    ledger.work(6, commandBytes, dice);
+    ledger.work(6, commandBytes, random);
     ledger.sync();
-    disk.cutPower(cut, dice);
+    disk.cutPower(cut, random);
     assertEquals(0, ledger.open().recovery().cutBytes());
   }
 }

@@ -99,17 +99,17 @@ final class FaultDisk implements Disk {
   }
 
   /** The power is cut and comes back. */
-  void cutPower(Cut cut, RandomGenerator dice) {
+  void cutPower(Cut cut, RandomGenerator random) {
     heal();
     var before = new ArrayList<>(names.values());
-    before.forEach(inode -> cut(inode, cut, dice));
+    before.forEach(inode -> cut(inode, cut, random));
     var known = new ArrayList<>(unsyncedNames);
     known.addFirst(durableNames);
     int kept =
         switch (cut) {
           case NOTHING -> 0;
           case EVERYTHING -> known.size() - 1;
-          case PREFIX, SECTORS -> dice.nextInt(known.size());
+          case PREFIX, SECTORS -> random.nextInt(known.size());
         };
     durableNames = new TreeMap<>(known.get(kept));
     names.clear();
@@ -117,14 +117,14 @@ final class FaultDisk implements Disk {
     unsyncedNames.clear();
     for (Inode inode : names.values()) {
       if (!before.contains(inode)) {
-        cut(inode, Cut.NOTHING, dice);
+        cut(inode, Cut.NOTHING, random);
       }
     }
   }
 
-  private static void cut(Inode inode, Cut cut, RandomGenerator dice) {
+  private static void cut(Inode inode, Cut cut, RandomGenerator random) {
     byte[] content = inode.durable;
-    int whole = cut == Cut.PREFIX ? dice.nextInt(inode.unsynced.size() + 1) : 0;
+    int whole = cut == Cut.PREFIX ? random.nextInt(inode.unsynced.size() + 1) : 0;
     for (int i = 0; i < inode.unsynced.size(); i++) {
       Change change = inode.unsynced.get(i);
       switch (cut) {
@@ -134,12 +134,12 @@ final class FaultDisk implements Disk {
           if (i < whole) {
             content = Inode.after(content, change);
           } else if (i == whole && change.bytes != null) {
-            int survived = dice.nextInt(change.bytes.length + 1);
+            int survived = random.nextInt(change.bytes.length + 1);
             byte[] front = Arrays.copyOf(change.bytes, survived);
             content = Inode.after(content, new Change(change.offset, front, 0));
           }
         }
-        case SECTORS -> content = withSomeSectors(content, change, dice);
+        case SECTORS -> content = withSomeSectors(content, change, random);
       }
     }
     inode.durable = content;
@@ -147,16 +147,16 @@ final class FaultDisk implements Disk {
     inode.unsynced = new ArrayList<>();
   }
 
-  private static byte[] withSomeSectors(byte[] content, Change change, RandomGenerator dice) {
+  private static byte[] withSomeSectors(byte[] content, Change change, RandomGenerator random) {
     if (change.bytes == null) {
-      return dice.nextBoolean() ? Inode.after(content, change) : content;
+      return random.nextBoolean() ? Inode.after(content, change) : content;
     }
     byte[] result = content;
     int at = 0;
     while (at < change.bytes.length) {
       int position = change.offset + at;
       int end = Math.min(change.bytes.length, at + SECTOR_BYTES - position % SECTOR_BYTES);
-      if (dice.nextBoolean()) {
+      if (random.nextBoolean()) {
         byte[] sector = Arrays.copyOfRange(change.bytes, at, end);
         result = Inode.after(result, new Change(position, sector, 0));
       }

@@ -16,13 +16,13 @@ class FileDiskTest {
   @TempDir Path root;
 
   @Test
-  void aDirectoryIsOpenOnlyOnce() throws Exception {
+  void directoryIsOpenOnlyOnce() throws Exception {
     Path directory = root.resolve("a/b");
     try (FileDisk first = FileDisk.open(directory)) {
       Path sameDirectory = root.resolve("a/../a/b");
-      var refusal = assertThrows(DiskException.class, () -> FileDisk.open(sameDirectory));
+      var error = assertThrows(DiskException.class, () -> FileDisk.open(sameDirectory));
 
-      assertEquals("lock", refusal.operation());
+      assertEquals("lock", error.operation());
       assertFalse(opensInAnotherProcess(directory), "the refusal gave the lock up");
       assertEquals(List.of(), first.list(""));
     }
@@ -54,12 +54,12 @@ class FileDiskTest {
   }
 
   @Test
-  void anErrorSaysOperationAndPath() {
+  void errorSaysOperationAndPath() {
     try (FileDisk disk = FileDisk.open(root)) {
-      var refusal = assertThrows(DiskException.class, () -> disk.read("raft/none"));
+      var error = assertThrows(DiskException.class, () -> disk.read("raft/none"));
 
-      assertEquals("read", refusal.operation());
-      assertEquals("raft/none", refusal.path());
+      assertEquals("read", error.operation());
+      assertEquals("raft/none", error.path());
       assertThrows(DiskException.class, () -> disk.delete("raft/none"));
       assertThrows(DiskException.class, () -> disk.rename("raft/none", "raft/some"));
       assertThrows(DiskException.class, () -> disk.open("raft/none"));

@@ -11,11 +11,11 @@ import java.util.TreeMap;
  */
 public final class MemoryDisk implements Disk {
   private final SortedMap<String, byte[]> files = new TreeMap<>();
-  private volatile boolean ill;
+  private volatile boolean failing;
 
   /** From now on no sync succeeds. */
-  public void fallIll() {
-    ill = true;
+  public void startFailing() {
+    failing = true;
   }
 
   /** Replaces a file, or makes one. */
@@ -94,7 +94,7 @@ public final class MemoryDisk implements Disk {
 
     @Override
     public void sync() {
-      if (ill) {
+      if (failing) {
         throw new DiskException("sync", path, "the disk is ill");
       }
     }

@@ -21,20 +21,20 @@ class PlantedLogBugTest {
   private static final int SEEDS = 50;
 
   @Test
-  void aFlippedBitBeforeTheLastRecordIsNeverTakenForTheEnd() {
+  void flippedBitBeforeTheLastRecordIsNotTreatedAsTheEnd() {
     for (long seed = 0; seed < SEEDS; seed++) {
       MemoryDisk disk = written();
       long offset = flipBitBeforeLastRecord(disk, new SplittableRandom(seed));
 
-      var refused = assertThrows(CorruptLogException.class, () -> open(disk));
+      var error = assertThrows(CorruptLogException.class, () -> open(disk));
 
-      assertTrue(refused.getMessage().contains(segment()), refused.getMessage() + offset);
+      assertTrue(error.getMessage().contains(segment()), error.getMessage() + offset);
     }
   }
 
   /** M43. */
   @Test
-  void aLogThatIsCutThereLosesWhatWasSynced() {
+  void truncatingAtAFlippedBitLosesSyncedData() {
     int caught = 0;
     for (long seed = 0; seed < SEEDS; seed++) {
       MemoryDisk disk = written();
@@ -48,7 +48,7 @@ class PlantedLogBugTest {
   }
 
   @Test
-  void aTornRecordIsCutAndTheLogGoesOn() {
+  void tornRecordIsCutAndTheLogContinues() {
     for (int torn = 1; torn < 30; torn++) {
       MemoryDisk disk = tornAfter(torn);
 
@@ -60,7 +60,7 @@ class PlantedLogBugTest {
 
   /** M44, as the catalogue's second half has it: writes go behind the torn record. */
   @Test
-  void aTailThatIsNotCutKeepsTheLogShutAfterTheNextCrash() {
+  void untruncatedTailBlocksRecoveryAfterTheNextCrash() {
     int caught = 0;
     for (int torn = 1; torn < 30; torn++) {
       MemoryDisk disk = tornAfter(torn);
@@ -130,7 +130,7 @@ class PlantedLogBugTest {
     try {
       open(disk).log().close();
       return true;
-    } catch (CorruptLogException refused) {
+    } catch (CorruptLogException error) {
       return false;
     }
   }

@@ -32,7 +32,7 @@ class RecordBodyProperties {
   }
 
   @Property(tries = 2000, seed = "20260102")
-  void theBytesAreThoseOfTheGeneratedClass(@ForAll long seed) throws IOException {
+  void bytesAreThoseOfTheGeneratedClass(@ForAll long seed) throws IOException {
     RecordBody body = body(new Random(seed));
 
     byte[] bytes = encoded(body);

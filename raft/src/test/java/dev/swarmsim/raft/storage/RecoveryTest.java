@@ -23,7 +23,7 @@ class RecoveryTest {
   private final MemoryDisk disk = new MemoryDisk();
 
   @Test
-  void aLastRecordCutAtAnyByteIsDroppedAndTheLogGoesOn() {
+  void lastRecordCutAtAnyByteIsDroppedAndTheLogContinues() {
     write(WriteAheadLog.Options.DEFAULT, persist(entries(1, 2, 1)));
     long whole = disk.length(file(FIRST));
     write(WriteAheadLog.Options.DEFAULT, persist(state(2, 1, 2), entries(3, 4, 2)));
@@ -37,7 +37,7 @@ class RecoveryTest {
   }
 
   @Test
-  void aLastRecordWhoseEndWasNeverWrittenReadsAsZerosAndIsDropped() {
+  void lastRecordWhoseEndWasNeverWrittenReadsAsZerosAndIsDropped() {
     write(WriteAheadLog.Options.DEFAULT, persist(entries(1, 2, 1)));
     long whole = disk.length(file(FIRST));
     write(WriteAheadLog.Options.DEFAULT, persist(state(2, 1, 2), entries(3, 4, 2)));
@@ -51,7 +51,7 @@ class RecoveryTest {
   }
 
   @Test
-  void aSegmentCutInsideItsHeaderIsBegunAgain() {
+  void segmentCutInsideItsHeaderIsRecreated() {
     for (int i = 1; i <= 3; i++) {
       write(TINY, persist(entries(2L * i - 1, 2L * i, 1)));
     }
@@ -72,7 +72,7 @@ class RecoveryTest {
   }
 
   @Test
-  void aBitFlippedAnywhereBeforeTheLastRecordRefusesTheLog() {
+  void flippedBitBeforeTheLastRecordFailsRecovery() {
     write(WriteAheadLog.Options.DEFAULT, persist(entries(1, 2, 1)), persist(state(1, 1, 0)));
     long lastRecord = disk.length(file(FIRST));
     write(WriteAheadLog.Options.DEFAULT, persist(entries(3, 4, 1)));
@@ -83,64 +83,64 @@ class RecoveryTest {
       rotten[bit / 8] ^= (byte) (1 << (bit % 8));
       disk.put(file(FIRST), rotten);
 
-      var refusal = assertThrows(CorruptLogException.class, this::open);
+      var error = assertThrows(CorruptLogException.class, this::open);
 
-      assertEquals("raft/" + FIRST, refusal.path());
-      assertTrue(refusal.offset() <= bit / 8, refusal.getMessage());
+      assertEquals("raft/" + FIRST, error.path());
+      assertTrue(error.offset() <= bit / 8, error.getMessage());
     }
   }
 
   @Test
-  void theRefusalSaysWhereAndWhatToDo() {
+  void recoveryErrorGivesPositionAndRemedy() {
     write(WriteAheadLog.Options.DEFAULT, persist(state(1, 1, 0)), persist(state(2, 1, 0)));
     byte[] bytes = disk.read(file(FIRST));
     bytes[20] ^= 1;
     disk.put(file(FIRST), bytes);
 
-    var refusal = assertThrows(CorruptLogException.class, this::open);
+    var error = assertThrows(CorruptLogException.class, this::open);
 
     assertEquals(
         "raft/log-00000000000000000001.wal: byte 16: record 1 is incomplete or its checksum is"
             + " wrong, but a valid record follows at byte 38; keep the directory for inspection,"
             + " remove this member from its group and let it join again with an empty directory",
-        refusal.getMessage());
+        error.getMessage());
   }
 
   @Test
-  void aBrokenEndOfAnEarlierSegmentRefusesTheLog() {
+  void damagedEndOfAnEarlierSegmentFailsRecovery() {
     writeSegments(6);
     byte[] bytes = disk.read(file(FIRST));
     disk.put(file(FIRST), Arrays.copyOf(bytes, bytes.length - 1));
 
-    var refusal = assertThrows(CorruptLogException.class, this::open);
+    var error = assertThrows(CorruptLogException.class, this::open);
 
-    assertEquals("raft/" + FIRST, refusal.path());
-    assertTrue(refusal.getMessage().contains("but later segments follow"), refusal.getMessage());
+    assertEquals("raft/" + FIRST, error.path());
+    assertTrue(error.getMessage().contains("but later segments follow"), error.getMessage());
   }
 
   @Test
-  void aMissingSegmentRefusesTheLog() {
+  void missingSegmentFailsRecovery() {
     writeSegments(6);
     String middle = disk.list("raft").get(1);
     disk.delete(file(middle));
 
-    var refusal = assertThrows(CorruptLogException.class, this::open);
+    var error = assertThrows(CorruptLogException.class, this::open);
 
-    assertEquals("raft/" + middle, refusal.path());
+    assertEquals("raft/" + middle, error.path());
   }
 
   @Test
-  void aMissingFirstSegmentRefusesTheLog() {
+  void missingFirstSegmentFailsRecovery() {
     writeSegments(6);
     disk.delete(file(FIRST));
 
-    var refusal = assertThrows(CorruptLogException.class, this::open);
+    var error = assertThrows(CorruptLogException.class, this::open);
 
-    assertTrue(refusal.getMessage().contains("is no checkpoint"), refusal.getMessage());
+    assertTrue(error.getMessage().contains("is no checkpoint"), error.getMessage());
   }
 
   @Test
-  void aRecordCopiedToAnotherPlaceIsSeen() {
+  void recordCopiedToAnotherOffsetIsDetected() {
     write(WriteAheadLog.Options.DEFAULT, persist(state(1, 1, 0)));
     int one = (int) disk.length(file(FIRST));
     write(WriteAheadLog.Options.DEFAULT, persist(state(2, 1, 0)));
@@ -150,25 +150,25 @@ class RecoveryTest {
     System.arraycopy(bytes, SegmentFormat.HEADER_BYTES, bytes, one, record);
     disk.put(file(FIRST), bytes);
 
-    var refusal = assertThrows(CorruptLogException.class, this::open);
+    var error = assertThrows(CorruptLogException.class, this::open);
 
-    assertEquals(one, refusal.offset());
+    assertEquals(one, error.offset());
   }
 
   @Test
-  void aMissingSnapshotRefusesTheLog() {
+  void missingSnapshotFailsRecovery() {
     write(TINY, persist(entries(1, 3, 1)), persist(snapshot(2, 1)));
     String name = SnapshotFile.name(new LogPosition(2, 1));
     disk.delete(file(name));
 
-    var refusal = assertThrows(CorruptLogException.class, this::open);
+    var error = assertThrows(CorruptLogException.class, this::open);
 
-    assertEquals("raft/" + name, refusal.path());
-    assertTrue(refusal.getMessage().contains("is missing"), refusal.getMessage());
+    assertEquals("raft/" + name, error.path());
+    assertTrue(error.getMessage().contains("is missing"), error.getMessage());
   }
 
   @Test
-  void aSnapshotWithAnyBitFlippedRefusesTheLog() {
+  void flippedBitInASnapshotFailsRecovery() {
     write(TINY, persist(entries(1, 3, 1)), persist(snapshot(2, 1)));
     String path = file(SnapshotFile.name(new LogPosition(2, 1)));
     byte[] bytes = disk.read(path);
@@ -183,7 +183,7 @@ class RecoveryTest {
   }
 
   @Test
-  void theDumpShowsEveryRecordAndWhereTheLogBreaks() {
+  void dumpShowsEveryRecordAndWhereTheLogBreaks() {
     write(
         WriteAheadLog.Options.DEFAULT,
         persist(entries(1, 3, 1)),

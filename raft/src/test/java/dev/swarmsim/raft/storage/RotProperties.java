@@ -27,7 +27,7 @@ class RotProperties {
       MemoryDisk disk, DurableState whole, DurableState withoutLast, String lastFile, long at) {}
 
   @Property(tries = 80, seed = "20260103")
-  void aFlippedBitIsHealedCutWithTheLastRecordOrRefused(@ForAll long seed) {
+  void flippedBitIsRepairedTruncatedOrRejected(@ForAll long seed) {
     for (int round = 0; round < ROUNDS; round++) {
       var random = new Random(seed + round);
       Known known = known(random);
@@ -44,7 +44,7 @@ class RotProperties {
   }
 
   @Property(tries = 80, seed = "20260104")
-  void aRecordAtAWrongPlaceIsRefused(@ForAll long seed) {
+  void recordAtAWrongOffsetIsRejected(@ForAll long seed) {
     var random = new Random(seed);
     Known known = known(random);
     String name = known.lastFile();
@@ -70,7 +70,7 @@ class RotProperties {
   }
 
   @Property(tries = 80, seed = "20260105")
-  void segmentsThatAreSwappedDoubledOrLostAreRefused(@ForAll long seed) {
+  void segmentsThatAreSwappedDoubledOrLostAreRejected(@ForAll long seed) {
     var random = new Random(seed);
     Known known = known(random);
     List<String> segments =
@@ -97,7 +97,7 @@ class RotProperties {
   }
 
   @Property(tries = 100, seed = "20260106")
-  void noBytesMakeRecoveryHangOrFailWithoutSayingWhere(@ForAll long seed) {
+  void recoveryNeverHangsOrFailsWithoutAPosition(@ForAll long seed) {
     for (int round = 0; round < ROUNDS; round++) {
       var random = new Random(seed + round);
       Known known = known(random);
@@ -110,16 +110,16 @@ class RotProperties {
       assertTrue(LogDump.render(known.disk(), "raft").startsWith("log-"), "the dump goes on");
       try {
         open(known.disk());
-      } catch (CorruptLogException refusal) {
-        assertTrue(refusal.path().startsWith("raft/"), refusal.getMessage());
-        assertTrue(refusal.offset() >= 0, refusal.getMessage());
+      } catch (CorruptLogException error) {
+        assertTrue(error.path().startsWith("raft/"), error.getMessage());
+        assertTrue(error.offset() >= 0, error.getMessage());
       }
     }
   }
 
   /** With the right checksum, so that what is inside gets read. */
   @Property(tries = 200, seed = "20260107")
-  void aRecordOfAnyBytesWithTheRightChecksumIsReadOrRefused(@ForAll long seed) {
+  void recordOfAnyBytesWithTheRightChecksumIsReadOrRejected(@ForAll long seed) {
     var random = new Random(seed);
     var disk = new MemoryDisk();
     byte[] body = new byte[1 + random.nextInt(60)];
@@ -140,14 +140,14 @@ class RotProperties {
 
     try {
       open(disk);
-    } catch (CorruptLogException refusal) {
-      assertEquals("raft/" + SegmentFormat.name(1), refusal.path());
+    } catch (CorruptLogException error) {
+      assertEquals("raft/" + SegmentFormat.name(1), error.path());
     }
   }
 
   /** Lengths and head are whatever they are; the checksum is right. */
   @Property(tries = 200, seed = "20260108")
-  void aSnapshotOfAnyBytesWithTheRightChecksumIsReadOrRefused(@ForAll long seed) {
+  void snapshotOfAnyBytesWithTheRightChecksumIsReadOrRejected(@ForAll long seed) {
     var random = new Random(seed);
     var disk = new MemoryDisk();
     try (WriteAheadLog log =
@@ -170,14 +170,14 @@ class RotProperties {
 
     try {
       open(disk);
-    } catch (CorruptLogException refusal) {
-      assertEquals(path, refusal.path());
+    } catch (CorruptLogException error) {
+      assertEquals(path, error.path());
     }
   }
 
   /** Each place behind the break looks like a long record, and must not be summed up each time. */
   @Example
-  void aSegmentFullOfLookalikesIsRefusedSoon() {
+  void segmentFullOfFalseHeadersIsRejectedQuickly() {
     var bytes = ByteBuffer.allocate(1 << 20).put(SegmentFormat.header(1));
     bytes.putInt(8).putInt(0).putLong(1);
     while (bytes.remaining() >= 16) {
@@ -186,12 +186,12 @@ class RotProperties {
     var disk = new MemoryDisk();
     disk.put("raft/" + SegmentFormat.name(1), bytes.array());
 
-    var refusal =
+    var error =
         Assertions.assertTimeout(
             Duration.ofSeconds(10),
             () -> Assertions.assertThrows(CorruptLogException.class, () -> open(disk)));
 
-    assertEquals(16, refusal.offset());
+    assertEquals(16, error.offset());
   }
 
   /** The true content, or, if that could be, all but the last record, or a refusal. */
@@ -201,9 +201,9 @@ class RotProperties {
       assertTrue(
           state.equals(known.whole()) || (lastRecord && state.equals(known.withoutLast())),
           () -> name + " came back with " + state + " instead of " + known.whole());
-    } catch (CorruptLogException refusal) {
-      assertEquals("raft/" + name, refusal.path());
-      assertTrue(refusal.offset() >= 0, refusal.getMessage());
+    } catch (CorruptLogException error) {
+      assertEquals("raft/" + name, error.path());
+      assertTrue(error.offset() >= 0, error.getMessage());
     }
   }
 
@@ -216,7 +216,7 @@ class RotProperties {
   /** A log in which each write was synced, as a crash leaves it: with zeros at its end. */
   private static Known known(Random random) {
     var disk = new MemoryDisk();
-    var ledger = new Ledger(disk, 600);
+    var ledger = new RecoverableStates(disk, 600);
     ledger.open();
     DurableState before = DurableState.EMPTY;
     int writes = 3 + random.nextInt(25);

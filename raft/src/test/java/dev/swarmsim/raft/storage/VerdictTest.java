@@ -26,12 +26,12 @@ class VerdictTest {
   private final MemoryDisk disk = new MemoryDisk();
 
   @Test
-  void aNewDirectoryHoldsNoLog() {
+  void newDirectoryHoldsNoLog() {
     assertEquals(new Verdict.Absent(), Verdict.of(disk, "raft"));
   }
 
   @Test
-  void aLogThatEndsCleanlyIsAccepted() {
+  void logThatEndsCleanlyIsAccepted() {
     write(persist(state(3, 2, 1), entries(1, 9, 3)), persist(snapshot(4, 3)));
 
     assertEquals(
@@ -41,7 +41,7 @@ class VerdictTest {
   }
 
   @Test
-  void aTornEndWouldBeCut() {
+  void tornEndWouldBeCut() {
     write(persist(entries(1, 2, 1)), persist(entries(3, 3, 1)));
     byte[] bytes = disk.read(FIRST);
     disk.put(FIRST, Arrays.copyOf(bytes, bytes.length - 1));
@@ -54,7 +54,7 @@ class VerdictTest {
   }
 
   @Test
-  void rotWouldBeRefusedWithFileAndOffset() {
+  void corruptionIsReportedWithFileAndOffset() {
     write(persist(entries(1, 2, 1)), persist(entries(3, 3, 1)));
     byte[] bytes = disk.read(FIRST);
     bytes[30] ^= 4;
@@ -68,7 +68,7 @@ class VerdictTest {
   }
 
   @Test
-  void lookingNeedsNoLockAndChangesNothing(@TempDir Path root) throws IOException {
+  void inspectionNeedsNoLockAndChangesNothing(@TempDir Path root) throws IOException {
     try (FileDisk writing = FileDisk.open(root);
         WriteAheadLog log =
             WriteAheadLog.open(writing, "raft", WriteAheadLog.Options.DEFAULT).log()) {

@@ -39,7 +39,7 @@ class WriteAheadLogTest {
   }
 
   @Test
-  void aNewDirectoryHoldsNothing() {
+  void newDirectoryHoldsNothing() {
     var opened = open(WriteAheadLog.Options.DEFAULT);
 
     assertEquals(DurableState.EMPTY, opened.state());
@@ -47,7 +47,7 @@ class WriteAheadLogTest {
   }
 
   @Test
-  void whatWasWrittenComesBack() {
+  void writtenEntriesAreReadBack() {
     write(
         WriteAheadLog.Options.DEFAULT,
         persist(state(1, 2, 0), entries(1, 3, 1)),
@@ -64,7 +64,7 @@ class WriteAheadLogTest {
   }
 
   @Test
-  void anEmptyVoteComesBackEmpty() {
+  void emptyVoteComesBackEmpty() {
     var undecided = new HardState(7, Optional.empty(), 0);
     write(WriteAheadLog.Options.DEFAULT, persist(undecided));
 
@@ -72,7 +72,7 @@ class WriteAheadLogTest {
   }
 
   @Test
-  void writesBetweenTwoSyncsAreOneRecordThatSaysTheSame() {
+  void writesBetweenTwoSyncsBecomeOneEquivalentRecord() {
     var writes =
         List.of(
             persist(state(1, 1, 0), entries(1, 5, 1)),
@@ -96,7 +96,7 @@ class WriteAheadLogTest {
   }
 
   @Test
-  void whatWasNotFlushedIsInTheFileOnceTheLogIsClosed() {
+  void closeFlushesBufferedWrites() {
     try (WriteAheadLog log = open(WriteAheadLog.Options.DEFAULT).log()) {
       log.write(persist(entries(1, 2, 1)));
     }
@@ -105,7 +105,7 @@ class WriteAheadLogTest {
   }
 
   @Test
-  void roomIsTakenInAdvanceAndGivenBackAtTheEnd() {
+  void spaceIsPreallocatedAndReleasedOnClose() {
     String path = "raft/" + SegmentFormat.name(1);
     long inUse;
     try (WriteAheadLog log = open(WriteAheadLog.Options.DEFAULT).log()) {
@@ -122,7 +122,7 @@ class WriteAheadLogTest {
   }
 
   @Test
-  void aLaterRecordCutsWhatItOverlaps() {
+  void laterRecordCutsWhatItOverlaps() {
     write(WriteAheadLog.Options.DEFAULT, persist(entries(1, 5, 1)), persist(List.of(entry(3, 2))));
 
     assertEquals(List.of(entry(1, 1), entry(2, 1), entry(3, 2)), reopened().entries());
@@ -144,7 +144,7 @@ class WriteAheadLogTest {
   }
 
   @Test
-  void aSnapshotReplacesWhatItCoversAndKeepsTheRest() {
+  void snapshotReplacesWhatItCoversAndKeepsTheRest() {
     write(TINY, persist(state(1, 1, 8), entries(1, 10, 1)), persist(snapshot(8, 1)));
     write(TINY, persist(List.of(entry(11, 1))));
 
@@ -181,14 +181,14 @@ class WriteAheadLogTest {
   }
 
   @Test
-  void aSnapshotOfAnotherHistoryDropsTheWholeLog() {
+  void snapshotOfAnotherHistoryDropsTheWholeLog() {
     write(TINY, persist(entries(1, 10, 1)), persist(snapshot(8, 2)));
 
     assertEquals(List.of(), reopened().entries());
   }
 
   @Test
-  void aSnapshotAheadOfTheLogReplacesAllOfItAndTheLogGoesOnBehindIt() {
+  void snapshotAheadOfTheLogReplacesItAndAppendsContinue() {
     write(TINY, persist(entries(1, 3, 1)), persist(snapshot(100, 4)));
     write(TINY, persist(entries(101, 102, 4)));
 
@@ -214,16 +214,16 @@ class WriteAheadLogTest {
   }
 
   @Test
-  void aWriteThatLeavesAGapIsRefusedAndChangesNothing() {
+  void writeThatLeavesAGapIsRejectedAndChangesNothing() {
     try (WriteAheadLog log = open(TINY).log()) {
       log.write(persist(entries(1, 2, 1)));
 
-      var refusal =
+      var error =
           assertThrows(
               IllegalArgumentException.class,
               () -> log.write(persist(state(9, 9, 9), entries(4, 4, 1))));
 
-      assertEquals("entry 4 does not continue a log from 1 to 2", refusal.getMessage());
+      assertEquals("entry 4 does not continue a log from 1 to 2", error.getMessage());
       assertThrows(
           IllegalArgumentException.class,
           () -> log.write(persist(List.of(entry(3, 1), entry(5, 1)))));
@@ -235,7 +235,7 @@ class WriteAheadLogTest {
   }
 
   @Test
-  void anOlderSnapshotIsRefused() {
+  void olderSnapshotIsRejected() {
     try (WriteAheadLog log = open(TINY).log()) {
       log.write(persist(snapshot(8, 1)));
 
@@ -245,16 +245,16 @@ class WriteAheadLogTest {
   }
 
   @Test
-  void aClosedLogTakesNothingMore() {
+  void closedLogRejectsWrites() {
     WriteAheadLog log = open(TINY).log();
     log.close();
 
-    var refusal = assertThrows(IllegalStateException.class, log::sync);
+    var error = assertThrows(IllegalStateException.class, log::sync);
 
     assertEquals(
         "the log in raft accepts no more writes (it was closed); reopen it to recover the durable"
             + " state",
-        refusal.getMessage());
+        error.getMessage());
   }
 
   private WriteAheadLog.Opened open(WriteAheadLog.Options options) {

@@ -35,8 +35,8 @@ final class Changes {
     }
     long id = Long.parseLong(words.get(1));
     return switch (words.getFirst()) {
-      case "add" -> new MembershipChange.AddVoter(Stage.member(id));
-      case "learn" -> new MembershipChange.AddLearner(Stage.member(id));
+      case "add" -> new MembershipChange.AddVoter(TranscriptGroup.member(id));
+      case "learn" -> new MembershipChange.AddLearner(TranscriptGroup.member(id));
       case "remove" -> new MembershipChange.Remove(new MemberId(id));
       default -> throw new ScriptException("unknown change " + words);
     };

@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * Carries out the commands of a transcript. {@code A} and {@code B} are members, {@code N} numbers.
  *
  * <pre>
- * config KEY[=VALUE] ...     knobs for members started from now on; see {@link Knobs}
+ * config KEY[=VALUE] ...     knobs for members started from now on; see {@link TranscriptOptions}
  * group N                    starts the founders 1 to N of a group
  * disk A of N term T log ... starts A from a disk with entries of these terms, the first of which
  *                            names the voters 1 to N
@@ -49,9 +49,9 @@ import java.util.TreeMap;
  * </pre>
  */
 final class Commands {
-  private final Stage stage = new Stage();
+  private final TranscriptGroup stage = new TranscriptGroup();
   private final SortedMap<MemberId, DurableState> crashed = new TreeMap<>();
-  private RaftConfig config = Knobs.PLAIN;
+  private RaftConfig config = TranscriptOptions.PLAIN;
   private long lastRequest;
 
   /**
@@ -64,12 +64,12 @@ final class Commands {
     boolean quietly = words.getFirst().equals("quietly");
     stage.quiet(quietly);
     run(new Arguments(quietly ? words.subList(1, words.size()) : words));
-    return stage.takeTold();
+    return stage.takeOutput();
   }
 
   private void run(Arguments words) {
     switch (words.verb()) {
-      case "config" -> config = Knobs.turn(config, words.rest(0));
+      case "config" -> config = TranscriptOptions.turn(config, words.rest(0));
       case "group", "disk", "start", "crash", "restart" -> runMember(words);
       case "campaign", "tick", "run" -> runTime(words);
       case "deliver", "round", "drop", "repeat", "cut", "heal" -> runNetwork(words);
@@ -108,9 +108,9 @@ final class Commands {
   private void runMember(Arguments words) {
     switch (words.verb()) {
       case "group" -> {
-        DurableState founding = DurableState.founding(Stage.voters(words.number(0)));
+        DurableState initialState = DurableState.founding(TranscriptGroup.voters(words.number(0)));
         for (int id = 1; id <= words.number(0); id++) {
-          stage.start(new MemberId(id), config, founding);
+          stage.start(new MemberId(id), config, initialState);
         }
       }
       case "disk" -> stage.start(words.member(0), config, disk(words));
@@ -136,7 +136,7 @@ final class Commands {
       long index = entries.size() + 1L;
       Entry.Payload payload =
           index == 1
-              ? new Entry.Membership(Stage.voters(words.number(2)))
+              ? new Entry.Membership(TranscriptGroup.voters(words.number(2)))
               : new Entry.Command(ByteString.copyFromUtf8("c" + index));
       entries.add(new Entry(index, Long.parseLong(term), payload));
     }
@@ -150,16 +150,16 @@ final class Commands {
       case "tick" -> {
         List<String> named = words.rest(1);
         for (int i = 0; i < words.number(0); i++) {
-          for (Actor actor : List.copyOf(stage.actors())) {
+          for (TranscriptMember actor : List.copyOf(stage.actors())) {
             if (named.isEmpty() || named.contains(actor.node().id().toString())) {
-              actor.pass(Stage.TICK);
+              actor.pass(TranscriptGroup.TICK);
             }
           }
         }
       }
       default -> {
         for (int i = 0; i < words.number(0); i++) {
-          stage.actors().forEach(actor -> actor.pass(Stage.TICK));
+          stage.actors().forEach(actor -> actor.pass(TranscriptGroup.TICK));
           stage.settle();
         }
       }
@@ -189,38 +189,39 @@ final class Commands {
     }
   }
 
-  private List<Stage.Envelope> named(Arguments words) {
-    List<Stage.Envelope> all = stage.underWay(Link.parse(words.word(0)));
-    List<Stage.Envelope> named = all.stream().limit(words.numberOr(1, all.size())).toList();
+  private List<TranscriptGroup.Envelope> named(Arguments words) {
+    List<TranscriptGroup.Envelope> all = stage.underWay(Link.parse(words.word(0)));
+    List<TranscriptGroup.Envelope> named =
+        all.stream().limit(words.numberOr(1, all.size())).toList();
     if (named.isEmpty()) {
-      stage.tell("nothing is under way there");
+      stage.log("nothing is under way there");
     }
     return named;
   }
 
   private void status(RaftNode node) {
-    stage.tell(
+    stage.log(
         node.id(),
         "%s term %d vote %s leader %s commit %d applied %d log %d to %s (%s)"
             .formatted(
-                Words.lower(node.role()),
+                TranscriptFormat.lower(node.role()),
                 node.term(),
-                Words.of(node.votedFor()),
-                Words.of(node.leader()),
+                TranscriptFormat.of(node.votedFor()),
+                TranscriptFormat.of(node.leader()),
                 node.commitIndex(),
                 node.appliedIndex(),
                 node.log().firstIndex(),
                 node.log().last(),
-                Words.of(node.configuration())));
+                TranscriptFormat.of(node.configuration())));
   }
 
   private void progress(RaftNode leader) {
     for (FollowerStatus follower : leader.followers()) {
-      stage.tell(
+      stage.log(
           follower.id(),
           "%s match %d next %d unanswered %d"
               .formatted(
-                  Words.lower(follower.sending()),
+                  TranscriptFormat.lower(follower.sending()),
                   follower.match(),
                   follower.next(),
                   follower.unanswered()));
@@ -229,10 +230,10 @@ final class Commands {
 
   private void log(LogView log) {
     if (log.snapshotPosition().index() > 0) {
-      stage.tell("snapshot " + log.snapshotPosition());
+      stage.log("snapshot " + log.snapshotPosition());
     }
     for (long i = log.firstIndex(); i <= log.lastIndex(); i++) {
-      stage.tell(Words.of(log.entryAt(i)));
+      stage.log(TranscriptFormat.of(log.entryAt(i)));
     }
   }
 }

@@ -12,7 +12,7 @@ record Link(String from, String to) {
     return new Link(text.substring(0, arrow), text.substring(arrow + 2));
   }
 
-  boolean covers(Stage.Envelope envelope) {
+  boolean covers(TranscriptGroup.Envelope envelope) {
     return matches(from, envelope.from().toString()) && matches(to, envelope.to().toString());
   }
 

@@ -16,7 +16,7 @@ class TranscriptTest {
   private static final String INDENT = "  ";
 
   @TestFactory
-  Stream<DynamicTest> eachTranscriptIsWhatHappens() throws IOException {
+  Stream<DynamicTest> eachTranscriptMatchesItsRun() throws IOException {
     try (var files = Files.list(DIRECTORY)) {
       List<Path> sorted = files.sorted().toList();
       return sorted.stream()
@@ -62,7 +62,7 @@ class TranscriptTest {
         continue;
       }
       try {
-        commands.run(line).forEach(told -> played.add(INDENT + told));
+        commands.run(line).forEach(output -> played.add(INDENT + output));
       } catch (RuntimeException e) {
         throw new AssertionError(
             "%s:%d: «%s»: %s".formatted(file.getFileName(), i + 1, line, e.getMessage()), e);

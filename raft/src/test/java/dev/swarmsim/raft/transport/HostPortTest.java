@@ -24,8 +24,8 @@ class HostPortTest {
     ":2377, it has no host",
     "::1:2377, a host with colons needs brackets"
   })
-  void whatIsNoAddressIsSaidWithItsReason(String text, String why) {
-    var refusal = assertThrows(IllegalArgumentException.class, () -> HostPort.parse(text));
+  void invalidAddressIsRejectedWithTheReason(String text, String why) {
+    var error = assertThrows(IllegalArgumentException.class, () -> HostPort.parse(text));
 
     assertEquals(
         "\""
@@ -33,6 +33,6 @@ class HostPortTest {
             + "\" is not a valid address ("
             + why
             + "); write host:port, for example 10.0.0.1:2377",
-        refusal.getMessage());
+        error.getMessage());
   }
 }

@@ -38,7 +38,7 @@ class NameLookupTest {
   }
 
   @Test
-  void aChannelConnectsWhenItsPeersNameWasLookedUpElsewhere() {
+  void channelConnectsAfterItsPeersNameIsResolvedAsynchronously() {
     var connecting = channel.connect(NAME);
     assertEquals(List.of(), connected);
 
@@ -49,7 +49,7 @@ class NameLookupTest {
   }
 
   @Test
-  void aChannelThatIsClosedMeanwhileStaysClosed() {
+  void channelThatIsClosedMeanwhileStaysClosed() {
     var unused = channel.connect(NAME);
 
     channel.close().syncUninterruptibly();
@@ -59,7 +59,7 @@ class NameLookupTest {
   }
 
   @Test
-  void theWiringLooksNothingUpItself() {
+  void eventLoopResolvesNoNames() {
     try (var tcp = new TcpWiring()) {
       var address = (InetSocketAddress) tcp.wiring().address().apply("localhost:7");
 

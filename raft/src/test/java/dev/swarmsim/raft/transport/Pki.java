@@ -54,11 +54,11 @@ final class Pki {
   }
 
   /** Puts a member's certificate and key, and an authority's certificate, into three files. */
-  static TlsFiles files(Path folder, String name, X509Bundle own, X509Bundle trusted)
+  static TlsFiles files(Path directory, String name, X509Bundle own, X509Bundle trusted)
       throws IOException {
     return new TlsFiles(
-        Files.writeString(folder.resolve(name + ".pem"), own.getCertificatePathPEM()),
-        Files.writeString(folder.resolve(name + ".key"), own.getPrivateKeyPEM()),
-        Files.writeString(folder.resolve(name + ".ca"), trusted.getRootCertificatePEM()));
+        Files.writeString(directory.resolve(name + ".pem"), own.getCertificatePathPEM()),
+        Files.writeString(directory.resolve(name + ".key"), own.getPrivateKeyPEM()),
+        Files.writeString(directory.resolve(name + ".ca"), trusted.getRootCertificatePEM()));
   }
 }

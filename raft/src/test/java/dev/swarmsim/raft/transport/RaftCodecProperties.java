@@ -32,13 +32,13 @@ class RaftCodecProperties {
   private final RaftCodec codec = new RaftCodec();
 
   @Property(tries = 2000, seed = "20260101")
-  void everyMessageComesBackAsItWas(@ForAll("envelopes") RaftEnvelope envelope) {
+  void everyMessageRoundTrips(@ForAll("envelopes") RaftEnvelope envelope) {
     assertEquals(envelope, codec.decode(encoded(envelope)));
   }
 
   /** What is written by hand is what the generated classes would write, byte by byte. */
   @Property(tries = 1000, seed = "20260101")
-  void theBytesAreThoseOfTheGeneratedClasses(@ForAll("envelopes") RaftEnvelope envelope) {
+  void bytesAreThoseOfTheGeneratedClasses(@ForAll("envelopes") RaftEnvelope envelope) {
     var wire =
         RaftMessages.toWire(envelope.message())
             .setFrom(envelope.from().value())
@@ -50,25 +50,25 @@ class RaftCodecProperties {
   }
 
   @Property(tries = 1000, seed = "20260101")
-  void aMessageCutShortIsCorruptOrAnotherMessage(
+  void messageCutShortIsCorruptOrAnotherMessage(
       @ForAll("envelopes") RaftEnvelope envelope, @ForAll int cut) {
     ByteBuf bytes = encoded(envelope);
 
-    decodeOrRefuse(bytes.slice(0, Math.floorMod(cut, bytes.readableBytes())));
+    decodeOrReject(bytes.slice(0, Math.floorMod(cut, bytes.readableBytes())));
   }
 
   @Property(tries = 2000, seed = "20260101")
-  void garbageIsCorruptAndNothingWorse(@ForAll @Size(max = 200) byte[] garbage) {
-    decodeOrRefuse(Unpooled.wrappedBuffer(garbage));
+  void garbageOnlyCausesACorruptionError(@ForAll @Size(max = 200) byte[] garbage) {
+    decodeOrReject(Unpooled.wrappedBuffer(garbage));
   }
 
   @Property(tries = 1000, seed = "20260101")
-  void aMessageWithOneWrongByteIsCorruptOrAnotherMessage(
+  void messageWithOneWrongByteIsCorruptOrAnotherMessage(
       @ForAll("envelopes") RaftEnvelope envelope, @ForAll int place, @ForAll byte wrong) {
     ByteBuf bytes = encoded(envelope);
     bytes.setByte(Math.floorMod(place, bytes.readableBytes()), wrong);
 
-    decodeOrRefuse(bytes);
+    decodeOrReject(bytes);
   }
 
   @Property(tries = 5000, seed = "20260101")
@@ -103,27 +103,27 @@ class RaftCodecProperties {
   }
 
   @Example
-  void anAppendWhoseEntriesDoNotRunOnIsCorrupt() {
+  void appendWithNonConsecutiveEntriesIsCorrupt() {
     for (long index : new long[] {5, 7}) {
       var entries = List.of(new Entry(index, 2, new Entry.Noop()));
       var append = new Message.AppendRequest(2, new LogPosition(5, 2), entries, 0);
       ByteBuf bytes = encoded(new RaftEnvelope(new MemberId(1), new MemberId(2), append));
 
-      var refused = assertThrows(CorruptFrameException.class, () -> codec.decode(bytes));
+      var error = assertThrows(CorruptFrameException.class, () -> codec.decode(bytes));
 
       assertEquals(
           "a frame holds an invalid Raft message: found entry " + index + ", expected 6",
-          refused.getMessage());
+          error.getMessage());
     }
   }
 
   /** Whatever else is thrown fails the property. */
-  private void decodeOrRefuse(ByteBuf bytes) {
+  private void decodeOrReject(ByteBuf bytes) {
     try {
       RaftEnvelope decoded = codec.decode(bytes);
       assertEquals(decoded, codec.decode(encoded(decoded)));
-    } catch (CorruptFrameException refused) {
-      assertEquals(CorruptFrameException.class, refused.getClass());
+    } catch (CorruptFrameException error) {
+      assertEquals(CorruptFrameException.class, error.getClass());
     }
   }
 

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Writes down what a transport reports, from whatever thread. */
 final class Recorder implements Transport.Listener<String> {
-  private static final long PATIENCE_SECONDS = 30;
+  private static final long TIMEOUT_SECONDS = 30;
 
   private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
 
@@ -29,24 +29,24 @@ final class Recorder implements Transport.Listener<String> {
 
   /** Waits for the next report. */
   String next() throws InterruptedException {
-    String event = events.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    String event = events.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     if (event == null) {
-      throw new AssertionError("nothing was reported for " + PATIENCE_SECONDS + " s");
+      throw new AssertionError("nothing was reported for " + TIMEOUT_SECONDS + " s");
     }
     return event;
   }
 
   /** Waits until that is reported, whatever comes before. */
-  void await(String wanted) throws InterruptedException {
-    while (!next().equals(wanted)) {
+  void await(String expected) throws InterruptedException {
+    while (!next().equals(expected)) {
       // Goes on to the next.
     }
   }
 
   /** Whether that is reported soon enough, whatever comes before. */
-  boolean within(long time, TimeUnit unit, String wanted) throws InterruptedException {
+  boolean within(long time, TimeUnit unit, String expected) throws InterruptedException {
     String event = events.poll(time, unit);
-    while (event != null && !event.equals(wanted)) {
+    while (event != null && !event.equals(expected)) {
       event = events.poll(time, unit);
     }
     return event != null;

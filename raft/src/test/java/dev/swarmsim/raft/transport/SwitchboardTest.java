@@ -20,7 +20,7 @@ class SwitchboardTest {
           new Frame.Hello<>(1, "c", "me:1"), CONFIG, new TextCodec(), listener, this::dialler);
 
   @Test
-  void aMessageWaitsForTheHelloAndThenGoes() {
+  void messageIsSentAfterTheHello() {
     board.send(0, "you:1", "a");
     board.send(0, "you:1", "b");
     board.dialled(dialled.get(0));
@@ -33,7 +33,7 @@ class SwitchboardTest {
   }
 
   @Test
-  void ofTooManyWaitingMessagesTheOldestGo() {
+  void fullQueueDropsTheOldestMessages() {
     for (String message : List.of("a", "b", "c", "d", "e")) {
       board.send(0, "you:1", message);
     }
@@ -45,7 +45,7 @@ class SwitchboardTest {
   }
 
   @Test
-  void aMissedAnswerEndsTheConnectionAfterTwoSeconds() {
+  void missingReplyClosesTheConnectionAfterTwoSeconds() {
     FakeConnection connection = established("you:1");
     board.send(millis(10), "you:1", "?");
     long due = board.deadlineNanos();
@@ -62,7 +62,7 @@ class SwitchboardTest {
   }
 
   @Test
-  void anythingHeardIsAnAnswer() {
+  void anyReceivedMessageCountsAsAReply() {
     FakeConnection connection = established("you:1");
     board.send(millis(10), "you:1", "?");
     board.received(millis(1000), connection, new Frame.Payload<>("x"));
@@ -73,7 +73,7 @@ class SwitchboardTest {
   }
 
   @Test
-  void aMessageThatAwaitsNoReplyIsNotWaitedFor() {
+  void messageWithoutAnExpectedReplyHasNoTimeout() {
     established("you:1");
 
     board.send(0, "you:1", "news");
@@ -83,7 +83,7 @@ class SwitchboardTest {
   }
 
   @Test
-  void theBackOffDoublesUpToItsLimitAndAnAnswerResetsIt() {
+  void backOffDoublesUpToItsLimitAndAReplyResetsIt() {
     long now = 0;
     List<Long> waits = new ArrayList<>();
     for (int attempt = 0; attempt < 7; attempt++) {
@@ -102,7 +102,7 @@ class SwitchboardTest {
   }
 
   @Test
-  void aConnectionThatIsNotAnsweredIsGivenUp() {
+  void connectionWithoutAHelloTimesOut() {
     board.send(0, "you:1", "a");
     assertEquals(millis(2000), board.deadlineNanos());
 
@@ -113,7 +113,7 @@ class SwitchboardTest {
   }
 
   @Test
-  void anAnswerTravelsBackOnTheConnectionOfTheRequest() {
+  void replyUsesTheConnectionOfTheRequest() {
     var connection = new FakeConnection();
     board.accepted(0, connection);
     board.received(1, connection, hello("c", "you:1"));
@@ -126,7 +126,7 @@ class SwitchboardTest {
   }
 
   @Test
-  void aNodeOfAnotherClusterIsRefusedWithTheReason() {
+  void nodeOfAnotherClusterIsRejectedWithTheReason() {
     var connection = new FakeConnection();
     board.accepted(0, connection);
 
@@ -139,7 +139,7 @@ class SwitchboardTest {
   }
 
   @Test
-  void aNodeOfAnotherVersionIsRefusedWithTheReason() {
+  void nodeOfAnotherVersionIsRejectedWithTheReason() {
     var connection = new FakeConnection();
     board.accepted(0, connection);
 
@@ -151,7 +151,7 @@ class SwitchboardTest {
   }
 
   @Test
-  void whoAnswersAtAWrongAddressIsLeft() {
+  void connectionToTheWrongNodeIsClosed() {
     board.send(0, "you:1", "a");
     board.received(1, dialled.get(0), hello("c", "somebody:1"));
 
@@ -161,7 +161,7 @@ class SwitchboardTest {
   }
 
   @Test
-  void whoNeverSaysHelloIsShownOut() {
+  void peerThatSendsNoHelloIsDisconnected() {
     var connection = new FakeConnection();
     board.accepted(0, connection);
 
@@ -171,7 +171,7 @@ class SwitchboardTest {
   }
 
   @Test
-  void aSlowPeersMessagesAreDroppedAndNobodyElses() {
+  void onlyTheMessagesOfASlowPeerAreDropped() {
     FakeConnection slow = established("slow:1");
     FakeConnection quick = established("quick:1");
     slow.writable = false;
@@ -238,7 +238,7 @@ class SwitchboardTest {
     private static String text(Frame<String> frame) {
       return switch (frame) {
         case Frame.Hello<String> hello -> "hello " + hello.address();
-        case Frame.Refusal<String> refusal -> "refusal " + refusal.reason();
+        case Frame.Refusal<String> error -> "refusal " + error.reason();
         case Frame.Payload<String> payload -> payload.message();
       };
     }

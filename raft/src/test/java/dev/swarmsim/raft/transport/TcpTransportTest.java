@@ -45,7 +45,7 @@ class TcpTransportTest {
   }
 
   @Test
-  void messagesArriveInOrderAndAnswersComeBack() throws Exception {
+  void messagesArriveInOrderAndRepliesReturn() throws Exception {
     Node a = open(LoopbackPorts.freeAddress(), "c");
     Node b = open(LoopbackPorts.freeAddress(), "c");
 
@@ -53,33 +53,33 @@ class TcpTransportTest {
       a.transport.send(b.address, "m" + i);
     }
 
-    b.heard.await("reachable " + a.address);
+    b.recorder.await("reachable " + a.address);
     for (int i = 0; i < 1000; i++) {
-      assertEquals("m" + i, b.heard.next());
+      assertEquals("m" + i, b.recorder.next());
     }
     b.transport.send(a.address, "answer");
-    assertEquals("reachable " + b.address, a.heard.next());
-    assertEquals("answer", a.heard.next());
+    assertEquals("reachable " + b.address, a.recorder.next());
+    assertEquals("answer", a.recorder.next());
   }
 
   @Test
-  void aPeerThatRestartsIsFoundAgain() throws Exception {
+  void peerThatRestartsIsFoundAgain() throws Exception {
     Node a = open(LoopbackPorts.freeAddress(), "c");
     Node b = open(LoopbackPorts.freeAddress(), "c");
     a.transport.send(b.address, "one");
-    b.heard.await("one");
+    b.recorder.await("one");
 
     b.transport.close();
-    a.heard.await("unreachable " + b.address);
+    a.recorder.await("unreachable " + b.address);
     Node reborn = open(b.address, "c");
 
     sendUntil(a, reborn, "two");
   }
 
   @Test
-  void aWiringThatEndsLeavesNoPortTaken() throws Exception {
+  void closedTransportReleasesItsPort() throws Exception {
     String address = LoopbackPorts.freeAddress();
-    for (int life = 0; life < 500; life++) {
+    for (int incarnation = 0; incarnation < 500; incarnation++) {
       try (var shortLived = new TcpWiring(sockets, Optional.empty())) {
         var transport =
             new NettyTransport<>(
@@ -89,36 +89,36 @@ class TcpTransportTest {
                 new Recorder(),
                 failure -> {});
 
-        assertTrue(transport.listen().await().isSuccess(), "taken after " + life + " lives");
+        assertTrue(transport.listen().await().isSuccess(), "taken after " + incarnation + " lives");
       }
     }
   }
 
   @Test
-  void aNodeOfAnotherClusterIsRefusedAndToldWhy() throws Exception {
+  void nodeOfAnotherClusterIsRejectedWithTheReason() throws Exception {
     Node a = open(LoopbackPorts.freeAddress(), "red");
     Node b = open(LoopbackPorts.freeAddress(), "blue");
 
     a.transport.send(b.address, "hello?");
 
-    a.heard.await("unreachable " + b.address);
+    a.recorder.await("unreachable " + b.address);
     assertEquals(
         Optional.of(
             "rejected the connection: "
                 + b.address
                 + " belongs to cluster \"blue\", the other side to \"red\""),
         onLoop(a, () -> a.transport.trouble(b.address)));
-    assertTrue(b.heard.all().isEmpty());
+    assertTrue(b.recorder.all().isEmpty());
   }
 
   @Test
-  void aMessageThatIsTooLongIsRefusedBeforeItIsSent() throws Exception {
+  void messageThatIsTooLongIsRejectedBeforeItIsSent() throws Exception {
     Node a = open(LoopbackPorts.freeAddress(), "c");
     Node b = open(LoopbackPorts.freeAddress(), "c");
     a.transport.send(b.address, "x".repeat(5 << 20));
     a.transport.send(b.address, "short");
 
-    b.heard.await("short");
+    b.recorder.await("short");
     assertEquals(
         "a message of 5242881 bytes does not fit into a frame of at most 4194304 bytes;"
             + " send it in pieces",
@@ -126,23 +126,23 @@ class TcpTransportTest {
   }
 
   @Test
-  void aFrameThatIsTooLongIsRefusedByTheReader() throws Exception {
+  void frameThatIsTooLongIsRejectedByTheReader() throws Exception {
     Node a = open(LoopbackPorts.freeAddress(), "c");
     HostPort at = HostPort.parse(a.address);
 
     try (var socket = new Socket(at.host(), at.port())) {
       socket.setSoTimeout((int) TimeUnit.SECONDS.toMillis(30));
       socket.getOutputStream().write(new byte[] {0x7F, 0, 0, 0});
-      byte[] answer = socket.getInputStream().readAllBytes();
+      byte[] reply = socket.getInputStream().readAllBytes();
 
       assertEquals(
           "a frame of 2130706432 bytes; frames have 1 to 4194304 bytes",
-          new String(answer, 7, answer.length - 7, StandardCharsets.UTF_8));
+          new String(reply, 7, reply.length - 7, StandardCharsets.UTF_8));
     }
   }
 
   @Test
-  void aSlowPeerDoesNotHoldUpAnother() throws Exception {
+  void slowPeerDoesNotHoldUpAnother() throws Exception {
     Node a = open(LoopbackPorts.freeAddress(), "c");
     Node quick = open(LoopbackPorts.freeAddress(), "c");
     try (var deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -151,7 +151,7 @@ class TcpTransportTest {
       try (Socket accepted = deaf.accept()) {
         accepted.setReceiveBufferSize(4096);
         greet(accepted, slow);
-        a.heard.await("reachable " + slow);
+        a.recorder.await("reachable " + slow);
         String bulk = "x".repeat(1 << 20);
         for (int i = 0; i < 64; i++) {
           a.transport.send(slow, bulk);
@@ -159,14 +159,14 @@ class TcpTransportTest {
 
         a.transport.send(quick.address, "quick");
 
-        quick.heard.await("quick");
+        quick.recorder.await("quick");
         assertTrue(onLoop(a, () -> a.transport.counters().droppedBySlowPeer()) > 0);
       }
     }
   }
 
   @Test
-  void epollIsTakenWhereItsLibraryIsAndElseTheJdksSelector() {
+  void epollIsUsedIfAvailableAndOtherwiseTheJdkSelector() {
     boolean library =
         Sockets.class
                 .getClassLoader()
@@ -178,7 +178,7 @@ class TcpTransportTest {
   }
 
   @Test
-  void aPortThatIsTakenIsAnErrorOfListen() throws Exception {
+  void listenFailsOnAPortInUse() throws Exception {
     Node a = open(LoopbackPorts.freeAddress(), "c");
     var second =
         new NettyTransport<>(
@@ -205,7 +205,7 @@ class TcpTransportTest {
   private static void sendUntil(Node from, Node to, String message) throws InterruptedException {
     for (int attempt = 0; attempt < 300; attempt++) {
       from.transport.send(to.address, message);
-      if (to.heard.within(100, TimeUnit.MILLISECONDS, message)) {
+      if (to.recorder.within(100, TimeUnit.MILLISECONDS, message)) {
         return;
       }
     }
@@ -217,19 +217,19 @@ class TcpTransportTest {
   }
 
   private Node open(String address, String cluster) throws InterruptedException {
-    var heard = new Recorder();
+    var recorder = new Recorder();
     Wiring wiring = tcp.wiring();
     var transport =
         new NettyTransport<>(
             wiring,
             NettyTransport.Settings.of(address, cluster),
             new TextCodec(),
-            heard,
+            recorder,
             failure -> failures.received("", failure.getMessage()));
     transport.listen().sync();
-    return new Node(address, wiring, transport, heard);
+    return new Node(address, wiring, transport, recorder);
   }
 
   private record Node(
-      String address, Wiring wiring, NettyTransport<String> transport, Recorder heard) {}
+      String address, Wiring wiring, NettyTransport<String> transport, Recorder recorder) {}
 }

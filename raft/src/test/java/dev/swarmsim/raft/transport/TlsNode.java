@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** A transport over real sockets that writes down what it hears. */
-record TlsNode(String address, Wiring wiring, NettyTransport<String> transport, Recorder heard) {
+record TlsNode(String address, Wiring wiring, NettyTransport<String> transport, Recorder recorder) {
   /** A handshake may take its time on a busy machine. */
   private static final LinkConfig PATIENT =
       new LinkConfig(
@@ -17,7 +17,7 @@ record TlsNode(String address, Wiring wiring, NettyTransport<String> transport, 
 
   static TlsNode on(TcpWiring tcp) throws Exception {
     String address = LoopbackPorts.freeAddress();
-    var heard = new Recorder();
+    var recorder = new Recorder();
     Wiring wiring = tcp.wiring();
     var transport =
         new NettyTransport<>(
@@ -25,13 +25,13 @@ record TlsNode(String address, Wiring wiring, NettyTransport<String> transport, 
             new NettyTransport.Settings(
                 address, "c", PATIENT, NettyTransport.Settings.DEFAULT_MAX_FRAME_BYTES),
             new TextCodec(),
-            heard,
-            failure -> heard.received("", "FAILURE " + failure));
+            recorder,
+            failure -> recorder.received("", "FAILURE " + failure));
     transport.listen().sync();
-    return new TlsNode(address, wiring, transport, heard);
+    return new TlsNode(address, wiring, transport, recorder);
   }
 
-  String trouble(TlsNode peer) throws Exception {
+  String failure(TlsNode peer) throws Exception {
     return wiring
         .loop()
         .submit(() -> transport.trouble(peer.address).orElse("none"))
@@ -39,12 +39,12 @@ record TlsNode(String address, Wiring wiring, NettyTransport<String> transport, 
   }
 
   /** Waits until the node has refused somebody. */
-  String refusal() throws Exception {
+  String rejection() throws Exception {
     for (int attempt = 0; attempt < 3000; attempt++) {
-      Optional<String> refusal =
+      Optional<String> error =
           wiring.loop().submit(transport::lastRefusal).get(30, TimeUnit.SECONDS);
-      if (refusal.isPresent()) {
-        return refusal.get();
+      if (error.isPresent()) {
+        return error.get();
       }
       TimeUnit.MILLISECONDS.sleep(10);
     }

@@ -22,7 +22,7 @@ class TlsRenewalTest {
   private static final X509Bundle AUTHORITY = Pki.authority("CN=swarm");
   private static final X509Bundle NEXT_AUTHORITY = Pki.authority("CN=renewed");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private final List<AutoCloseable> open = new ArrayList<>();
   private long age;
   private TcpWiring tcpA;
@@ -49,33 +49,33 @@ class TlsRenewalTest {
   }
 
   @Test
-  void aNewCertificateIsTakenUpWithoutANewStart() throws Exception {
+  void newCertificateIsLoadedWithoutARestart() throws Exception {
     a.transport().send(b.address(), "refused");
-    a.heard().await("unreachable " + b.address());
+    a.recorder().await("unreachable " + b.address());
     assertFalse(tcpA.renewCertificates(), "nothing has changed yet");
 
     put("a", Pki.valid(AUTHORITY), AUTHORITY);
     assertTrue(tcpA.renewCertificates());
     assertFalse(tcpA.renewCertificates(), "and it is read once");
 
-    sendUntilHeard("let in");
+    sendUntilReceived("let in");
   }
 
   @Test
-  void connectionsThatExistGoOnWithTheFormerCertificate() throws Exception {
+  void openConnectionsKeepTheOldCertificate() throws Exception {
     put("a", Pki.valid(AUTHORITY), AUTHORITY);
     assertTrue(tcpA.renewCertificates());
-    sendUntilHeard("one");
+    sendUntilReceived("one");
 
     put("a", Pki.valid(NEXT_AUTHORITY), NEXT_AUTHORITY);
     assertTrue(tcpA.renewCertificates());
     a.transport().send(b.address(), "two");
 
-    b.heard().await("two");
+    b.recorder().await("two");
   }
 
   @Test
-  void filesThatMakeNoSenseLeaveEverythingAsItWas() throws Exception {
+  void invalidFilesKeepTheCurrentCertificate() throws Exception {
     put("a", Pki.valid(AUTHORITY), AUTHORITY);
     assertTrue(tcpA.renewCertificates());
     X509Bundle next = Pki.valid(AUTHORITY);
@@ -84,7 +84,7 @@ class TlsRenewalTest {
     grow();
     var half = assertThrows(IllegalArgumentException.class, tcpA::renewCertificates);
     assertTrue(half.getMessage().contains("does not match the certificate"), half.getMessage());
-    sendUntilHeard("with the former one");
+    sendUntilReceived("with the former one");
 
     Files.writeString(filesA.privateKey(), next.getPrivateKeyPEM());
     grow();
@@ -99,7 +99,7 @@ class TlsRenewalTest {
   }
 
   @Test
-  void theEndOfACertificateIsTold() throws Exception {
+  void certificateExpiryIsReported() throws Exception {
     X509Bundle own = Pki.valid(AUTHORITY);
 
     assertEquals(
@@ -107,10 +107,10 @@ class TlsRenewalTest {
   }
 
   /** A message may be lost while a link backs off: it is repeated, as Raft does. */
-  private void sendUntilHeard(String message) throws InterruptedException {
+  private void sendUntilReceived(String message) throws InterruptedException {
     for (int attempt = 0; attempt < 300; attempt++) {
       a.transport().send(b.address(), message);
-      if (b.heard().within(100, TimeUnit.MILLISECONDS, message)) {
+      if (b.recorder().within(100, TimeUnit.MILLISECONDS, message)) {
         return;
       }
     }
@@ -118,7 +118,7 @@ class TlsRenewalTest {
   }
 
   private TlsFiles put(String name, X509Bundle own, X509Bundle trusted) throws Exception {
-    TlsFiles files = Pki.files(folder, name, own, trusted);
+    TlsFiles files = Pki.files(directory, name, own, trusted);
     grow();
     return files;
   }
@@ -126,7 +126,7 @@ class TlsRenewalTest {
   /** Files of one size that are written within one tick of the clock would look the same. */
   private void grow() throws Exception {
     age++;
-    for (Path file : List.of(folder.resolve("a.pem"), folder.resolve("a.key"))) {
+    for (Path file : List.of(directory.resolve("a.pem"), directory.resolve("a.key"))) {
       if (Files.exists(file)) {
         Files.setLastModifiedTime(file, FileTime.fromMillis(1_000_000 * age));
       }

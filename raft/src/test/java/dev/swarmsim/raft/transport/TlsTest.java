@@ -23,7 +23,7 @@ class TlsTest {
   private static final X509Bundle AUTHORITY = Pki.authority("CN=swarm");
   private static final X509Bundle OTHER_AUTHORITY = Pki.authority("CN=stranger");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private final List<AutoCloseable> open = new ArrayList<>();
 
   @AfterEach
@@ -39,77 +39,77 @@ class TlsTest {
     TlsNode b = node(tls("b", Pki.valid(AUTHORITY), AUTHORITY));
 
     a.transport().send(b.address(), "x".repeat(1 << 20));
-    b.heard().await("x".repeat(1 << 20));
+    b.recorder().await("x".repeat(1 << 20));
     b.transport().send(a.address(), "answer");
-    a.heard().await("answer");
+    a.recorder().await("answer");
   }
 
   @Test
-  void aCertificateOfAnotherAuthorityIsRefused() throws Exception {
+  void certificateOfAnotherAuthorityIsRejected() throws Exception {
     TlsNode a = node(tls("a", Pki.valid(OTHER_AUTHORITY), AUTHORITY));
     TlsNode b = node(tls("b", Pki.valid(AUTHORITY), AUTHORITY));
 
     a.transport().send(b.address(), "let me in");
 
-    a.heard().await("unreachable " + b.address());
+    a.recorder().await("unreachable " + b.address());
     assertEquals(
-        "TLS: the other side presented no certificate from a trusted authority", b.refusal());
+        "TLS: the other side presented no certificate from a trusted authority", b.rejection());
     assertTrue(
-        a.trouble(b).startsWith("TLS: the other side rejected this side's certificate"),
-        a.trouble(b));
-    assertTrue(b.heard().all().isEmpty());
+        a.failure(b).startsWith("TLS: the other side rejected this side's certificate"),
+        a.failure(b));
+    assertTrue(b.recorder().all().isEmpty());
   }
 
   @Test
-  void anAcceptorOfAnotherAuthorityIsNotTrustedEither() throws Exception {
+  void acceptorOfAnotherAuthorityIsNotTrustedEither() throws Exception {
     TlsNode a = node(tls("a", Pki.valid(AUTHORITY), AUTHORITY));
     TlsNode b = node(tls("b", Pki.valid(OTHER_AUTHORITY), AUTHORITY));
 
     a.transport().send(b.address(), "who are you?");
 
-    a.heard().await("unreachable " + b.address());
+    a.recorder().await("unreachable " + b.address());
     assertEquals(
-        "TLS: the other side's certificate was not issued by a trusted authority", a.trouble(b));
-    assertTrue(b.heard().all().isEmpty());
+        "TLS: the other side's certificate was not issued by a trusted authority", a.failure(b));
+    assertTrue(b.recorder().all().isEmpty());
   }
 
   @Test
-  void anExpiredCertificateIsRefused() throws Exception {
+  void expiredCertificateIsRejected() throws Exception {
     TlsNode a = node(tls("a", Pki.expired(AUTHORITY), AUTHORITY));
     TlsNode b = node(tls("b", Pki.valid(AUTHORITY), AUTHORITY));
 
     a.transport().send(b.address(), "let me in");
 
-    a.heard().await("unreachable " + b.address());
+    a.recorder().await("unreachable " + b.address());
     assertTrue(
-        b.refusal().startsWith("TLS: the other side's certificate has expired"), b.refusal());
-    assertTrue(b.heard().all().isEmpty());
+        b.rejection().startsWith("TLS: the other side's certificate has expired"), b.rejection());
+    assertTrue(b.recorder().all().isEmpty());
   }
 
   @Test
-  void aPeerWithoutTlsIsRefused() throws Exception {
+  void peerWithoutTlsIsRejected() throws Exception {
     TlsNode a = node(new TcpWiring());
     TlsNode b = node(tls("b", Pki.valid(AUTHORITY), AUTHORITY));
 
     a.transport().send(b.address(), "let me in");
 
-    a.heard().await("unreachable " + b.address());
+    a.recorder().await("unreachable " + b.address());
     assertEquals(
         "TLS: the other side does not speak TLS; it must be started with certificates, too",
-        b.refusal());
-    assertTrue(b.heard().all().isEmpty());
+        b.rejection());
+    assertTrue(b.recorder().all().isEmpty());
   }
 
   @Test
-  void aPeerWithoutTlsIsNotSpokenToEither() throws Exception {
+  void noMessageIsSentToAPeerWithoutTls() throws Exception {
     TlsNode a = node(tls("a", Pki.valid(AUTHORITY), AUTHORITY));
     TlsNode b = node(new TcpWiring());
 
     a.transport().send(b.address(), "secret");
 
-    a.heard().await("unreachable " + b.address());
-    assertTrue(a.trouble(b).startsWith("TLS: "), a.trouble(b));
-    assertTrue(b.heard().all().isEmpty());
+    a.recorder().await("unreachable " + b.address());
+    assertTrue(a.failure(b).startsWith("TLS: "), a.failure(b));
+    assertTrue(b.recorder().all().isEmpty());
   }
 
   @Test
@@ -127,9 +127,9 @@ class TlsTest {
   }
 
   @Test
-  void filesThatAreMissingOrSenselessAreNamed() throws Exception {
-    Path nothing = folder.resolve("nothing.pem");
-    Path nonsense = Files.writeString(folder.resolve("nonsense.pem"), "nonsense");
+  void missingOrInvalidFilesAreNamed() throws Exception {
+    Path nothing = directory.resolve("nothing.pem");
+    Path nonsense = Files.writeString(directory.resolve("nonsense.pem"), "nonsense");
 
     var missing =
         assertThrows(
@@ -144,37 +144,38 @@ class TlsTest {
   }
 
   @Test
-  void aCertificateThatIsNotValidYetIsRefused() throws Exception {
+  void certificateThatIsNotValidYetIsRejected() throws Exception {
     TlsNode a = node(tls("a", Pki.early(AUTHORITY), AUTHORITY));
     TlsNode b = node(tls("b", Pki.valid(AUTHORITY), AUTHORITY));
 
     a.transport().send(b.address(), "let me in");
 
-    a.heard().await("unreachable " + b.address());
+    a.recorder().await("unreachable " + b.address());
     assertTrue(
-        b.refusal().startsWith("TLS: the other side's certificate is not valid yet"), b.refusal());
-    assertTrue(b.heard().all().isEmpty());
+        b.rejection().startsWith("TLS: the other side's certificate is not valid yet"),
+        b.rejection());
+    assertTrue(b.recorder().all().isEmpty());
   }
 
   @Test
-  void keysOfEitherKindAreTakenAndAForeignOneIsNamed() throws Exception {
+  void bothKeyTypesAreAcceptedAndAForeignKeyIsReported() throws Exception {
     X509Bundle elliptic = Pki.valid(AUTHORITY);
     X509Bundle rsa = Pki.validRsa(AUTHORITY);
     node(tls("elliptic", elliptic, AUTHORITY));
     node(tls("rsa", rsa, AUTHORITY));
     for (X509Bundle foreign : List.of(Pki.valid(AUTHORITY), rsa)) {
-      TlsFiles files = Pki.files(folder, "mixed", elliptic, AUTHORITY);
+      TlsFiles files = Pki.files(directory, "mixed", elliptic, AUTHORITY);
       Files.writeString(files.privateKey(), foreign.getPrivateKeyPEM());
 
-      var refused = assertThrows(IllegalArgumentException.class, () -> new TcpWiring(files));
+      var error = assertThrows(IllegalArgumentException.class, () -> new TcpWiring(files));
 
       assertTrue(
-          refused
+          error
               .getMessage()
               .contains(
                   "the key in %s does not match the certificate in %s"
                       .formatted(files.privateKey(), files.certificateChain())),
-          refused.getMessage());
+          error.getMessage());
     }
   }
 
@@ -184,6 +185,6 @@ class TlsTest {
   }
 
   private TcpWiring tls(String name, X509Bundle own, X509Bundle trusted) throws IOException {
-    return new TcpWiring(Pki.files(folder, name, own, trusted));
+    return new TcpWiring(Pki.files(directory, name, own, trusted));
   }
 }

@@ -26,63 +26,65 @@ class WireFuzzProperties {
   private static final int MAX_FRAME_BYTES = 1 << 16;
 
   @Property(tries = 200, seed = "20260109")
-  void anyBytesAreFramesOrRefused(@ForAll long seed) {
+  void anyBytesAreFramesOrRejected(@ForAll long seed) {
     for (int round = 0; round < ROUNDS; round++) {
-      var dice = new Random(seed + round);
-      byte[] bytes = new byte[dice.nextInt(300)];
-      dice.nextBytes(bytes);
-      if (bytes.length > 5 && dice.nextInt(3) > 0) {
+      var random = new Random(seed + round);
+      byte[] bytes = new byte[random.nextInt(300)];
+      random.nextBytes(bytes);
+      if (bytes.length > 5 && random.nextInt(3) > 0) {
         // A frame of a known kind, whose length is right or a little wrong.
         ByteBuf frame = Unpooled.wrappedBuffer(bytes);
-        frame.setInt(0, bytes.length - 4 + dice.nextInt(3) - 1);
-        frame.setByte(4, 1 + dice.nextInt(3));
+        frame.setInt(0, bytes.length - 4 + random.nextInt(3) - 1);
+        frame.setByte(4, 1 + random.nextInt(3));
       }
-      feed(bytes, dice);
+      feed(bytes, random);
     }
   }
 
   @Property(tries = 200, seed = "20260110")
-  void changedMessagesAreMessagesOrRefused(@ForAll long seed) {
+  void changedMessagesAreMessagesOrRejected(@ForAll long seed) {
     for (int round = 0; round < ROUNDS; round++) {
-      var dice = new Random(seed + round);
-      byte[] bytes = message(dice);
-      for (int change = dice.nextInt(4); change >= 0; change--) {
-        bytes[dice.nextInt(bytes.length)] = (byte) dice.nextInt();
+      var random = new Random(seed + round);
+      byte[] bytes = message(random);
+      for (int change = random.nextInt(4); change >= 0; change--) {
+        bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
       }
-      feed(dice.nextInt(4) == 0 ? Arrays.copyOf(bytes, dice.nextInt(bytes.length)) : bytes, dice);
+      feed(
+          random.nextInt(4) == 0 ? Arrays.copyOf(bytes, random.nextInt(bytes.length)) : bytes,
+          random);
     }
   }
 
   /** In pieces, as a network gives them; what is refused is refused once, by the right error. */
-  private static void feed(byte[] bytes, Random dice) {
+  private static void feed(byte[] bytes, Random random) {
     var format = new FrameFormat<>(new RaftCodec());
     var channel = new EmbeddedChannel(new FrameDecoder<>(format, MAX_FRAME_BYTES));
-    int refusals = 0;
+    int rejections = 0;
     int at = 0;
     while (at < bytes.length) {
-      int end = Math.min(bytes.length, at + 1 + dice.nextInt(100));
+      int end = Math.min(bytes.length, at + 1 + random.nextInt(100));
       try {
         channel.writeInbound(Unpooled.copiedBuffer(bytes, at, end - at));
-      } catch (DecoderException refused) {
-        assertTrue(refused.getCause() instanceof CorruptFrameException, () -> "" + refused);
-        refusals++;
+      } catch (DecoderException error) {
+        assertTrue(error.getCause() instanceof CorruptFrameException, () -> "" + error);
+        rejections++;
       }
       at = end;
     }
-    assertTrue(refusals <= 1, "refused " + refusals + " times");
+    assertTrue(rejections <= 1, "refused " + rejections + " times");
     channel.releaseInbound();
     var unused = channel.close();
   }
 
-  private static byte[] message(Random dice) {
+  private static byte[] message(Random random) {
     var entries =
         List.of(
             new Entry(5, 2, new Entry.Noop()),
             new Entry(6, 2, new Entry.Command(ByteString.copyFromUtf8("x".repeat(60)))));
     Message message =
-        switch (dice.nextInt(3)) {
+        switch (random.nextInt(3)) {
           case 0 -> new Message.AppendRequest(2, new LogPosition(4, 1), entries, 3);
-          case 1 -> new Message.VoteRequest(3, new LogPosition(4, 1), dice.nextBoolean());
+          case 1 -> new Message.VoteRequest(3, new LogPosition(4, 1), random.nextBoolean());
           default -> new Message.AppendAccepted(2, 6);
         };
     ByteBuf out = Unpooled.buffer().writeInt(0);

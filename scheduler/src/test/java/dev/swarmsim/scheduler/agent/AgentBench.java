@@ -84,7 +84,7 @@ final class AgentBench {
     runUntil(now + nanos);
   }
 
-  void hear(SwarmMessage.Builder message) {
+  void receive(SwarmMessage.Builder message) {
     step(new AgentInput.FromManager(MANAGER, message.build()));
   }
 
@@ -99,17 +99,17 @@ final class AgentBench {
 
   AgentBench open(String session) {
     sequence = 0;
-    hear(
+    receive(
         SwarmMessage.newBuilder()
             .setSessionReply(
                 SessionReply.newBuilder().setSessionId(session).addManagers(manager(MANAGER))));
-    answerHeartbeat(session, 1_000_000_000_000L);
+    replyToHeartbeat(session, 1_000_000_000_000L);
     return this;
   }
 
-  void answerHeartbeat(String session, long period) {
+  void replyToHeartbeat(String session, long period) {
     var reply = HeartbeatReply.newBuilder().setSessionId(session).setPeriod(period);
-    hear(SwarmMessage.newBuilder().setHeartbeatReply(reply));
+    receive(SwarmMessage.newBuilder().setHeartbeatReply(reply));
   }
 
   void assign(Task... tasks) {
@@ -125,7 +125,7 @@ final class AgentBench {
             .setComplete(complete)
             .addAllUpdate(update)
             .addAllRemove(remove);
-    hear(SwarmMessage.newBuilder().setAssignments(assignments));
+    receive(SwarmMessage.newBuilder().setAssignments(assignments));
   }
 
   TaskStatus status(String taskId) {

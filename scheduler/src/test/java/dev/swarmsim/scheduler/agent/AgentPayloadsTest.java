@@ -22,14 +22,14 @@ class AgentPayloadsTest {
 
   @BeforeEach
   void theAgentIsInSession() {
-    bench.hear(
+    bench.receive(
         SwarmMessage.newBuilder()
             .setSessionReply(SessionReply.newBuilder().setSessionId(SESSION).setRootDigest("one")));
     bench.sent();
   }
 
   @Test
-  void secretsAndConfigsStayUntilTheyAreTakenBack() {
+  void secretsAndConfigsStayUntilTheyAreRemoved() {
     assign(assignments().addUpdateSecrets(secret("s")).addUpdateConfigs(config("c")));
     var held = bench.agent().secrets();
     assign(assignments().addRemoveSecrets("s"));
@@ -40,7 +40,7 @@ class AgentPayloadsTest {
   }
 
   @Test
-  void aCompleteSetTakesThePlaceOfAllBefore() {
+  void completeSetReplacesAllEarlierOnes() {
     assign(assignments().addUpdateSecrets(secret("s")).addUpdateConfigs(config("c")));
 
     assign(assignments().setComplete(true).addUpdateSecrets(secret("t")));
@@ -50,8 +50,8 @@ class AgentPayloadsTest {
   }
 
   @Test
-  void aNewRootMeansANewCertificateAndANewSession() {
-    bench.hear(update("two"));
+  void newRootTriggersANewCertificateAndSession() {
+    bench.receive(update("two"));
 
     var sent = bench.sent().getFirst();
     assertEquals(MANAGER, sent.address());
@@ -59,8 +59,8 @@ class AgentPayloadsTest {
   }
 
   @Test
-  void theSameRootMeansNothing() {
-    bench.hear(update("one"));
+  void unchangedRootHasNoEffect() {
+    bench.receive(update("one"));
 
     assertFalse(bench.sent().stream().anyMatch(sent -> sent.message().hasSessionRequest()));
   }
@@ -76,7 +76,7 @@ class AgentPayloadsTest {
   }
 
   private void assign(Assignments.Builder assignments) {
-    bench.hear(SwarmMessage.newBuilder().setAssignments(assignments));
+    bench.receive(SwarmMessage.newBuilder().setAssignments(assignments));
   }
 
   private static Secret secret(String id) {

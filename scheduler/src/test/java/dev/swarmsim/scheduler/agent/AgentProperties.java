@@ -20,7 +20,7 @@ class AgentProperties {
       List.of(TaskState.PREPARED, TaskState.RUNNING, TaskState.SHUTDOWN, TaskState.REMOVE);
 
   @Property(tries = 200, seed = "20260101")
-  void observedStatesOnlyGrow(@ForAll long seed) {
+  void observedStatesNeverGoBack(@ForAll long seed) {
     var random = new SplittableRandom(seed);
     var bench = new AgentBench().open();
     bench.assign(AgentBench.SESSION, true, List.of(), List.of());

@@ -26,13 +26,13 @@ import org.junit.jupiter.api.Test;
 class AgentSessionTest {
   private static final long SECOND = 1_000_000_000;
   private static final long MILLI = 1_000_000;
-  private static final ControlError REFUSAL =
+  private static final ControlError REJECTION =
       ControlError.newBuilder().setCode(ControlError.Code.UNAVAILABLE).setMessage("no").build();
 
   private final AgentBench bench = new AgentBench();
 
   @Test
-  void anAgentAsksAManagerAtOnce() {
+  void agentRegistersImmediately() {
     var sent = bench.sent();
 
     assertEquals(MANAGER, sent.getFirst().address());
@@ -42,10 +42,10 @@ class AgentSessionTest {
   }
 
   @Test
-  void theFirstHeartbeatIsSentAtOnce() {
+  void firstHeartbeatIsSentImmediately() {
     bench.sent();
 
-    bench.hear(reply(SessionReply.newBuilder().setSessionId(SESSION)));
+    bench.receive(reply(SessionReply.newBuilder().setSessionId(SESSION)));
 
     var request = bench.sent().getFirst().message().getHeartbeatRequest();
     assertEquals(SESSION, request.getSessionId());
@@ -53,11 +53,11 @@ class AgentSessionTest {
   }
 
   @Test
-  void heartbeatsKeepToThePeriod() {
+  void heartbeatsFollowThePeriod() {
     bench.sent();
-    bench.hear(reply(SessionReply.newBuilder().setSessionId(SESSION)));
+    bench.receive(reply(SessionReply.newBuilder().setSessionId(SESSION)));
     bench.sent();
-    bench.answerHeartbeat(SESSION, 5 * SECOND);
+    bench.replyToHeartbeat(SESSION, 5 * SECOND);
 
     bench.run(5 * SECOND - 1);
     var early = bench.sent();
@@ -68,16 +68,16 @@ class AgentSessionTest {
   }
 
   @Test
-  void anAgentFollowsTheReplyToTheLeader() {
+  void agentFollowsTheReplyToTheLeader() {
     bench.sent();
 
-    bench.hear(reply(SessionReply.newBuilder().setError(REFUSAL).setLeaderAddress("m2:2377")));
+    bench.receive(reply(SessionReply.newBuilder().setError(REJECTION).setLeaderAddress("m2:2377")));
 
     assertEquals("m2:2377", bench.sent().getFirst().address());
   }
 
   @Test
-  void backOffGrowsUpToEightSecondsAndStartsAnewAfterSuccess() {
+  void backOffGrowsToEightSecondsAndResetsOnSuccess() {
     var backOff = new BackOff(new SplittableRandom(1));
     var limits = new ArrayList<Long>();
 
@@ -95,17 +95,17 @@ class AgentSessionTest {
   }
 
   @Test
-  void aRefusedAgentTriesAgainWithinATenthOfASecond() {
+  void rejectedAgentTriesAgainWithinATenthOfASecond() {
     bench.sent();
 
-    bench.hear(reply(SessionReply.newBuilder().setError(REFUSAL)));
+    bench.receive(reply(SessionReply.newBuilder().setError(REJECTION)));
     bench.run(100 * MILLI);
 
     assertTrue(bench.sent().getFirst().message().hasSessionRequest());
   }
 
   @Test
-  void aManagerThatIsSilentForFiveSecondsIsGivenUp() {
+  void registrationTimesOutAfterFiveSeconds() {
     bench.sent();
 
     bench.run(5 * SECOND - 1);
@@ -117,20 +117,20 @@ class AgentSessionTest {
   }
 
   @Test
-  void aRefusedHeartbeatEndsTheSession() {
-    bench.hear(reply(SessionReply.newBuilder().setSessionId(SESSION)));
+  void rejectedHeartbeatEndsTheSession() {
+    bench.receive(reply(SessionReply.newBuilder().setSessionId(SESSION)));
 
-    bench.hear(
+    bench.receive(
         SwarmMessage.newBuilder()
             .setHeartbeatReply(
-                HeartbeatReply.newBuilder().setSessionId(SESSION).setError(REFUSAL)));
+                HeartbeatReply.newBuilder().setSessionId(SESSION).setError(REJECTION)));
 
     assertFalse(bench.agent().isInSession());
   }
 
   @Test
-  void aHeartbeatUnansweredForFiveSecondsEndsTheSession() {
-    bench.hear(reply(SessionReply.newBuilder().setSessionId(SESSION)));
+  void heartbeatWithoutAReplyForFiveSecondsEndsTheSession() {
+    bench.receive(reply(SessionReply.newBuilder().setSessionId(SESSION)));
     bench.run(5 * SECOND - 1);
     boolean early = bench.agent().isInSession();
 
@@ -141,7 +141,7 @@ class AgentSessionTest {
   }
 
   @Test
-  void aBrokenConnectionRenewsTheSession() {
+  void brokenConnectionRenewsTheSession() {
     bench.open();
     bench.sent();
 
@@ -153,14 +153,14 @@ class AgentSessionTest {
   }
 
   @Test
-  void aGapInTheAssignmentsRenewsTheSession() {
+  void gapInTheAssignmentsRenewsTheSession() {
     bench.open();
     bench.assign(SESSION, true, List.of(), List.of());
     bench.assign(task("t1", TaskState.ASSIGNED, TaskState.PREPARED));
     var gap = SwarmMessage.newBuilder();
     gap.getAssignmentsBuilder().setSessionId(SESSION).setSequence(9);
 
-    bench.hear(gap);
+    bench.receive(gap);
 
     assertFalse(bench.agent().isInSession());
   }
@@ -178,7 +178,7 @@ class AgentSessionTest {
   }
 
   @Test
-  void aChangedDescriptionOpensANewSession() {
+  void changedDescriptionOpensANewSession() {
     bench.open();
     bench.sent();
 
@@ -190,7 +190,7 @@ class AgentSessionTest {
   }
 
   @Test
-  void theHostHearsOfRoleNodeAndManagers() {
+  void hostIsNotifiedOfRoleNodeAndManagers() {
     bench.open();
     bench.effects();
     var node = Node.newBuilder().setId("n1").setRole(NodeSpec.Role.MANAGER).build();
@@ -198,7 +198,7 @@ class AgentSessionTest {
     var update =
         SessionUpdate.newBuilder().setSessionId(SESSION).setNode(node).addAllManagers(managers);
 
-    bench.hear(SwarmMessage.newBuilder().setSessionUpdate(update));
+    bench.receive(SwarmMessage.newBuilder().setSessionUpdate(update));
 
     assertEquals(
         List.of(
@@ -210,7 +210,7 @@ class AgentSessionTest {
   }
 
   @Test
-  void statusesAreGatheredForAHundredMillisecondsAndOnlyTheLatestIsSent() {
+  void statusesAreBatchedFor100MsAndOnlyTheLatestIsSent() {
     bench.open();
     bench.assign(task("t1", TaskState.ASSIGNED, TaskState.RUNNING));
     bench.container(new ContainerEvent.Prepared("t1"));
@@ -233,7 +233,7 @@ class AgentSessionTest {
     bench.run(5 * SECOND);
     var again = bench.sent().getFirst().message().getTaskStatusRequest();
     var reply = TaskStatusReply.newBuilder().setSessionId(SESSION).setBatch(again.getBatch());
-    bench.hear(SwarmMessage.newBuilder().setTaskStatusReply(reply));
+    bench.receive(SwarmMessage.newBuilder().setTaskStatusReply(reply));
     bench.run(60 * SECOND);
 
     assertEquals(2, again.getBatch());
@@ -241,14 +241,14 @@ class AgentSessionTest {
   }
 
   @Test
-  void aStatusThatChangedMeanwhileIsSentAfterTheAcknowledgement() {
+  void statusThatChangedMeanwhileIsSentAfterTheAcknowledgement() {
     bench.open();
     bench.assign(task("t1", TaskState.ASSIGNED, TaskState.RUNNING));
     bench.run(100 * MILLI);
     bench.container(new ContainerEvent.Prepared("t1"));
     bench.sent();
 
-    bench.hear(
+    bench.receive(
         SwarmMessage.newBuilder()
             .setTaskStatusReply(TaskStatusReply.newBuilder().setSessionId(SESSION).setBatch(1)));
     bench.run(100 * MILLI);
@@ -258,11 +258,11 @@ class AgentSessionTest {
   }
 
   @Test
-  void aNewSessionHearsTheStatusOfEveryTask() {
+  void newSessionGetsTheStatusOfEveryTask() {
     bench.open();
     bench.assign(task("t1", TaskState.ASSIGNED, TaskState.RUNNING));
     bench.run(100 * MILLI);
-    bench.hear(
+    bench.receive(
         SwarmMessage.newBuilder()
             .setTaskStatusReply(TaskStatusReply.newBuilder().setSessionId(SESSION).setBatch(1)));
     bench.step(new AgentInput.ManagerUnreachable(MANAGER));

@@ -16,7 +16,7 @@ class AgentTaskTest {
   private final AgentBench bench = new AgentBench().open();
 
   @Test
-  void anAssignedTaskIsAcceptedAndPrepared() {
+  void assignedTaskIsAcceptedAndPrepared() {
     bench.assign(task("t1", TaskState.ASSIGNED, TaskState.RUNNING));
 
     is(TaskState.PREPARING, "preparing", "");
@@ -24,7 +24,7 @@ class AgentTaskTest {
   }
 
   @Test
-  void aPreparedTaskIsStarted() {
+  void preparedTaskIsStarted() {
     preparing(TaskState.RUNNING);
 
     bench.container(new ContainerEvent.Prepared("t1"));
@@ -34,7 +34,7 @@ class AgentTaskTest {
   }
 
   @Test
-  void aTaskThatIsOnlyToBePreparedWaits() {
+  void taskThatIsOnlyToBePreparedWaits() {
     preparing(TaskState.PREPARED);
 
     bench.container(new ContainerEvent.Prepared("t1"));
@@ -48,7 +48,7 @@ class AgentTaskTest {
   }
 
   @Test
-  void aStartedTaskRunsAndKnowsItsContainer() {
+  void startedTaskRunsAndKnowsItsContainer() {
     running();
 
     is(TaskState.RUNNING, "started", "");
@@ -56,7 +56,7 @@ class AgentTaskTest {
   }
 
   @Test
-  void anExitWithZeroIsCompletion() {
+  void exitCodeZeroCompletesTheTask() {
     running();
 
     bench.container(new ContainerEvent.Exited("t1", 0, ""));
@@ -65,7 +65,7 @@ class AgentTaskTest {
   }
 
   @Test
-  void anotherExitIsFailureAndTheMessageStays() {
+  void otherExitCodeFailsTheTaskAndKeepsTheMessage() {
     running();
 
     bench.container(new ContainerEvent.Exited("t1", 42, ""));
@@ -75,7 +75,7 @@ class AgentTaskTest {
   }
 
   @Test
-  void anUnhealthyContainerIsNamedInTheError() {
+  void unhealthyContainerIsNamedInTheError() {
     running();
 
     bench.container(new ContainerEvent.Exited("t1", 137, "dockerexec: unhealthy container"));
@@ -84,7 +84,7 @@ class AgentTaskTest {
   }
 
   @Test
-  void whatCannotBePreparedIsRejected() {
+  void failedPreparationRejectsTheTask() {
     preparing(TaskState.RUNNING);
 
     bench.container(new ContainerEvent.PrepareFailed("t1", "No such image: web:1"));
@@ -93,7 +93,7 @@ class AgentTaskTest {
   }
 
   @Test
-  void whatCannotBeStartedHasFailed() {
+  void failedStartFailsTheTask() {
     preparing(TaskState.RUNNING);
     bench.container(new ContainerEvent.Prepared("t1"));
 
@@ -117,7 +117,7 @@ class AgentTaskTest {
   }
 
   @Test
-  void anExitDuringShutdownIsShutdown() {
+  void exitDuringShutdownIsShutdown() {
     running();
     bench.assign(task("t1", TaskState.ASSIGNED, TaskState.SHUTDOWN));
 
@@ -127,7 +127,7 @@ class AgentTaskTest {
   }
 
   @Test
-  void shutdownOfATaskNotYetBegunNeedsNoContainer() {
+  void shutdownOfAnUnstartedTaskNeedsNoContainer() {
     bench.assign(task("t1", TaskState.ASSIGNED, TaskState.SHUTDOWN));
 
     is(TaskState.SHUTDOWN, "shutdown", "");
@@ -149,7 +149,7 @@ class AgentTaskTest {
   }
 
   @Test
-  void aFinishedTaskStaysAsItIs() {
+  void finishedTaskStaysAsItIs() {
     running();
     bench.container(new ContainerEvent.Exited("t1", 0, ""));
     bench.commands();
@@ -162,7 +162,7 @@ class AgentTaskTest {
   }
 
   @Test
-  void aTaskTakenAwayIsStoppedAndThenRemoved() {
+  void unassignedTaskIsStoppedAndThenRemoved() {
     running();
 
     bench.assign(AgentBench.SESSION, false, List.of(), List.of("t1"));
@@ -176,7 +176,7 @@ class AgentTaskTest {
   }
 
   @Test
-  void theCompleteSetRemovesAllOtherTasks() {
+  void completeSetRemovesAllOtherTasks() {
     running();
     bench.container(new ContainerEvent.Exited("t1", 0, ""));
     bench.commands();
@@ -212,7 +212,7 @@ class AgentTaskTest {
   }
 
   @Test
-  void aRestartThatContainersSurviveChangesNothing() {
+  void restartThatContainersSurviveChangesNothing() {
     running();
 
     bench.restart(OptionalInt.empty());
@@ -222,7 +222,7 @@ class AgentTaskTest {
   }
 
   @Test
-  void aRestartDuringPreparationPreparesAgain() {
+  void restartDuringPreparationPreparesAgain() {
     preparing(TaskState.RUNNING);
 
     bench.restart(OptionalInt.of(255));
@@ -232,14 +232,14 @@ class AgentTaskTest {
   }
 
   @Test
-  void aRunningTaskNeverSeenBeforeHasNoContainer() {
+  void runningTaskNeverSeenBeforeHasNoContainer() {
     bench.assign(task("t1", TaskState.RUNNING, TaskState.RUNNING));
 
     is(TaskState.FAILED, "", "No such container: .1.t1");
   }
 
   @Test
-  void thePortsThatItsNodeGaveItAreReportedForBothKindsOfAddresses() {
+  void nodePortsAreReportedForBothAddressFamilies() {
     var port = PortConfig.newBuilder().setTargetPort(80).setPublishedPort(32_768).build();
     preparing(TaskState.RUNNING);
     bench.container(new ContainerEvent.Prepared("t1"));

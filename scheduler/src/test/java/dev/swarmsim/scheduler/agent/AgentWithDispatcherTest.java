@@ -28,7 +28,7 @@ class AgentWithDispatcherTest {
           OptionalInt.empty());
 
   @Test
-  void anAssignedTaskRunsAndIsStoppedAndRemoved() {
+  void assignedTaskRunsAndIsStoppedAndRemoved() {
     run(SECOND);
     manager.addTask("t1", "n1", TaskState.ASSIGNED);
     run(SECOND);
@@ -47,7 +47,7 @@ class AgentWithDispatcherTest {
   }
 
   @Test
-  void aLivingAgentKeepsItsNodeReady() {
+  void runningAgentKeepsItsNodeReady() {
     run(SECOND);
 
     run(600 * SECOND);
@@ -76,12 +76,12 @@ class AgentWithDispatcherTest {
 
   private void run(long nanos) {
     long end = manager.now() + nanos;
-    tell(new AgentInput.Woken());
+    publish(new AgentInput.Woken());
     while (Math.min(agent.deadlineNanos(), manager.dispatcher().deadlineNanos()) <= end) {
       long next = Math.min(agent.deadlineNanos(), manager.dispatcher().deadlineNanos());
       manager.runUntil(Math.max(manager.now(), next));
       deliver();
-      tell(new AgentInput.Woken());
+      publish(new AgentInput.Woken());
     }
     manager.runUntil(end);
     deliver();
@@ -91,12 +91,12 @@ class AgentWithDispatcherTest {
     for (DispatcherEffect effect : manager.dispatcher().drain()) {
       switch (effect) {
         case DispatcherEffect.ToNode(String nodeId, String address, SwarmMessage message) ->
-            tell(new AgentInput.FromManager("leader:2377", message));
+            publish(new AgentInput.FromManager("leader:2377", message));
       }
     }
   }
 
-  private void tell(AgentInput input) {
+  private void publish(AgentInput input) {
     agent.step(manager.now(), input).forEach(this::carryOut);
   }
 
@@ -104,13 +104,13 @@ class AgentWithDispatcherTest {
     switch (effect) {
       case AgentEffect.Send(String address, SwarmMessage message) -> send(message);
       case AgentEffect.Prepare(Task task) ->
-          tell(new AgentInput.FromContainer(new ContainerEvent.Prepared(task.getId())));
+          publish(new AgentInput.FromContainer(new ContainerEvent.Prepared(task.getId())));
       case AgentEffect.Start(Task task) ->
-          tell(
+          publish(
               new AgentInput.FromContainer(
                   new ContainerEvent.Started(task.getId(), "c", List.of())));
       case AgentEffect.Stop(Task task, long afterNanos, long graceNanos) ->
-          tell(new AgentInput.FromContainer(new ContainerEvent.Stopped(task.getId(), 0)));
+          publish(new AgentInput.FromContainer(new ContainerEvent.Stopped(task.getId(), 0)));
       case AgentEffect.Remove removed -> {}
       case AgentEffect.NodeUpdated updated -> {}
       case AgentEffect.RoleChanged changed -> {}

@@ -1,10 +1,10 @@
 package dev.swarmsim.scheduler.allocator;
 
-import static dev.swarmsim.scheduler.allocator.Desk.ingress;
-import static dev.swarmsim.scheduler.allocator.Desk.on;
-import static dev.swarmsim.scheduler.allocator.Desk.overlay;
-import static dev.swarmsim.scheduler.allocator.Desk.publishing;
-import static dev.swarmsim.scheduler.allocator.Desk.service;
+import static dev.swarmsim.scheduler.allocator.AllocatorBench.ingress;
+import static dev.swarmsim.scheduler.allocator.AllocatorBench.on;
+import static dev.swarmsim.scheduler.allocator.AllocatorBench.overlay;
+import static dev.swarmsim.scheduler.allocator.AllocatorBench.publishing;
+import static dev.swarmsim.scheduler.allocator.AllocatorBench.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,20 +13,20 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class AllocationExplanationTest {
-  private final Desk desk = Desk.open();
+  private final AllocatorBench bench = AllocatorBench.open();
 
   @Test
-  void aFullNetworkIsCountedOut() {
-    desk.create(overlay("tiny", "10.1.0.0/29"));
-    desk.node("n1");
-    desk.create(service("web", "tiny"));
+  void fullNetworkIsExplainedWithCounts() {
+    bench.create(overlay("tiny", "10.1.0.0/29"));
+    bench.node("n1");
+    bench.create(service("web", "tiny"));
     for (int task = 1; task <= 3; task++) {
-      desk.create(desk.taskOf("web", "t" + task));
+      bench.create(bench.taskOf("web", "t" + task));
     }
-    desk.assign("t1", "n1");
-    desk.create(desk.taskOf("web", "t4"));
+    bench.assign("t1", "n1");
+    bench.create(bench.taskOf("web", "t4"));
 
-    assertTrue(desk.isNew("t4"));
+    assertTrue(bench.isNew("t4"));
     assertEquals(
         "network tiny has 0 of 5 addresses free (1 virtual address, 3 tasks, 1 node load balancer)",
         task("t4"));
@@ -34,13 +34,13 @@ class AllocationExplanationTest {
   }
 
   @Test
-  void aFullSlash24HoldsTwoHundredAndFiftyThree() {
-    desk.create(overlay("front"));
-    desk.create(service("web", "front"));
-    desk.write(
+  void fullSlash24HoldsTwoHundredAndFiftyThree() {
+    bench.create(overlay("front"));
+    bench.create(service("web", "front"));
+    bench.write(
         tx -> {
           for (int task = 0; task < 260; task++) {
-            tx.create(ObjectKind.TASK, desk.taskOf("web", "t%03d".formatted(task)).build());
+            tx.create(ObjectKind.TASK, bench.taskOf("web", "t%03d".formatted(task)).build());
           }
         });
 
@@ -51,21 +51,21 @@ class AllocationExplanationTest {
   }
 
   @Test
-  void aPortBeyondTheLastIsWaitedForWithoutHope() {
-    desk.create(ingress());
-    desk.create(publishing("a", 70_000));
-    desk.create(publishing("b", -1));
+  void portAboveTheMaximumIsNeverAllocated() {
+    bench.create(ingress());
+    bench.create(publishing("a", 70_000));
+    bench.create(publishing("b", -1));
 
     assertEquals("port 70000 is out of range; the maximum is 65535", explained("a"));
     assertEquals("port 4294967295 is out of range; the maximum is 65535", explained("b"));
   }
 
   @Test
-  void aTakenPortNamesItsHolder() {
-    desk.create(ingress());
-    desk.create(publishing("a", 8080));
-    desk.create(publishing("b", 8080));
-    desk.create(desk.taskOf("b", "b1"));
+  void takenPortNamesItsHolder() {
+    bench.create(ingress());
+    bench.create(publishing("a", 8080));
+    bench.create(publishing("b", 8080));
+    bench.create(bench.taskOf("b", "b1"));
 
     assertEquals("port 8080/tcp is published by service a", explained("b"));
     assertEquals(
@@ -74,10 +74,10 @@ class AllocationExplanationTest {
   }
 
   @Test
-  void anOverlapNamesTheOtherNetwork() {
-    desk.create(overlay("sub", "10.55.0.0/24"));
-    desk.create(overlay("sub2", "10.55.0.0/24"));
-    desk.create(service("g", "sub2"));
+  void overlapNamesTheOtherNetwork() {
+    bench.create(overlay("sub", "10.55.0.0/24"));
+    bench.create(overlay("sub2", "10.55.0.0/24"));
+    bench.create(service("g", "sub2"));
 
     assertEquals(
         "network sub2 has no subnet: its subnet 10.55.0.0/24 overlaps 10.55.0.0/24 of network sub",
@@ -86,8 +86,8 @@ class AllocationExplanationTest {
 
   @Test
   void missingNetworksAreNamed() {
-    desk.create(publishing("p", 8080));
-    desk.create(service("g", "gone"));
+    bench.create(publishing("p", 8080));
+    bench.create(service("g", "gone"));
 
     assertEquals(
         "it publishes a port in ingress mode, and there is no ingress network", explained("p"));
@@ -95,8 +95,8 @@ class AllocationExplanationTest {
   }
 
   @Test
-  void usedUpPoolsAreNamed() {
-    var small = Desk.open("10.1.0.0/24");
+  void exhaustedPoolsAreNamed() {
+    var small = AllocatorBench.open("10.1.0.0/24");
     small.create(overlay("a"));
     small.create(overlay("b"));
     small.create(service("web", "b"));
@@ -109,30 +109,30 @@ class AllocationExplanationTest {
   }
 
   @Test
-  void anAddressAskedForTwiceIsNamed() {
-    desk.create(overlay("front"));
+  void addressRequestedTwiceIsNamed() {
+    bench.create(overlay("front"));
     var first = service("a", "front");
     first.getSpecBuilder().getTaskBuilder().setNetworks(0, on("front").addAddresses("10.0.0.9"));
-    desk.create(first);
-    desk.create(desk.taskOf("a", "a1"));
-    desk.create(desk.taskOf("a", "a2"));
+    bench.create(first);
+    bench.create(bench.taskOf("a", "a1"));
+    bench.create(bench.taskOf("a", "a2"));
 
-    assertEquals(List.of("front-id 10.0.0.9/24"), desk.addresses("a1"));
+    assertEquals(List.of("front-id 10.0.0.9/24"), bench.addresses("a1"));
     assertEquals("address 10.0.0.9 of network front is in use or outside its subnet", task("a2"));
   }
 
   @Test
-  void whatWaitsIsTriedAgainAfterFiveMinutes() {
-    desk.create(publishing("a", 8080));
+  void pendingAllocationIsRetriedAfterFiveMinutes() {
+    bench.create(publishing("a", 8080));
 
-    assertEquals(1 + Allocator.RETRY_NANOS, desk.deadlineNanos());
+    assertEquals(1 + Allocator.RETRY_NANOS, bench.deadlineNanos());
   }
 
   private String task(String id) {
-    return AllocationExplanation.join(AllocationExplanation.of(desk.view(), desk.taskNow(id)));
+    return AllocationExplanation.join(AllocationExplanation.of(bench.view(), bench.taskNow(id)));
   }
 
   private String explained(String id) {
-    return AllocationExplanation.join(AllocationExplanation.of(desk.view(), desk.serviceNow(id)));
+    return AllocationExplanation.join(AllocationExplanation.of(bench.view(), bench.serviceNow(id)));
   }
 }

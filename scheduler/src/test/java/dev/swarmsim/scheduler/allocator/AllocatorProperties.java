@@ -1,9 +1,9 @@
 package dev.swarmsim.scheduler.allocator;
 
-import static dev.swarmsim.scheduler.allocator.Desk.ingress;
-import static dev.swarmsim.scheduler.allocator.Desk.overlay;
-import static dev.swarmsim.scheduler.allocator.Desk.port;
-import static dev.swarmsim.scheduler.allocator.Desk.service;
+import static dev.swarmsim.scheduler.allocator.AllocatorBench.ingress;
+import static dev.swarmsim.scheduler.allocator.AllocatorBench.overlay;
+import static dev.swarmsim.scheduler.allocator.AllocatorBench.port;
+import static dev.swarmsim.scheduler.allocator.AllocatorBench.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -28,54 +28,54 @@ class AllocatorProperties {
   private static final List<String> NETWORKS = List.of("front", "back", "tiny");
 
   @Property(tries = 60, seed = "20260102")
-  void nothingIsGivenOutTwice(@ForAll long seed) {
+  void nothingIsAllocatedTwice(@ForAll long seed) {
     var random = new SplittableRandom(seed);
-    var desk = swarm();
+    var bench = swarm();
 
     for (int step = 0; step < 120; step++) {
-      disturb(desk, random, step);
-      checkUnique(desk);
+      disturb(bench, random, step);
+      checkUnique(bench);
     }
   }
 
   @Property(tries = 30, seed = "20260103")
-  void aNewLeaderAgreesWithTheRecordsOfTheOld(@ForAll long seed) {
+  void newLeaderAgreesWithTheRecordsOfTheOld(@ForAll long seed) {
     var random = new SplittableRandom(seed);
-    var desk = swarm();
+    var bench = swarm();
     for (int step = 0; step < 60; step++) {
-      disturb(desk, random, step);
+      disturb(bench, random, step);
     }
-    desk.pass(Allocator.RETRY_NANOS);
-    var before = desk.view().all(ObjectKind.SERVICE);
-    var tasks = desk.view().all(ObjectKind.TASK);
+    bench.pass(Allocator.RETRY_NANOS);
+    var before = bench.view().all(ObjectKind.SERVICE);
+    var tasks = bench.view().all(ObjectKind.TASK);
 
-    desk.newLeader();
+    bench.newLeader();
 
     for (Service service : before) {
-      if (service.hasEndpoint() && AllocationExplanation.of(desk.view(), service).isEmpty()) {
-        assertEquals(service.getEndpoint(), desk.serviceNow(service.getId()).getEndpoint());
+      if (service.hasEndpoint() && AllocationExplanation.of(bench.view(), service).isEmpty()) {
+        assertEquals(service.getEndpoint(), bench.serviceNow(service.getId()).getEndpoint());
       }
     }
     for (Task task : tasks) {
       if (task.getNetworksCount() > 0) {
-        assertEquals(task, desk.taskNow(task.getId()));
+        assertEquals(task, bench.taskNow(task.getId()));
       }
     }
-    checkUnique(desk);
+    checkUnique(bench);
   }
 
   @Property(tries = 30, seed = "20260104")
-  void whoeverWaitsIsGivenAReason(@ForAll long seed) {
+  void everyPendingAllocationHasAReason(@ForAll long seed) {
     var random = new SplittableRandom(seed);
-    var desk = swarm();
+    var bench = swarm();
     for (int step = 0; step < 100; step++) {
-      disturb(desk, random, step);
+      disturb(bench, random, step);
     }
-    desk.pass(Allocator.RETRY_NANOS);
+    bench.pass(Allocator.RETRY_NANOS);
 
-    for (Task task : desk.view().all(ObjectKind.TASK)) {
-      boolean orphan = desk.view().get(ObjectKind.SERVICE, task.getServiceId()).isEmpty();
-      List<AllocationReason> reasons = AllocationExplanation.of(desk.view(), task);
+    for (Task task : bench.view().all(ObjectKind.TASK)) {
+      boolean orphan = bench.view().get(ObjectKind.SERVICE, task.getServiceId()).isEmpty();
+      List<AllocationReason> reasons = AllocationExplanation.of(bench.view(), task);
       boolean waits = task.getStatus().getState() == TaskState.NEW;
       assertEquals(waits, !reasons.isEmpty());
       assertFalse(
@@ -84,54 +84,54 @@ class AllocatorProperties {
     }
   }
 
-  private static Desk swarm() {
-    var desk = Desk.open();
-    desk.create(ingress());
-    desk.create(overlay("front"));
-    desk.create(overlay("back"));
-    desk.create(overlay("tiny", "10.9.0.0/28"));
+  private static AllocatorBench swarm() {
+    var bench = AllocatorBench.open();
+    bench.create(ingress());
+    bench.create(overlay("front"));
+    bench.create(overlay("back"));
+    bench.create(overlay("tiny", "10.9.0.0/28"));
     for (int node = 0; node < 3; node++) {
-      desk.node("n" + node);
+      bench.node("n" + node);
     }
-    return desk;
+    return bench;
   }
 
-  private static void disturb(Desk desk, SplittableRandom random, int step) {
-    List<String> services = ids(desk, ObjectKind.SERVICE);
-    List<String> tasks = ids(desk, ObjectKind.TASK);
+  private static void disturb(AllocatorBench bench, SplittableRandom random, int step) {
+    List<String> services = ids(bench, ObjectKind.SERVICE);
+    List<String> tasks = ids(bench, ObjectKind.TASK);
     switch (random.nextInt(10)) {
-      case 0 -> desk.create(randomService("s%03d".formatted(step), random));
+      case 0 -> bench.create(randomService("s%03d".formatted(step), random));
       case 1, 2, 3, 4 -> {
         if (!services.isEmpty()) {
-          desk.create(desk.taskOf(any(services, random), "t%03d".formatted(step)));
+          bench.create(bench.taskOf(any(services, random), "t%03d".formatted(step)));
         }
       }
       case 5 -> {
         if (!tasks.isEmpty()) {
-          assign(desk, any(tasks, random), "n" + random.nextInt(3));
+          assign(bench, any(tasks, random), "n" + random.nextInt(3));
         }
       }
       case 6 -> {
         if (!tasks.isEmpty()) {
-          desk.end(any(tasks, random));
+          bench.end(any(tasks, random));
         }
       }
       case 7 -> {
         if (!tasks.isEmpty() && random.nextBoolean()) {
-          desk.remove(ObjectKind.TASK, any(tasks, random));
+          bench.remove(ObjectKind.TASK, any(tasks, random));
         }
       }
       case 8 -> {
         if (!services.isEmpty() && random.nextInt(3) == 0) {
-          desk.remove(ObjectKind.SERVICE, any(services, random));
+          bench.remove(ObjectKind.SERVICE, any(services, random));
         }
       }
       default -> {
         if (random.nextInt(3) == 0) {
-          desk.newLeader();
+          bench.newLeader();
         } else if (!services.isEmpty()) {
           var spec = randomService("unused", random).getSpec();
-          desk.service(
+          bench.service(
               any(services, random),
               service ->
                   service.getSpecBuilder().setTask(spec.getTask()).setEndpoint(spec.getEndpoint()));
@@ -140,9 +140,9 @@ class AllocatorProperties {
     }
   }
 
-  private static void assign(Desk desk, String task, String node) {
-    if (desk.taskNow(task).getStatus().getState() == TaskState.PENDING) {
-      desk.assign(task, node);
+  private static void assign(AllocatorBench bench, String task, String node) {
+    if (bench.taskNow(task).getStatus().getState() == TaskState.PENDING) {
+      bench.assign(task, node);
     }
   }
 
@@ -159,8 +159,8 @@ class AllocatorProperties {
     return service;
   }
 
-  private static <T> List<String> ids(Desk desk, ObjectKind<T> kind) {
-    return desk.view().all(kind).stream().map(kind::id).toList();
+  private static <T> List<String> ids(AllocatorBench bench, ObjectKind<T> kind) {
+    return bench.view().all(kind).stream().map(kind::id).toList();
   }
 
   private static String any(List<String> ids, SplittableRandom random) {
@@ -168,9 +168,10 @@ class AllocatorProperties {
   }
 
   /** Invariant: addresses are unique per network, ingress ports per protocol. */
-  private static void checkUnique(Desk desk) {
+  private static void checkUnique(AllocatorBench bench) {
     var given = new TreeSet<String>();
-    desk.view()
+    bench
+        .view()
         .all(ObjectKind.SERVICE)
         .forEach(
             service -> {
@@ -184,12 +185,12 @@ class AllocatorProperties {
                 }
               }
             });
-    for (Task task : desk.view().all(ObjectKind.TASK)) {
+    for (Task task : bench.view().all(ObjectKind.TASK)) {
       if (!TaskAddresses.isDead(task)) {
         once(given, task.getNetworksList());
       }
     }
-    desk.view().all(ObjectKind.NODE).forEach(node -> once(given, node.getAttachmentsList()));
+    bench.view().all(ObjectKind.NODE).forEach(node -> once(given, node.getAttachmentsList()));
   }
 
   private static void once(Set<String> given, List<NetworkAttachment> attachments) {

@@ -16,7 +16,7 @@ class Ipv4Properties {
   private static final Pattern ADDRESS = Pattern.compile(PART + "(?:\\." + PART + "){3}");
 
   @Property(seed = "20260102")
-  void whatIsWrittenIsRead(@ForAll @LongRange(min = 0, max = 0xFFFF_FFFFL) long address) {
+  void addressesRoundTrip(@ForAll @LongRange(min = 0, max = 0xFFFF_FFFFL) long address) {
     assertEquals(OptionalLong.of(address), Ipv4.parse(Ipv4.format(address)));
   }
 

@@ -24,12 +24,12 @@ final class ClusterControlTest {
   private final FakeHost host = Requests.host();
 
   @Test
-  void theClusterIsShownWithItsTokens() {
+  void clusterIsShownWithItsTokens() {
     assertEquals(cluster(), host.ask(get()).getCluster());
   }
 
   @Test
-  void aNewClusterSaysNothingAndDockersDefaultsHold() {
+  void newClusterHasEmptySettingsAndDockersDefaults() {
     assertEquals(5, Defaults.taskHistoryRetentionLimit(cluster()));
     assertEquals(5_000_000_000L, Defaults.heartbeatPeriodNanos(cluster()));
     assertEquals(10_000, Defaults.snapshotIntervalEntries(cluster()));
@@ -49,7 +49,7 @@ final class ClusterControlTest {
   }
 
   @Test
-  void aRotationKeepsTheDigest() {
+  void rotationKeepsTheDigest() {
     var before = JoinToken.parse(cluster().getJoinTokens().getWorker()).orElseThrow();
 
     update(update().setRotateWorkerToken(true));
@@ -60,7 +60,7 @@ final class ClusterControlTest {
   }
 
   @Test
-  void settingsAreKeptAsSentEvenOddOnes() {
+  void unusualSettingsAreStoredAsSent() {
     var spec =
         cluster().getSpec().toBuilder()
             .setTaskHistoryRetentionLimit(-1)
@@ -74,7 +74,7 @@ final class ClusterControlTest {
   }
 
   @Test
-  void theNameStays() {
+  void clusterNameCannotChange() {
     var spec = cluster().getSpec().toBuilder();
     spec.getAnnotationsBuilder().setName("other");
 
@@ -84,7 +84,7 @@ final class ClusterControlTest {
   }
 
   @Test
-  void aNegativeHeartbeatPeriodIsRefused() {
+  void negativeHeartbeatPeriodIsRejected() {
     var spec = cluster().getSpec().toBuilder().setHeartbeatPeriod(-1);
 
     assertEquals(
@@ -93,7 +93,7 @@ final class ClusterControlTest {
   }
 
   @Test
-  void aStaleVersionIsRefused() {
+  void staleVersionIsRejected() {
     var stale = update();
     assertTrue(update(stale).hasCluster());
 
@@ -101,7 +101,7 @@ final class ClusterControlTest {
   }
 
   @Test
-  void aSwarmThatLocksItselfHasAKeyAndOneThatDoesNotHasNone() {
+  void onlyAnAutolockedSwarmHasAKey() {
     assertEquals("", unlockKey());
 
     update(update().setSpec(locking(true)));
@@ -117,7 +117,7 @@ final class ClusterControlTest {
   }
 
   @Test
-  void theClusterIsShownWithoutItsUnlockKey() {
+  void clusterIsShownWithoutItsUnlockKey() {
     var reply = update(update().setSpec(locking(true)));
 
     assertEquals("", reply.getCluster().getUnlockKey());
@@ -125,7 +125,7 @@ final class ClusterControlTest {
   }
 
   @Test
-  void certificatesAreGoodForAnHourAtLeast() {
+  void certificatesAreValidForAtLeastAnHour() {
     var spec = cluster().getSpec().toBuilder().setNodeCertificateExpiry(60_000_000_000L);
 
     assertEquals(
@@ -134,10 +134,10 @@ final class ClusterControlTest {
   }
 
   @Test
-  void aNewRootReplacesTheOldWhenEveryNodeHasACertificateFromIt() {
+  void newRootReplacesTheOldWhenEveryNodeHasACertificateFromIt() {
     String before = digest();
     update(update().setSpec(cluster().getSpec().toBuilder().setForceRotateCa(1)));
-    String wanted = cluster().getRootRotation();
+    String expected = cluster().getRootRotation();
     var tokensMeanwhile = digest();
 
     host.write(
@@ -146,15 +146,15 @@ final class ClusterControlTest {
                 .forEach(
                     node -> {
                       var renewed = node.toBuilder();
-                      renewed.getDescriptionBuilder().setRootDigest(wanted);
+                      renewed.getDescriptionBuilder().setRootDigest(expected);
                       tx.update(ObjectKind.NODE, renewed.build());
                     }));
     host.pass(3_000_000_000L);
     host.commitAll();
 
-    assertNotEquals("", wanted);
+    assertNotEquals("", expected);
     assertEquals(before, tokensMeanwhile);
-    assertEquals(wanted, digest());
+    assertEquals(expected, digest());
     assertEquals("", cluster().getRootRotation());
   }
 

@@ -29,7 +29,7 @@ final class ControlProperties {
       List.of(TaskState.ASSIGNED, TaskState.RUNNING, TaskState.COMPLETE, TaskState.FAILED);
 
   @Property(tries = 100, seed = "20260101")
-  void everyRequestIsAnsweredOnceAndARefusalChangesNothing(@ForAll long seed) {
+  void everyRequestGetsOneResponseAndARejectionChangesNothing(@ForAll long seed) {
     var random = new SplittableRandom(seed);
     var host = Requests.host();
     populate(host, random);
@@ -41,14 +41,14 @@ final class ControlProperties {
         assertFalse(reply.getError().getMessage().isEmpty());
         assertEquals(before, host.store().save());
       }
-      assertEquals(1, host.said().size());
+      assertEquals(1, host.effects().size());
     }
   }
 
   @Property(tries = 100, seed = "20260101")
-  void noRequestTurnsATaskBackOrTakesItsPlaceAway(@ForAll long seed) {
+  void noRequestRevertsATaskOrRemovesItsNode(@ForAll long seed) {
     var random = new SplittableRandom(seed);
-    var host = FakeHost.inOffice(ControlApi::new, List.of((transactor, dice) -> new Watch()));
+    var host = FakeHost.leading(ControlApi::new, List.of((transactor, rng) -> new Watch()));
     populate(host, random);
 
     for (int n = 0; n < REQUESTS; n++) {
@@ -57,7 +57,7 @@ final class ControlProperties {
   }
 
   @Property(tries = 100, seed = "20260101")
-  void serviceNamesAndThePortsThatClientsAskForStayUnique(@ForAll long seed) {
+  void serviceNamesAndRequestedPortsStayUnique(@ForAll long seed) {
     var random = new SplittableRandom(seed);
     var host = Requests.host();
 

@@ -19,7 +19,7 @@ final class ExplainControlTest {
   private final FakeHost host = Requests.host();
 
   @Test
-  void aPendingTaskIsExplainedNodeByNodeInDockersWordsAndInNumbers() {
+  void pendingTaskIsExplainedPerNodeWithDockersMessagesAndNumbers() {
     host.write(
         tx -> {
           tx.delete(ObjectKind.NODE, FakeHost.SELF);
@@ -38,7 +38,7 @@ final class ExplainControlTest {
   }
 
   @Test
-  void theWinnerIsNamedWithItsReasonAndTheRankingBehindIt() {
+  void winnerIsNamedWithItsReasonAndTheRankingBehindIt() {
     host.write(
         tx -> {
           tx.create(ObjectKind.NODE, node("n1", 4));
@@ -58,7 +58,7 @@ final class ExplainControlTest {
   }
 
   @Test
-  void aTaskThatIsNotThereIsNotFound() {
+  void unknownTaskIsNotFound() {
     assertEquals(error(Code.NOT_FOUND, "task t9 not found"), host.ask(explain("t9")).getError());
   }
 

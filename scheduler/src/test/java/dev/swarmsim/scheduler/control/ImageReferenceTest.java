@@ -25,7 +25,7 @@ final class ImageReferenceTest {
         "nginx@" + SHA256,
         "nginx:1.27@" + SHA256
       })
-  void isAnImage(String reference) {
+  void validReferenceIsAccepted(String reference) {
     assertTrue(ImageReference.isValid(reference), reference);
   }
 
@@ -47,7 +47,7 @@ final class ImageReferenceTest {
         "exa_mple.com/x",
         "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"
       })
-  void isNone(String reference) {
+  void invalidReferenceIsRejected(String reference) {
     assertFalse(ImageReference.isValid(reference), reference);
   }
 }

@@ -48,7 +48,7 @@ final class JobControlTest {
   }
 
   @Test
-  void aNewJobIsInItsIterationZeroAndOtherServicesInNone() {
+  void newJobHasIterationZeroAndOtherServicesHaveNone() {
     Service job = created(replicatedJob(3, 2));
     Service web = host.ask(createService(spec("web"))).getService();
 
@@ -86,7 +86,7 @@ final class JobControlTest {
   }
 
   @Test
-  void countsBelowZeroAreRefused() {
+  void countsBelowZeroAreRejected() {
     assertEquals(
         invalid("Maximum concurrent jobs must not be negative"),
         host.ask(createService(replicatedJob(1, -1))).getError());
@@ -96,7 +96,7 @@ final class JobControlTest {
   }
 
   @Test
-  void aReplicatedJobIsCountedAsARealSwarmDoes() {
+  void replicatedJobIsCountedAsARealSwarmDoes() {
     Service job = created(replicatedJob(5, 2));
     add("t1", job, 0, TaskState.COMPLETE, TaskState.COMPLETE);
     add("t2", job, 0, TaskState.RUNNING, TaskState.COMPLETE);
@@ -116,7 +116,7 @@ final class JobControlTest {
   }
 
   @Test
-  void aGlobalJobDesiresWhatIsStillToComplete() {
+  void globalJobDesiresItsRemainingCompletions() {
     Service job = created(globalJob());
     add("t1", job, 0, TaskState.COMPLETE, TaskState.COMPLETE);
     add("t2", job, 0, TaskState.COMPLETE, TaskState.COMPLETE);

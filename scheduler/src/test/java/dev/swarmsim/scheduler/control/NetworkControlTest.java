@@ -44,14 +44,14 @@ class NetworkControlTest {
   }
 
   @Test
-  void aSwarmBeginsWithIngressAndWhatStandsForBridgeAndHost() {
+  void newSwarmHasIngressBridgeAndHostNetworks() {
     assertTrue(Networks.isIngress(host.store().named(ObjectKind.NETWORK, "ingress").orElseThrow()));
     assertTrue(Networks.isPredefined(host.store().named(ObjectKind.NETWORK, "host").orElseThrow()));
     assertEquals(3, host.store().all(ObjectKind.NETWORK).size());
   }
 
   @Test
-  void aServiceMayNameANetworkAndKeepsItsId() {
+  void serviceMayNameANetworkAndKeepsItsId() {
     create(overlay("front"));
     var spec = Requests.spec("web").toBuilder();
     spec.getTaskBuilder().addNetworksBuilder().setTarget("front");
@@ -62,7 +62,7 @@ class NetworkControlTest {
   }
 
   @Test
-  void anUnknownNetworkAndIngressAreRefused() {
+  void unknownNetworkAndIngressAreRejected() {
     var spec = Requests.spec("web").toBuilder();
     spec.getTaskBuilder().addNetworksBuilder().setTarget("nosuch");
     assertEquals(
@@ -77,7 +77,7 @@ class NetworkControlTest {
   }
 
   @Test
-  void aNetworkInUseStays() {
+  void networkInUseCannotBeRemoved() {
     create(overlay("front"));
     var spec = Requests.spec("web").toBuilder();
     spec.getTaskBuilder().addNetworksBuilder().setTarget("front");
@@ -101,7 +101,7 @@ class NetworkControlTest {
   }
 
   @Test
-  void ingressGoesWhenNobodyPublishesAndPublishingNeedsIt() {
+  void ingressIsRemovableOnlyWithoutPublishedPortsAndRequiredForThem() {
     String id = named("ingress");
     assertEquals(
         Requests.error(
@@ -127,7 +127,7 @@ class NetworkControlTest {
   }
 
   @Test
-  void whatASpecMayNotSayIsRefused() {
+  void invalidSpecIsRejected() {
     var outside = overlay("a");
     outside.getIpamBuilder().addConfigsBuilder().setSubnet("10.5.0.0/24").setGateway("10.6.0.1");
     assertEquals(

@@ -36,7 +36,7 @@ final class NodeControlTest {
   private final FakeHost host = Requests.host();
 
   @Test
-  void aListingShowsManagersAsTheGroupSeesThem() {
+  void listingShowsManagersAsTheGroupSeesThem() {
     manager("m2", true);
     manager("m3", false);
     worker("w1");
@@ -64,7 +64,7 @@ final class NodeControlTest {
   }
 
   @Test
-  void anUpdateChangesAvailabilityAndLabels() {
+  void updateChangesAvailabilityAndLabels() {
     worker("w1");
     var spec = read("w1").getSpec().toBuilder().setAvailability(Availability.DRAIN);
     spec.getAnnotationsBuilder().putLabels("zone", "a");
@@ -76,26 +76,27 @@ final class NodeControlTest {
   }
 
   @Test
-  void anUpdateOfAStaleVersionIsRefused() {
+  void updateOfAStaleVersionIsRejected() {
     worker("w1");
     var stale = read("w1");
     host.ask(updateNode(stale, stale.getSpec()));
 
     assertEquals(
-        error(Code.UNKNOWN, "update out of sequence"), refusal(updateNode(stale, stale.getSpec())));
+        error(Code.UNKNOWN, "update out of sequence"),
+        rejection(updateNode(stale, stale.getSpec())));
   }
 
   @Test
-  void aNodeThatIsNotThereIsNotFound() {
+  void unknownNodeIsNotFound() {
     var notFound = error(Code.NOT_FOUND, "node n9 not found");
 
     assertEquals(
-        notFound, refusal(updateNode(node("n9", Role.WORKER), NodeSpec.getDefaultInstance())));
-    assertEquals(notFound, refusal(removeNode("n9", true)));
+        notFound, rejection(updateNode(node("n9", Role.WORKER), NodeSpec.getDefaultInstance())));
+    assertEquals(notFound, rejection(removeNode("n9", true)));
   }
 
   @Test
-  void aPromotionIsMadeTrueByTheRoleManager() {
+  void roleManagerCarriesOutAPromotion() {
     worker("w1");
 
     assertTrue(host.ask(desire("w1", Role.MANAGER)).hasNode());
@@ -104,27 +105,27 @@ final class NodeControlTest {
   }
 
   @Test
-  void theLastManagerCannotBeDemoted() {
+  void lastManagerCannotBeDemoted() {
     assertEquals(
-        error(Code.FAILED_PRECONDITION, LAST), refusal(desire(FakeHost.SELF, Role.WORKER)));
+        error(Code.FAILED_PRECONDITION, LAST), rejection(desire(FakeHost.SELF, Role.WORKER)));
   }
 
   @Test
-  void aDemotionThatWouldCostTheQuorumIsRefusedUntilTheDeadManagerIsBack() {
+  void demotionThatWouldCostTheQuorumIsRejectedUntilTheDeadManagerIsBack() {
     manager("m2", true);
     manager("m3", false);
-    assertEquals(error(Code.FAILED_PRECONDITION, QUORUM), refusal(desire("m2", Role.WORKER)));
+    assertEquals(error(Code.FAILED_PRECONDITION, QUORUM), rejection(desire("m2", Role.WORKER)));
 
     host.dropMember("m3");
     host.addMember("m3", true);
 
     assertTrue(host.ask(desire("m2", Role.WORKER)).hasNode());
     assertTrue(
-        host.said().contains(new LeaderEffect.RemoveMember(1, "m2", 2)), "asks to remove m2");
+        host.effects().contains(new LeaderEffect.RemoveMember(1, "m2", 2)), "asks to remove m2");
   }
 
   @Test
-  void aDeadManagerMayBeDemoted() {
+  void deadManagerMayBeDemoted() {
     manager("m2", true);
     manager("m3", false);
 
@@ -132,16 +133,16 @@ final class NodeControlTest {
   }
 
   @Test
-  void aManagerThatIsNoMemberCannotBeDemoted() {
+  void managerThatIsNoMemberCannotBeDemoted() {
     host.write(tx -> tx.create(ObjectKind.NODE, node("m2", Role.MANAGER)));
 
     assertEquals(
         error(Code.NOT_FOUND, "can't find manager in raft memberlist"),
-        refusal(desire("m2", Role.WORKER)));
+        rejection(desire("m2", Role.WORKER)));
   }
 
   @Test
-  void aManagerCannotBeRemovedNotEvenByForce() {
+  void managerCannotBeRemovedEvenByForce() {
     manager("m2", false);
 
     assertEquals(
@@ -149,22 +150,22 @@ final class NodeControlTest {
             Code.FAILED_PRECONDITION,
             "node m2 is a cluster manager and is a member of the raft cluster. It must be demoted"
                 + " to worker before removal"),
-        refusal(removeNode("m2", true)));
+        rejection(removeNode("m2", true)));
   }
 
   @Test
-  void aReadyNodeIsRemovedOnlyByForce() {
+  void readyNodeIsRemovedOnlyByForce() {
     worker("w1");
     ready("w1");
 
     assertEquals(
         error(Code.FAILED_PRECONDITION, "node w1 is not down and can't be removed"),
-        refusal(removeNode("w1", false)));
+        rejection(removeNode("w1", false)));
     assertTrue(host.ask(removeNode("w1", true)).hasDone());
   }
 
   @Test
-  void aRemovedNodeIsForgottenAndItsIdRemembered() {
+  void removedNodeIsForgottenAndItsIdRemembered() {
     worker("w1");
 
     assertTrue(host.ask(removeNode("w1", false)).hasDone());
@@ -200,18 +201,18 @@ final class NodeControlTest {
   }
 
   @Test
-  void aDemotedManagerThatIsStillAMemberMayBeRemovedAndIsThenEvicted() {
+  void demotedManagerThatIsStillAMemberMayBeRemovedAndIsThenEvicted() {
     manager("m2", true);
     manager("m3", true);
     host.ask(desire("m2", Role.WORKER));
-    host.said();
+    host.effects();
 
     assertTrue(host.ask(removeNode("m2", true)).hasDone());
     host.take(host.leader().memberChangeFailed(host.now(), 1, ControlError.getDefaultInstance()));
-    host.said();
+    host.effects();
     host.pass(5_000_000_000L);
 
-    assertEquals(List.of(new LeaderEffect.RemoveMember(2, "m2", 2)), host.said());
+    assertEquals(List.of(new LeaderEffect.RemoveMember(2, "m2", 2)), host.effects());
   }
 
   private ControlRequest desire(String id, Role role) {
@@ -242,7 +243,7 @@ final class NodeControlTest {
                     .build()));
   }
 
-  private ControlError refusal(ControlRequest request) {
+  private ControlError rejection(ControlRequest request) {
     var before = host.store().save();
     var reply = host.ask(request);
     assertTrue(reply.hasError(), reply.toString());

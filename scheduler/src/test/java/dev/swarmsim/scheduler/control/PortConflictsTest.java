@@ -26,7 +26,7 @@ final class PortConflictsTest {
   private final FakeHost host = Requests.host();
 
   @Test
-  void anIngressPortBelongsToOneServiceAlone() {
+  void ingressPortBelongsToOneService() {
     var holder = created(publishing("a", PublishMode.INGRESS, 8080));
     var taken =
         invalid(
@@ -34,12 +34,12 @@ final class PortConflictsTest {
                 + holder.getId()
                 + ") as an ingress port");
 
-    assertEquals(taken, refusal(createService(publishing("b", PublishMode.INGRESS, 8080))));
-    assertEquals(taken, refusal(createService(publishing("c", PublishMode.HOST, 8080))));
+    assertEquals(taken, rejection(createService(publishing("b", PublishMode.INGRESS, 8080))));
+    assertEquals(taken, rejection(createService(publishing("c", PublishMode.HOST, 8080))));
   }
 
   @Test
-  void aHostPortMayBeSharedButNotWithIngress() {
+  void hostPortMayBeSharedButNotWithIngress() {
     var holder = created(publishing("a", PublishMode.HOST, 8080));
 
     assertEquals(
@@ -47,12 +47,12 @@ final class PortConflictsTest {
             "port '8080' is already in use by service 'a' ("
                 + holder.getId()
                 + ") as a host-published port"),
-        refusal(createService(publishing("c", PublishMode.INGRESS, 8080))));
+        rejection(createService(publishing("c", PublishMode.INGRESS, 8080))));
     created(publishing("b", PublishMode.HOST, 8080));
   }
 
   @Test
-  void theSameNumberOnAnotherProtocolIsAnotherPort() {
+  void sameNumberOnAnotherProtocolIsAnotherPort() {
     created(publishing("a", PublishMode.INGRESS, 53));
     var udp = spec("b").toBuilder();
     udp.getEndpointBuilder()
@@ -62,7 +62,7 @@ final class PortConflictsTest {
   }
 
   @Test
-  void anAllocatedPortIsTakenToo() {
+  void allocatedPortIsTakenToo() {
     var service = created(publishing("a", PublishMode.INGRESS, 0));
     host.write(
         tx -> {
@@ -76,11 +76,11 @@ final class PortConflictsTest {
             "port '30000' is already in use by service 'a' ("
                 + service.getId()
                 + ") as an ingress port"),
-        refusal(createService(publishing("b", PublishMode.INGRESS, 30000))));
+        rejection(createService(publishing("b", PublishMode.INGRESS, 30000))));
   }
 
   @Test
-  void anUpdateMayKeepItsOwnPortAndMayNotTakeAnothers() {
+  void updateMayKeepItsOwnPortAndMayNotTakeAnothers() {
     created(publishing("a", PublishMode.INGRESS, 8080));
     var other = created(publishing("b", PublishMode.INGRESS, 8081));
 
@@ -89,11 +89,11 @@ final class PortConflictsTest {
     var read = host.store().named(ObjectKind.SERVICE, "b").orElseThrow();
     assertEquals(
         Code.INVALID_ARGUMENT,
-        refusal(updateService(read, publishing("b", PublishMode.INGRESS, 8080))).getCode());
+        rejection(updateService(read, publishing("b", PublishMode.INGRESS, 8080))).getCode());
   }
 
   @Test
-  void aRollbackMayBringBackAPortThatAnotherServiceHasTakenMeanwhile() {
+  void rollbackMayBringBackAPortThatAnotherServiceHasTakenMeanwhile() {
     var first = created(publishing("a", PublishMode.INGRESS, 8080));
     var moved =
         host.ask(updateService(first, publishing("a", PublishMode.INGRESS, 8081))).getService();
@@ -109,7 +109,7 @@ final class PortConflictsTest {
     return reply.getService();
   }
 
-  private ControlError refusal(ControlRequest request) {
+  private ControlError rejection(ControlRequest request) {
     var before = host.store().save();
     var reply = host.ask(request);
     assertTrue(reply.hasError(), reply.toString());

@@ -24,7 +24,7 @@ final class Requests {
 
   /** A host whose leader answers control requests and has no loops but its own. */
   static FakeHost host() {
-    return FakeHost.inOffice(ControlApi::new, List.of());
+    return FakeHost.leading(ControlApi::new, List.of());
   }
 
   static ServiceSpec spec(String name) {

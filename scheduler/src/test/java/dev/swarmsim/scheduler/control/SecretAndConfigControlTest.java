@@ -32,7 +32,7 @@ final class SecretAndConfigControlTest {
   private final FakeHost host = Requests.host();
 
   @Test
-  void whatASecretHoldsIsNeverShownAgain() {
+  void secretDataIsNeverReturned() {
     Secret created = createSecret("s1", "s3cret").getSecret();
 
     var listed = host.ask(listSecrets()).getSecrets().getSecretsList();
@@ -43,7 +43,7 @@ final class SecretAndConfigControlTest {
   }
 
   @Test
-  void whatAConfigHoldsIsShown() {
+  void configDataIsReturned() {
     Config created = createConfig("c1", "text").getConfig();
 
     assertEquals("text", created.getSpec().getData().toStringUtf8());
@@ -51,7 +51,7 @@ final class SecretAndConfigControlTest {
   }
 
   @Test
-  void aNameIsTakenOnceWhateverItsCase() {
+  void namesAreUniqueIgnoringCase() {
     createSecret("s1", "a");
     createConfig("s1", "a");
 
@@ -62,7 +62,7 @@ final class SecretAndConfigControlTest {
   }
 
   @Test
-  void aNameKeepsToItsCharacters() {
+  void nameWithInvalidCharactersIsRejected() {
     for (String name : List.of("bad name", "-a", "a-", ".", "ä")) {
       assertEquals(invalid(NAME_RULE), createSecret(name, "x").getError());
       assertEquals(invalid(NAME_RULE), createConfig(name, "x").getError());
@@ -70,7 +70,7 @@ final class SecretAndConfigControlTest {
   }
 
   @Test
-  void aNameHasUpToSixtyFourCharactersAndAtLeastOne() {
+  void nameHasUpToSixtyFourCharactersAndAtLeastOne() {
     assertTrue(createSecret("a".repeat(64), "x").hasSecret());
     assertEquals(invalid(NAME_RULE), createSecret("a".repeat(65), "x").getError());
     assertEquals(invalid("name must be provided"), createSecret("", "x").getError());
@@ -92,7 +92,7 @@ final class SecretAndConfigControlTest {
   }
 
   @Test
-  void aDriverThatIsNoPluginIsNotFound() {
+  void driverThatIsNoPluginIsNotFound() {
     var spec = secretSpec("s", "");
     spec.getDriverBuilder().setName("nosuchdriver");
 
@@ -118,7 +118,7 @@ final class SecretAndConfigControlTest {
   }
 
   @Test
-  void anUpdateThatReadAnOlderVersionIsRefused() {
+  void updateThatReadAnOlderVersionIsRejected() {
     Secret created = createSecret("s1", "a").getSecret();
     update(created, secretSpec("s1", ""));
 
@@ -128,7 +128,7 @@ final class SecretAndConfigControlTest {
   }
 
   @Test
-  void whatAServiceUsesStays() {
+  void secretOrConfigInUseCannotBeRemoved() {
     Secret secret = createSecret("s1", "a").getSecret();
     Config config = createConfig("c1", "a").getConfig();
     host.ask(Requests.createService(using("web", secret, config)));
@@ -145,7 +145,7 @@ final class SecretAndConfigControlTest {
   }
 
   @Test
-  void whatNoServiceUsesGoes() {
+  void unusedSecretOrConfigCanBeRemoved() {
     Secret secret = createSecret("s1", "a").getSecret();
 
     assertTrue(host.ask(removeSecret(secret)).hasDone());
@@ -156,7 +156,7 @@ final class SecretAndConfigControlTest {
   }
 
   @Test
-  void aServiceCannotUseWhatIsNotThere() {
+  void serviceCannotUseAMissingSecretOrConfig() {
     var gone = Secret.newBuilder().setId("gone").setSpec(secretSpec("s1", "")).build();
     Config config = createConfig("c1", "a").getConfig();
     Secret other = createSecret("s2", "a").getSecret();
@@ -172,7 +172,7 @@ final class SecretAndConfigControlTest {
   }
 
   @Test
-  void anUpdateToWhatIsNotThereIsRefusedToo() {
+  void updateToAMissingSecretOrConfigIsRejected() {
     Secret secret = createSecret("s1", "a").getSecret();
     Config config = createConfig("c1", "a").getConfig();
     var service = host.ask(Requests.createService(using("web", secret, config))).getService();
@@ -202,7 +202,7 @@ final class SecretAndConfigControlTest {
   }
 
   @Test
-  void aReferenceNamesItsFile() {
+  void referenceNamesItsFile() {
     Secret one = createSecret("s1", "a").getSecret();
     var spec = Requests.spec("web").toBuilder();
     spec.getTaskBuilder()

@@ -33,7 +33,7 @@ final class ServiceControlTest {
   private final FakeHost host = Requests.host();
 
   @Test
-  void aCreatedServiceIsAnsweredAsItIsStored() {
+  void createReturnsTheStoredService() {
     var service = host.ask(createService(spec("web"))).getService();
 
     assertEquals(host.store().named(ObjectKind.SERVICE, "web").orElseThrow(), service);
@@ -45,18 +45,18 @@ final class ServiceControlTest {
   }
 
   @Test
-  void aTakenNameIsRefused() {
+  void duplicateNameIsRejected() {
     created(spec("web"));
 
     assertEquals(
         error(
             Code.ALREADY_EXISTS,
             "name conflicts with an existing object: service web already exists"),
-        refusal(createService(spec("web"))));
+        rejection(createService(spec("web"))));
   }
 
   @Test
-  void aSpecThatBreaksTheRulesIsRefusedAtOnce() {
+  void invalidSpecIsRejectedImmediately() {
     long token = host.send(createService(spec("-web")));
 
     assertEquals(
@@ -65,7 +65,7 @@ final class ServiceControlTest {
   }
 
   @Test
-  void anUpdateKeepsThePreviousSpecAndCountsSpecVersionsByTheVersionRead() {
+  void updateKeepsThePreviousSpecAndCountsSpecVersionsByTheVersionRead() {
     var service = created(spec("web"));
     var next = spec("web").toBuilder().setReplicated(replicas(5)).build();
 
@@ -79,7 +79,7 @@ final class ServiceControlTest {
   }
 
   @Test
-  void anUpdateForgetsTheStatusOfTheOneBefore() {
+  void updateClearsThePreviousUpdateStatus() {
     var service = created(spec("web"));
     host.write(
         tx ->
@@ -94,13 +94,13 @@ final class ServiceControlTest {
   }
 
   @Test
-  void anUpdateOfAStaleVersionIsRefusedWithoutACodeOfItsOwn() {
+  void staleUpdateIsRejectedWithoutASpecificCode() {
     var service = created(spec("web"));
     host.ask(updateService(service, spec("web")));
 
     var stale = error(Code.UNKNOWN, "update out of sequence");
-    assertEquals(stale, refusal(updateService(service, spec("web"))));
-    assertEquals(stale, refusal(rollBack(service)));
+    assertEquals(stale, rejection(updateService(service, spec("web"))));
+    assertEquals(stale, rejection(rollBack(service)));
   }
 
   @Test
@@ -113,7 +113,7 @@ final class ServiceControlTest {
     assertTrue(host.ask(updateService(plain, spec("plain"))).getService().hasPreviousSpec());
     assertEquals(
         error(Code.UNKNOWN, "update out of sequence"),
-        refusal(updateService(published, spec("published"))));
+        rejection(updateService(published, spec("published"))));
   }
 
   private void allocate(Service service, Endpoint.Builder endpoint) {
@@ -127,31 +127,31 @@ final class ServiceControlTest {
 
     assertEquals(
         error(Code.UNIMPLEMENTED, "renaming services is not supported"),
-        refusal(updateService(service, spec("shop"))));
+        rejection(updateService(service, spec("shop"))));
   }
 
   @Test
-  void theModeMayNotChange() {
+  void modeMayNotChange() {
     var service = created(spec("web"));
     var global = spec("web").toBuilder().setGlobal(ServiceSpec.Global.getDefaultInstance()).build();
 
     assertEquals(
         error(Code.UNIMPLEMENTED, "service mode change is not allowed"),
-        refusal(updateService(service, global)));
+        rejection(updateService(service, global)));
   }
 
   @Test
-  void aServiceThatIsNotThereIsNotFound() {
+  void unknownServiceIsNotFound() {
     var missing = Service.newBuilder().setId("s9").build();
     var notFound = error(Code.NOT_FOUND, "service s9 not found");
 
-    assertEquals(notFound, refusal(updateService(missing, spec("web"))));
-    assertEquals(notFound, refusal(rollBack(missing)));
-    assertEquals(notFound, refusal(removeService("s9")));
+    assertEquals(notFound, rejection(updateService(missing, spec("web"))));
+    assertEquals(notFound, rejection(rollBack(missing)));
+    assertEquals(notFound, rejection(removeService("s9")));
   }
 
   @Test
-  void aRollbackSwapsTheSpecsAndSaysSo() {
+  void rollbackSwapsTheSpecsAndSaysSo() {
     var first = created(spec("web"));
     var next = spec("web").toBuilder().setReplicated(replicas(5)).build();
     var second = host.ask(updateService(first, next)).getService();
@@ -183,18 +183,18 @@ final class ServiceControlTest {
   }
 
   @Test
-  void aServiceThatWasNeverUpdatedCannotBeRolledBack() {
+  void serviceThatWasNeverUpdatedCannotBeRolledBack() {
     var service = created(spec("web"));
 
     assertEquals(
         error(
             Code.FAILED_PRECONDITION,
             "service " + service.getId() + " does not have a previous spec"),
-        refusal(rollBack(service)));
+        rejection(rollBack(service)));
   }
 
   @Test
-  void aRemovedServiceIsGoneAtOnceAndItsTasksAreNot() {
+  void removedServiceIsGoneImmediatelyAndItsTasksAreNot() {
     var service = created(spec("web"));
     host.write(
         tx ->
@@ -209,7 +209,7 @@ final class ServiceControlTest {
   }
 
   @Test
-  void runningCountsWhatIsObservedWhateverIsDesired() {
+  void runningCountUsesTheObservedState() {
     var service = created(spec("web"));
     host.write(
         tx -> {
@@ -225,7 +225,7 @@ final class ServiceControlTest {
   }
 
   @Test
-  void aGlobalServiceDesiresAsManyAsHaveDesiredRunning() {
+  void globalServiceDesiresItsTasksWithDesiredStateRunning() {
     var global =
         spec("agent").toBuilder().setGlobal(ServiceSpec.Global.getDefaultInstance()).build();
     var service = created(global);
@@ -255,8 +255,8 @@ final class ServiceControlTest {
   }
 
   @Test
-  void anOperationThatIsNoneIsUnimplemented() {
-    assertEquals(Code.UNIMPLEMENTED, refusal(ControlRequest.getDefaultInstance()).getCode());
+  void emptyOperationIsUnimplemented() {
+    assertEquals(Code.UNIMPLEMENTED, rejection(ControlRequest.getDefaultInstance()).getCode());
   }
 
   private Service created(ServiceSpec spec) {
@@ -265,7 +265,7 @@ final class ServiceControlTest {
     return reply.getService();
   }
 
-  private ControlError refusal(ControlRequest request) {
+  private ControlError rejection(ControlRequest request) {
     var before = host.store().save();
     var reply = host.ask(request);
     assertTrue(reply.hasError(), reply.toString());

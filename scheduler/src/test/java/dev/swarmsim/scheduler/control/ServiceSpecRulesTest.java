@@ -18,62 +18,62 @@ import org.junit.jupiter.api.Test;
 /** Each rule of a service spec refuses with Docker's code and words. */
 final class ServiceSpecRulesTest {
   @Test
-  void aPlainSpecIsAccepted() {
+  void plainSpecIsAccepted() {
     ServiceSpecRules.check(spec("web"));
     ServiceSpecRules.check(spec("Web_1-x"));
     ServiceSpecRules.check(spec("a".repeat(63)));
   }
 
   @Test
-  void aNameIsADnsLabelOfAtMostSixtyThreeCharacters() {
-    assertEquals(invalid("meta: name must be provided"), refusal(named("")));
+  void nameIsADnsLabelOfAtMostSixtyThreeCharacters() {
+    assertEquals(invalid("meta: name must be provided"), rejection(named("")));
     for (String name :
         new String[] {"-web", "web-", "we b", "we.b", "wéb", "a".repeat(99_999) + "!"}) {
       assertEquals(
-          invalid("name must be valid as a DNS name component"), refusal(named(name)), name);
+          invalid("name must be valid as a DNS name component"), rejection(named(name)), name);
     }
-    assertEquals(invalid("name must be 63 characters or fewer"), refusal(named("a".repeat(64))));
+    assertEquals(invalid("name must be 63 characters or fewer"), rejection(named("a".repeat(64))));
   }
 
   @Test
-  void anImageMustBeNamedAndNameable() {
+  void imageMustBePresentAndValid() {
     assertEquals(
         invalid("ContainerSpec: image reference must be provided"),
-        refusal(spec -> spec.getTaskBuilder().getContainerBuilder().clearImage()));
+        rejection(spec -> spec.getTaskBuilder().getContainerBuilder().clearImage()));
     assertEquals(
         invalid("ContainerSpec: \"BAD IMAGE\" is not a valid repository/tag"),
-        refusal(spec -> spec.getTaskBuilder().getContainerBuilder().setImage("BAD IMAGE")));
+        rejection(spec -> spec.getTaskBuilder().getContainerBuilder().setImage("BAD IMAGE")));
     assertEquals(
         invalid("TaskSpec: missing runtime"),
-        refusal(spec -> spec.getTaskBuilder().clearContainer()));
+        rejection(spec -> spec.getTaskBuilder().clearContainer()));
   }
 
   @Test
-  void aServiceHasAMode() {
-    assertEquals(invalid("Unrecognized service mode"), refusal(ServiceSpec.Builder::clearMode));
+  void serviceHasAMode() {
+    assertEquals(invalid("Unrecognized service mode"), rejection(ServiceSpec.Builder::clearMode));
     assertEquals(
         invalid("Number of replicas must be non-negative"),
-        refusal(spec -> spec.getReplicatedBuilder().setReplicas(-1)));
+        rejection(spec -> spec.getReplicatedBuilder().setReplicas(-1)));
   }
 
   @Test
-  void reservationsAndLimitsHaveALeastAmount() {
+  void reservationsAndLimitsHaveAMinimum() {
     assertEquals(
         invalid("invalid cpu value 0.0001: Must be at least 0.001"),
-        refusal(spec -> spec.getTaskBuilder().getReservationsBuilder().setNanoCpus(100_000)));
+        rejection(spec -> spec.getTaskBuilder().getReservationsBuilder().setNanoCpus(100_000)));
     assertEquals(
         invalid("invalid cpu value -1: Must be at least 0.001"),
-        refusal(spec -> spec.getTaskBuilder().getLimitsBuilder().setNanoCpus(-1_000_000_000)));
+        rejection(spec -> spec.getTaskBuilder().getLimitsBuilder().setNanoCpus(-1_000_000_000)));
     assertEquals(
         invalid("invalid cpu value 1.5e-05: Must be at least 0.001"),
-        refusal(spec -> spec.getTaskBuilder().getLimitsBuilder().setNanoCpus(15_000)));
+        rejection(spec -> spec.getTaskBuilder().getLimitsBuilder().setNanoCpus(15_000)));
     assertEquals(
         invalid("invalid memory value 1048576: Must be at least 4MiB"),
-        refusal(spec -> spec.getTaskBuilder().getReservationsBuilder().setMemoryBytes(1 << 20)));
+        rejection(spec -> spec.getTaskBuilder().getReservationsBuilder().setMemoryBytes(1 << 20)));
   }
 
   @Test
-  void theLeastAmountsThemselvesAreAccepted() {
+  void minimumAmountsAreAccepted() {
     accepted(
         spec ->
             spec.getTaskBuilder()
@@ -86,40 +86,40 @@ final class ServiceSpecRulesTest {
   void timesAreNotNegative() {
     assertEquals(
         invalid("TaskSpec: restart-delay cannot be negative"),
-        refusal(spec -> spec.getTaskBuilder().getRestartBuilder().setDelay(-1)));
+        rejection(spec -> spec.getTaskBuilder().getRestartBuilder().setDelay(-1)));
     assertEquals(
         invalid("TaskSpec: restart-window cannot be negative"),
-        refusal(spec -> spec.getTaskBuilder().getRestartBuilder().setWindow(-1)));
+        rejection(spec -> spec.getTaskBuilder().getRestartBuilder().setWindow(-1)));
     assertEquals(
         invalid("TaskSpec: update-delay cannot be negative"),
-        refusal(spec -> spec.getUpdateBuilder().setDelay(-1)));
+        rejection(spec -> spec.getUpdateBuilder().setDelay(-1)));
     assertEquals(
         invalid("TaskSpec: update-monitor cannot be negative"),
-        refusal(spec -> spec.getUpdateBuilder().setMonitor(-1)));
+        rejection(spec -> spec.getUpdateBuilder().setMonitor(-1)));
   }
 
   @Test
-  void theRollbackConfigIsNotValidated() {
+  void rollbackConfigIsNotValidated() {
     accepted(spec -> spec.getRollbackBuilder().setDelay(-1).setMaxFailureRatio(5));
   }
 
   @Test
-  void aFailureRatioIsBetweenNoneAndAll() {
-    var refused =
+  void failureRatioIsBetweenZeroAndOne() {
+    var rejected =
         invalid("TaskSpec: update-maxfailureratio cannot be less than 0 or bigger than 1");
 
-    assertEquals(refused, refusal(spec -> spec.getUpdateBuilder().setMaxFailureRatio(1.5f)));
-    assertEquals(refused, refusal(spec -> spec.getUpdateBuilder().setMaxFailureRatio(-0.1f)));
+    assertEquals(rejected, rejection(spec -> spec.getUpdateBuilder().setMaxFailureRatio(1.5f)));
+    assertEquals(rejected, rejection(spec -> spec.getUpdateBuilder().setMaxFailureRatio(-0.1f)));
     accepted(spec -> spec.getUpdateBuilder().setMaxFailureRatio(1f));
   }
 
   @Test
-  void aConstraintIsAKeyAnOperatorAndAValue() {
+  void constraintIsAKeyAnOperatorAndAValue() {
     assertEquals(
         error(Code.UNKNOWN, "constraint expected one operator from ==, !="),
-        refusal(constrained("node.role=manager")));
-    assertEquals(error(Code.UNKNOWN, "key '1x' is invalid"), refusal(constrained("1x == y")));
-    assertEquals(error(Code.UNKNOWN, "value '' is invalid"), refusal(constrained("node.id==")));
+        rejection(constrained("node.role=manager")));
+    assertEquals(error(Code.UNKNOWN, "key '1x' is invalid"), rejection(constrained("1x == y")));
+    assertEquals(error(Code.UNKNOWN, "value '' is invalid"), rejection(constrained("node.id==")));
     for (String good :
         new String[] {" node.Labels.zone == a ", "_foo!=bar", "engine.labels.x==a b"}) {
       accepted(constrained(good));
@@ -127,10 +127,10 @@ final class ServiceSpecRulesTest {
   }
 
   @Test
-  void aPublishedPortComesOnce() {
+  void publishedPortMustBeUnique() {
     assertEquals(
         invalid("EndpointSpec: duplicate published ports provided"),
-        refusal(
+        rejection(
             spec ->
                 spec.getEndpointBuilder()
                     .addPorts(port(PublishMode.INGRESS, 80))
@@ -143,10 +143,10 @@ final class ServiceSpecRulesTest {
   }
 
   @Test
-  void namesResolvedInTurnCannotPublishThroughIngress() {
+  void dnsRoundRobinCannotPublishThroughIngress() {
     assertEquals(
         invalid("EndpointSpec: port published with ingress mode can't be used with dnsrr mode"),
-        refusal(
+        rejection(
             spec ->
                 spec.getEndpointBuilder()
                     .setMode(EndpointSpec.Mode.DNSRR)
@@ -172,7 +172,7 @@ final class ServiceSpecRulesTest {
     ServiceSpecRules.check(spec.build());
   }
 
-  private static ControlError refusal(Consumer<ServiceSpec.Builder> change) {
+  private static ControlError rejection(Consumer<ServiceSpec.Builder> change) {
     return assertThrows(ControlException.class, () -> accepted(change)).toError();
   }
 }

@@ -52,7 +52,7 @@ final class TaskControlTest {
   }
 
   @Test
-  void aRemovedTaskIsGoneAtOnce() {
+  void removedTaskIsGoneImmediately() {
     host.write(
         tx -> tx.create(ObjectKind.TASK, task("t1", "s1", TaskState.RUNNING, TaskState.RUNNING)));
 
@@ -62,7 +62,7 @@ final class TaskControlTest {
   }
 
   @Test
-  void aTaskThatIsNotThereIsNotFound() {
+  void unknownTaskIsNotFound() {
     assertEquals(error(Code.NOT_FOUND, "task t9 not found"), host.ask(remove("t9")).getError());
   }
 

@@ -240,8 +240,8 @@ public final class DispatcherBench implements Transactor {
           index++;
           var entry = store.transact(now, index, body);
           if (entry.getSerializedSize() > StoreLimits.MAX_ENTRY_BYTES) {
-            var refused = new EntryRejectedException(StoreLimits.TOO_LARGE_TEXT);
-            done.accept(new Outcome.Failed(refused));
+            var error = new EntryRejectedException(StoreLimits.TOO_LARGE_TEXT);
+            done.accept(new Outcome.Failed(error));
             return;
           }
           var events = store.apply(entry);

@@ -27,7 +27,7 @@ class DispatcherTest {
   private final DispatcherBench bench = DispatcherBench.withNode(1, "n1");
 
   @Test
-  void aRegistrationMakesTheNodeReadyAfterAHundredMilliseconds() {
+  void registrationMakesTheNodeReadyAfterAHundredMilliseconds() {
     bench.ask("n1");
     bench.runMillis(99);
     var before = bench.node("n1").getStatus().getState();
@@ -46,7 +46,7 @@ class DispatcherTest {
   }
 
   @Test
-  void whatIsReportedWhileAWriteIsSlowIsWrittenTogetherAfterIt() {
+  void reportsDuringASlowWriteAreBatchedAfterIt() {
     List.of("n2", "n3").forEach(bench::addNode);
     bench.losesQuorum();
     for (String nodeId : List.of("n1", "n2", "n3")) {
@@ -65,7 +65,7 @@ class DispatcherTest {
   }
 
   @Test
-  void aNodeThatFallsSilentBeforeItsRegistrationIsWrittenKeepsItsDescription() {
+  void nodeThatFallsSilentBeforeItsRegistrationIsWrittenKeepsItsDescription() {
     bench.addNode("n2");
     bench.losesQuorum();
     bench.ask("n2");
@@ -81,7 +81,7 @@ class DispatcherTest {
   }
 
   @Test
-  void everyRegistrationGetsASessionOfItsOwn() {
+  void everyRegistrationGetsANewSession() {
     String first = bench.register("n1");
 
     String second = bench.register("n1");
@@ -90,7 +90,7 @@ class DispatcherTest {
   }
 
   @Test
-  void theFourthRegistrationWithinEightSecondsIsRefused() {
+  void fourthRegistrationWithinEightSecondsIsRejected() {
     for (int i = 0; i < 3; i++) {
       bench.register("n1");
     }
@@ -105,7 +105,7 @@ class DispatcherTest {
   }
 
   @Test
-  void unknownAndRemovedNodesAreRefused() {
+  void unknownAndRemovedNodesAreRejected() {
     bench.ask("nobody");
     var unknown = bench.last().getSessionReply().getError();
     String session = bench.register("n1");
@@ -127,7 +127,7 @@ class DispatcherTest {
   }
 
   @Test
-  void aHeartbeatIsAnsweredWithThePeriodGiveOrTakeHalfASecond() {
+  void heartbeatReplyHasThePeriodWithHalfASecondOfJitter() {
     String session = bench.register("n1");
 
     for (int i = 0; i < 200; i++) {
@@ -140,7 +140,7 @@ class DispatcherTest {
   }
 
   @Test
-  void aChangedPeriodActsAtTheNextHeartbeat() {
+  void changedPeriodActsAtTheNextHeartbeat() {
     String session = bench.register("n1");
     bench.write(
         tx -> {
@@ -155,7 +155,7 @@ class DispatcherTest {
   }
 
   @Test
-  void aHeartbeatOfAnotherSessionIsRefused() {
+  void heartbeatOfAnotherSessionIsRejected() {
     String old = bench.register("n1");
     bench.register("n1");
 
@@ -165,7 +165,7 @@ class DispatcherTest {
   }
 
   @Test
-  void aSilentNodeIsDownThreePeriodsAfterItsLastHeartbeat() {
+  void silentNodeIsDownThreePeriodsAfterItsLastHeartbeat() {
     for (long seed = 0; seed < 50; seed++) {
       var each = DispatcherBench.withNode(seed, "n1");
       String session = each.register("n1");
@@ -183,7 +183,7 @@ class DispatcherTest {
   }
 
   @Test
-  void aNewLeaderKnowsNobodyAndWaitsSixPeriods() {
+  void newLeaderMarksNodesUnknownAndWaitsSixPeriods() {
     for (long seed = 0; seed < 50; seed++) {
       var each = DispatcherBench.withNode(seed, "n1");
       assertEquals(
@@ -201,7 +201,7 @@ class DispatcherTest {
   }
 
   @Test
-  void aNodeThatIsDownStaysDownWhenTheLeaderChanges() {
+  void nodeThatIsDownStaysDownWhenTheLeaderChanges() {
     var each = new DispatcherBench(1);
     each.addNode("n1");
     each.write(
@@ -217,7 +217,7 @@ class DispatcherTest {
   }
 
   @Test
-  void whatRunsOnANodeThatIsDownForADayIsOrphaned() {
+  void tasksOfANodeDownForADayAreOrphaned() {
     bench.addTask("t1", "n1", TaskState.RUNNING);
     bench.addTask("t2", "n1", TaskState.COMPLETE);
     bench.register("n1");
@@ -233,7 +233,7 @@ class DispatcherTest {
   }
 
   @Test
-  void aSessionBeginsWithTheCompleteSetOfAssignedTasks() {
+  void sessionBeginsWithTheCompleteSetOfAssignedTasks() {
     bench.addTask("t1", "n1", TaskState.ASSIGNED);
     bench.addTask("t2", "n1", TaskState.PENDING);
     bench.addTask("t3", "other", TaskState.RUNNING);
@@ -267,7 +267,7 @@ class DispatcherTest {
   }
 
   @Test
-  void aHundredChangesAreSentAtOnce() {
+  void hundredChangesAreSentImmediately() {
     bench.register("n1");
     bench.forget();
 
@@ -281,7 +281,7 @@ class DispatcherTest {
   }
 
   @Test
-  void aDesiredStateIsSentAndAStatusIsNot() {
+  void desiredStateIsSentAndAStatusIsNot() {
     bench.addTask("t1", "n1", TaskState.ASSIGNED);
     String session = bench.register("n1");
     bench.forget();
@@ -297,7 +297,7 @@ class DispatcherTest {
   }
 
   @Test
-  void aDeletedTaskIsTakenAway() {
+  void deletedTaskIsUnassigned() {
     bench.addTask("t1", "n1", TaskState.RUNNING);
     bench.register("n1");
     bench.forget();
@@ -330,7 +330,7 @@ class DispatcherTest {
   }
 
   @Test
-  void aReportIsWrittenAndStampedWithinAHundredMilliseconds() {
+  void reportIsWrittenAndStampedWithinAHundredMilliseconds() {
     bench.addTask("t1", "n1", TaskState.ASSIGNED);
     String session = bench.register("n1");
     bench.report("n1", session, "t1", TaskState.RUNNING);
@@ -346,7 +346,7 @@ class DispatcherTest {
   }
 
   @Test
-  void reportsOnTasksWithLargeSpecsAreWrittenHoweverManyThereAre() {
+  void anyNumberOfReportsOnLargeTasksIsWritten() {
     String session = bench.register("n1");
     var large = TaskSpec.newBuilder();
     large.getContainerBuilder().addEnv("A=" + "x".repeat(10_000));
@@ -366,7 +366,7 @@ class DispatcherTest {
   }
 
   @Test
-  void aReportThatGoesBackIsIgnoredSilently() {
+  void reportOfAnEarlierStateIsIgnored() {
     bench.addTask("t1", "n1", TaskState.RUNNING);
     String session = bench.register("n1");
 
@@ -378,7 +378,7 @@ class DispatcherTest {
   }
 
   @Test
-  void aReportOnAnotherNodesTaskOrInAnotherSessionIsRefused() {
+  void reportOnAnotherNodesTaskOrInAnotherSessionIsRejected() {
     bench.addTask("t1", "other", TaskState.ASSIGNED);
     String session = bench.register("n1");
 
@@ -395,7 +395,7 @@ class DispatcherTest {
   }
 
   @Test
-  void anAgentHearsOfItsNewRoleAndOfNewManagers() {
+  void agentIsNotifiedOfItsNewRoleAndNewManagers() {
     bench.register("n1");
     bench.forget();
 
@@ -413,18 +413,18 @@ class DispatcherTest {
   }
 
   @Test
-  void aFollowerNamesTheLeaderToAgents() {
+  void followerNamesTheLeaderToAgents() {
     var request = SwarmMessage.newBuilder();
     request.getSessionRequestBuilder().setNodeId("n1");
 
-    var answer = FollowerReplies.response(request.build(), Optional.of("m2:2377")).orElseThrow();
+    var response = FollowerReplies.response(request.build(), Optional.of("m2:2377")).orElseThrow();
 
-    assertEquals("m2:2377", answer.getSessionReply().getLeaderAddress());
-    assertTrue(answer.getSessionReply().hasError());
+    assertEquals("m2:2377", response.getSessionReply().getLeaderAddress());
+    assertTrue(response.getSessionReply().hasError());
   }
 
   @Test
-  void anAgentHearsWhichRootItsCertificateIsToComeFrom() {
+  void agentIsNotifiedOfTheRootForItsCertificate() {
     bench.register("n1");
     String root = bench.node("n1").getDescription().getRootDigest();
     bench.forget();

@@ -38,7 +38,7 @@ class PayloadsTest {
   }
 
   @Test
-  void theFirstTaskThatUsesThemBringsThemAndTheNextDoesNot() {
+  void payloadsAreSentOnlyWithTheirFirstTask() {
     bench.register("n1");
     bench.forget();
 
@@ -54,7 +54,7 @@ class PayloadsTest {
   }
 
   @Test
-  void theLastTaskThatUsesThemTakesThemAlong() {
+  void payloadsAreRemovedWithTheirLastTask() {
     add("t1", TaskState.ASSIGNED);
     add("t2", TaskState.ASSIGNED);
     bench.register("n1");
@@ -71,7 +71,7 @@ class PayloadsTest {
   }
 
   @Test
-  void aTaskThatHasEndedNeedsNothingThoughItStays() {
+  void finishedTaskNeedsNoPayloads() {
     add("t1", TaskState.ASSIGNED);
     String session = bench.register("n1");
     bench.report("n1", session, "t1", TaskState.RUNNING);
@@ -87,7 +87,7 @@ class PayloadsTest {
   }
 
   @Test
-  void aNewSessionBringsWhatTheUnfinishedTasksUse() {
+  void newSessionSendsThePayloadsOfUnfinishedTasks() {
     add("t1", TaskState.RUNNING);
     add("t2", TaskState.FAILED);
 
@@ -101,7 +101,7 @@ class PayloadsTest {
   }
 
   @Test
-  void onlyEndedTasksBringNothing() {
+  void finishedTasksAloneSendNoPayloads() {
     add("t2", TaskState.FAILED);
 
     bench.register("n1");

@@ -22,10 +22,10 @@ import org.junit.jupiter.api.Test;
 final class AdmissionTest {
   private static final String BAD_TOKEN = "A valid join token is necessary to join this cluster";
 
-  private final FakeHost host = FakeHost.inOffice();
+  private final FakeHost host = FakeHost.leading();
 
   @Test
-  void theWorkerTokenMakesAWorker() {
+  void workerTokenMakesAWorker() {
     var reply = join(tokens().getWorker());
 
     var node = host.store().get(ObjectKind.NODE, reply.getNodeId()).orElseThrow();
@@ -38,7 +38,7 @@ final class AdmissionTest {
   }
 
   @Test
-  void theManagerTokenMakesAManager() {
+  void managerTokenMakesAManager() {
     var reply = join(tokens().getManager());
 
     assertEquals(Role.MANAGER, reply.getRole());
@@ -47,14 +47,14 @@ final class AdmissionTest {
   }
 
   @Test
-  void aNodeJoinsWithTheAvailabilityItAsksFor() {
+  void nodeJoinsWithTheAvailabilityItAsksFor() {
     var request =
         request(tokens().getWorker()).toBuilder().setAvailability(Availability.DRAIN).build();
 
     host.take(host.leader().join(host.now(), 1, request));
     host.commitAll();
 
-    var id = answered().getNodeId();
+    var id = joinReply().getNodeId();
     assertEquals(
         Availability.DRAIN,
         host.store().get(ObjectKind.NODE, id).orElseThrow().getSpec().getAvailability());
@@ -70,14 +70,14 @@ final class AdmissionTest {
   }
 
   @Test
-  void aJoinIsAnsweredOnlyOnceItIsCommitted() {
+  void joinCompletesOnlyAfterItsCommit() {
     host.take(host.leader().join(host.now(), 1, request(tokens().getWorker())));
 
-    assertEquals(List.of(), host.said());
+    assertEquals(List.of(), host.effects());
   }
 
   @Test
-  void aWrongSecretIsRefused() {
+  void wrongSecretIsRejected() {
     var digest = JoinToken.parse(tokens().getWorker()).orElseThrow().digest();
 
     var reply = join(new JoinToken(digest, "0".repeat(25)).toString());
@@ -87,12 +87,12 @@ final class AdmissionTest {
   }
 
   @Test
-  void noTokenIsRefused() {
+  void missingTokenIsRejected() {
     assertEquals(error(ControlError.Code.INVALID_ARGUMENT, BAD_TOKEN), join("nonsense").getError());
   }
 
   @Test
-  void aTokenOfAnotherSwarmIsRefusedWithTheFingerprintThatWasExpected() {
+  void foreignTokenIsRejectedWithTheExpectedFingerprint() {
     var reply = join(new JoinToken("0".repeat(49) + "z", "0".repeat(25)).toString());
 
     assertEquals(
@@ -101,20 +101,20 @@ final class AdmissionTest {
   }
 
   @Test
-  void aJoinThatWaitsWhenTheOfficeIsLostIsToldSo() {
+  void pendingJoinFailsOnLeadershipLoss() {
     host.take(host.leader().join(host.now(), 1, request(tokens().getWorker())));
 
     host.take(host.leader().stop(host.now()));
 
-    assertEquals(Leader.LOST_LEADERSHIP, answered().getError());
+    assertEquals(Leader.LOST_LEADERSHIP, joinReply().getError());
   }
 
   @Test
-  void aManagerBecomesAMemberThroughTheHost() {
+  void managerBecomesAMemberThroughTheHost() {
     manager("m2");
 
     host.take(host.leader().raftJoin(host.now(), 5, raftRequest("m2", "m2:2377")));
-    assertEquals(List.of(new LeaderEffect.AddMember(1, "m2", "m2:2377")), host.said());
+    assertEquals(List.of(new LeaderEffect.AddMember(1, "m2", "m2:2377")), host.effects());
     host.addMember("m2", true);
     host.take(host.leader().memberChanged(host.now(), 1, 77));
 
@@ -122,21 +122,21 @@ final class AdmissionTest {
         List.of(
             new LeaderEffect.AnswerRaftJoin(
                 5, RaftJoinReply.newBuilder().setRequest(9).setRaftId(77).build())),
-        host.said());
+        host.effects());
   }
 
   @Test
-  void aMemberThatJoinsAgainGetsOnlyItsAddressChanged() {
+  void memberThatJoinsAgainGetsOnlyItsAddressChanged() {
     manager("m2");
     host.addMember("m2", true);
 
     host.take(host.leader().raftJoin(host.now(), 5, raftRequest("m2", "elsewhere:2377")));
 
-    assertEquals(List.of(new LeaderEffect.MoveMember(1, 2, "elsewhere:2377")), host.said());
+    assertEquals(List.of(new LeaderEffect.MoveMember(1, 2, "elsewhere:2377")), host.effects());
   }
 
   @Test
-  void aMemberThatJoinsAgainFromTheSameAddressIsAnsweredAtOnce() {
+  void rejoinFromTheSameAddressCompletesImmediately() {
     manager("m2");
     host.addMember("m2", true);
 
@@ -146,34 +146,34 @@ final class AdmissionTest {
         List.of(
             new LeaderEffect.AnswerRaftJoin(
                 5, RaftJoinReply.newBuilder().setRequest(9).setRaftId(2).build())),
-        host.said());
+        host.effects());
   }
 
   @Test
-  void aManagerThatCouldNotBeReachedHearsWhy() {
+  void unreachableManagerGetsTheReason() {
     manager("m2");
     host.take(host.leader().raftJoin(host.now(), 5, raftRequest("m2", "nowhere:2377")));
-    host.said();
-    var refusal =
+    host.effects();
+    var error =
         error(
             ControlError.Code.UNAVAILABLE,
             "could not connect to prospective new cluster member using its advertised address:"
                 + " no route");
 
-    host.take(host.leader().memberChangeFailed(host.now(), 1, refusal));
+    host.take(host.leader().memberChangeFailed(host.now(), 1, error));
 
-    var answer = (LeaderEffect.AnswerRaftJoin) host.said().getFirst();
-    assertEquals(refusal, answer.reply().getError());
+    var response = (LeaderEffect.AnswerRaftJoin) host.effects().getFirst();
+    assertEquals(error, response.reply().getError());
   }
 
   @Test
-  void aWorkerAndAStrangerMayNotBeMembers() {
+  void workersAndUnknownNodesCannotBeMembers() {
     var worker = join(tokens().getWorker()).getNodeId();
 
     for (String nodeId : List.of(worker, "stranger")) {
       host.take(host.leader().raftJoin(host.now(), 5, raftRequest(nodeId, "a:2377")));
-      var answer = (LeaderEffect.AnswerRaftJoin) host.said().getFirst();
-      assertEquals(ControlError.Code.PERMISSION_DENIED, answer.reply().getError().getCode());
+      var response = (LeaderEffect.AnswerRaftJoin) host.effects().getFirst();
+      assertEquals(ControlError.Code.PERMISSION_DENIED, response.reply().getError().getCode());
     }
   }
 
@@ -184,11 +184,11 @@ final class AdmissionTest {
   private JoinReply join(String token) {
     host.take(host.leader().join(host.now(), 1, request(token)));
     host.commitAll();
-    return answered();
+    return joinReply();
   }
 
-  private JoinReply answered() {
-    return ((LeaderEffect.AnswerJoin) host.said().getFirst()).reply();
+  private JoinReply joinReply() {
+    return ((LeaderEffect.AnswerJoin) host.effects().getFirst()).reply();
   }
 
   private void manager(String id) {

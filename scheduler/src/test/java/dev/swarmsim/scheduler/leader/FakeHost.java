@@ -27,36 +27,33 @@ public final class FakeHost {
   private final Store store = new Store();
   private final List<Member> members = new ArrayList<>();
   private final Deque<LeaderEffect.Propose> proposed = new ArrayDeque<>();
-  private final List<LeaderEffect> said = new ArrayList<>();
+  private final List<LeaderEffect> emitted = new ArrayList<>();
   private final Leader leader;
   private long now = 1_000;
   private long commitIndex = 100;
   private long lastToken;
 
   /** A host of a leader that has not taken office yet; the group has one member. */
-  public FakeHost(RequestDesk.Factory desk, List<LoopFactory> loops) {
+  public FakeHost(RequestDesk.Factory requests, List<LoopFactory> loops) {
     members.add(new Member(1, SELF, SELF + ":2377", true, true));
-    var surroundings =
+    var context =
         new Leader.Surroundings(
             store, () -> commitIndex, () -> List.copyOf(members), new SplittableRandom(42));
     // Pools are named, so that a later leader has nothing to add.
     var beginning = Cluster.newBuilder().addDefaultAddressPool("10.0.0.0/8").build();
     leader =
         new Leader(
-            new Incumbent(SELF, CLUSTER, Availability.ACTIVE, beginning),
-            surroundings,
-            desk,
-            loops);
+            new Incumbent(SELF, CLUSTER, Availability.ACTIVE, beginning), context, requests, loops);
   }
 
   /** A host of a leader in office that answers no requests. */
-  public static FakeHost inOffice(LoopFactory... loops) {
-    return inOffice((transactor, members, random) -> FakeHost::unexpected, List.of(loops));
+  public static FakeHost leading(LoopFactory... loops) {
+    return leading((transactor, members, random) -> FakeHost::unexpected, List.of(loops));
   }
 
   /** A host of a leader in office. */
-  public static FakeHost inOffice(RequestDesk.Factory desk, List<LoopFactory> loops) {
-    var host = new FakeHost(desk, loops);
+  public static FakeHost leading(RequestDesk.Factory requests, List<LoopFactory> loops) {
+    var host = new FakeHost(requests, loops);
     host.take(host.leader.start(host.now));
     host.commitAll();
     return host;
@@ -102,7 +99,7 @@ public final class FakeHost {
       if (effect instanceof LeaderEffect.Propose propose) {
         proposed.add(propose);
       } else {
-        said.add(effect);
+        emitted.add(effect);
       }
     }
   }
@@ -113,9 +110,9 @@ public final class FakeHost {
   }
 
   /** What the leader wanted done besides proposals, since this was last asked. */
-  public List<LeaderEffect> said() {
-    var taken = List.copyOf(said);
-    said.clear();
+  public List<LeaderEffect> effects() {
+    var taken = List.copyOf(emitted);
+    emitted.clear();
     return taken;
   }
 
@@ -165,7 +162,7 @@ public final class FakeHost {
 
   /** The answer that was given under a token. */
   public Optional<ControlReply> reply(long token) {
-    return said.stream()
+    return emitted.stream()
         .filter(LeaderEffect.Reply.class::isInstance)
         .map(LeaderEffect.Reply.class::cast)
         .filter(reply -> reply.token() == token)

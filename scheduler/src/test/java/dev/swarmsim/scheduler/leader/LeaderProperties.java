@@ -30,7 +30,7 @@ final class LeaderProperties {
   void everyTransactionRunsInTurnAndEndsOnce(@ForAll long seed) {
     var random = new SplittableRandom(seed);
     var loop = new QuietLoop();
-    var host = FakeHost.inOffice(loop::make);
+    var host = FakeHost.leading(loop::make);
     forget();
 
     int submitted = 0;
@@ -53,10 +53,10 @@ final class LeaderProperties {
   }
 
   @Property(tries = 100, seed = "20260101")
-  void whoeverWaitsWhenTheOfficeIsLostHearsItAndNothingRunsAfterwards(@ForAll long seed) {
+  void leadershipLossFailsPendingTransactionsAndStopsAllWork(@ForAll long seed) {
     var random = new SplittableRandom(seed);
     var loop = new QuietLoop();
-    var host = FakeHost.inOffice(loop::make);
+    var host = FakeHost.leading(loop::make);
     forget();
     int submitted = random.nextInt(1, 20);
     int commits = random.nextInt(0, submitted);

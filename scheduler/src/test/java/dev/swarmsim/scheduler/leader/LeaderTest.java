@@ -29,13 +29,13 @@ import org.junit.jupiter.api.Test;
 
 /** The order in which a leader writes, and what it says when it comes and goes. */
 final class LeaderTest {
-  private final List<String> heard = new ArrayList<>();
+  private final List<String> received = new ArrayList<>();
   private final List<Outcome> outcomes = new ArrayList<>();
   private final RecordingLoop loop = new RecordingLoop();
 
   @Test
-  void theFirstLeaderMakesTheClusterWithFreshTokensAndItsOwnNode() {
-    var host = FakeHost.inOffice();
+  void firstLeaderMakesTheClusterWithFreshTokensAndItsOwnNode() {
+    var host = FakeHost.leading();
 
     var cluster = host.store().cluster().orElseThrow();
     var node = host.store().get(ObjectKind.NODE, FakeHost.SELF).orElseThrow();
@@ -51,8 +51,8 @@ final class LeaderTest {
   }
 
   @Test
-  void aLaterLeaderOfTheSameSwarmWritesNothingToTakeOffice() {
-    var host = FakeHost.inOffice();
+  void laterLeaderWritesNothingOnStartup() {
+    var host = FakeHost.leading();
     var before = host.store().save();
     var successor =
         new Leader(
@@ -65,12 +65,12 @@ final class LeaderTest {
 
     assertEquals(List.of(), effects);
     assertEquals(before, host.store().save());
-    assertEquals(List.of("start"), heard);
+    assertEquals(List.of("start"), received);
   }
 
   @Test
-  void theSecondLeaderNamesThePoolsThatHeldFromTheBeginning() {
-    var host = FakeHost.inOffice();
+  void secondLeaderStoresTheDefaultPools() {
+    var host = FakeHost.leading();
     host.write(
         tx ->
             tx.update(
@@ -91,20 +91,20 @@ final class LeaderTest {
   }
 
   @Test
-  void theLoopsStartOnlyWhenTheInaugurationIsCommitted() {
+  void loopsStartOnlyAfterTheBootstrapIsCommitted() {
     var host =
         new FakeHost((transactor, members, random) -> (request, reply) -> {}, List.of(loop::make));
 
     host.take(host.leader().start(host.now()));
-    assertEquals(List.of(), heard);
+    assertEquals(List.of(), received);
     host.commit();
 
-    assertEquals(List.of("start"), heard);
+    assertEquals(List.of("start"), received);
   }
 
   @Test
   void oneTransactionIsInFlightAtATimeAndTheNextSeesItsEffects() {
-    var host = FakeHost.inOffice(loop::make);
+    var host = FakeHost.leading(loop::make);
     loop.transactor.submit("first", tx -> tx.create(ObjectKind.NODE, node("n1")));
     loop.transactor.submit(
         "second",
@@ -123,8 +123,8 @@ final class LeaderTest {
   }
 
   @Test
-  void aTransactionWithoutChangesCompletesAtOnceAndProposesNothing() {
-    var host = FakeHost.inOffice(loop::make);
+  void transactionWithoutChangesCompletesImmediatelyAndProposesNothing() {
+    var host = FakeHost.leading(loop::make);
     loop.transactor.submit("idle", tx -> {}, outcomes::add);
 
     host.take(host.leader().drain(host.now()));
@@ -134,13 +134,13 @@ final class LeaderTest {
   }
 
   @Test
-  void aRefusedTransactionDoesNotHoldUpTheNext() {
-    var refusal = new StoreException(Reason.NOT_FOUND, "node n9 not found");
-    var host = FakeHost.inOffice(loop::make);
+  void rejectedTransactionDoesNotHoldUpTheNext() {
+    var rejection = new StoreException(Reason.NOT_FOUND, "node n9 not found");
+    var host = FakeHost.leading(loop::make);
     loop.transactor.submit(
         "refused",
         tx -> {
-          throw refusal;
+          throw rejection;
         },
         outcomes::add);
     loop.transactor.submit("next", tx -> tx.create(ObjectKind.NODE, node("n1")), outcomes::add);
@@ -148,12 +148,12 @@ final class LeaderTest {
     host.take(host.leader().drain(host.now()));
     host.commitAll();
 
-    assertEquals(List.of(new Outcome.Failed(refusal), new Outcome.Committed()), outcomes);
+    assertEquals(List.of(new Outcome.Failed(rejection), new Outcome.Committed()), outcomes);
   }
 
   @Test
-  void aMistakeInATransactionThatNobodyWatchesIsNotSwallowed() {
-    var host = FakeHost.inOffice(loop::make);
+  void exceptionInAnUnobservedTransactionIsNotSwallowed() {
+    var host = FakeHost.leading(loop::make);
     loop.transactor.submit(
         "mistaken",
         tx -> {
@@ -164,8 +164,8 @@ final class LeaderTest {
   }
 
   @Test
-  void anEntryAboveTheLimitIsRefusedInRaftsWords() {
-    var host = FakeHost.inOffice(loop::make);
+  void oversizedEntryIsRejectedWithRaftsMessage() {
+    var host = FakeHost.leading(loop::make);
     var huge = "x".repeat(StoreLimits.MAX_ENTRY_BYTES);
     var spec = TaskSpec.newBuilder().setContainer(ContainerSpec.newBuilder().setImage(huge));
     loop.transactor.submit(
@@ -181,8 +181,8 @@ final class LeaderTest {
   }
 
   @Test
-  void aFailedProposalFailsItsTransactionAndTheNextRuns() {
-    var host = FakeHost.inOffice(loop::make);
+  void failedProposalFailsItsTransactionAndTheNextRuns() {
+    var host = FakeHost.leading(loop::make);
     loop.transactor.submit("first", tx -> tx.create(ObjectKind.NODE, node("n1")), outcomes::add);
     loop.transactor.submit("second", tx -> tx.create(ObjectKind.NODE, node("n2")));
     host.take(host.leader().drain(host.now()));
@@ -196,8 +196,8 @@ final class LeaderTest {
   }
 
   @Test
-  void anAnswerToAnotherProposalIsIgnored() {
-    var host = FakeHost.inOffice(loop::make);
+  void resultOfAnotherProposalIsIgnored() {
+    var host = FakeHost.leading(loop::make);
     loop.transactor.submit("first", tx -> tx.create(ObjectKind.NODE, node("n1")), outcomes::add);
     host.take(host.leader().drain(host.now()));
 
@@ -207,42 +207,42 @@ final class LeaderTest {
   }
 
   @Test
-  void theOneWhoAskedHearsOfTheCommitBeforeTheLoopsDo() {
-    var host = FakeHost.inOffice(loop::make);
+  void callerIsNotifiedOfTheCommitBeforeTheLoops() {
+    var host = FakeHost.leading(loop::make);
     loop.transactor.submit(
-        "create", tx -> tx.create(ObjectKind.NODE, node("n1")), outcome -> heard.add("done"));
+        "create", tx -> tx.create(ObjectKind.NODE, node("n1")), outcome -> received.add("done"));
     host.take(host.leader().drain(host.now()));
 
     host.commit();
 
-    assertEquals(List.of("start", "done", "committed n1"), heard);
+    assertEquals(List.of("start", "done", "committed n1"), received);
   }
 
   @Test
-  void loopsHearOfEveryEntryWhoeverProposedIt() {
-    var host = FakeHost.inOffice(loop::make);
+  void loopsReceiveEveryEntryFromAnyProposer() {
+    var host = FakeHost.leading(loop::make);
 
     host.write(tx -> tx.create(ObjectKind.NODE, node("n7")));
 
-    assertEquals(List.of("start", "committed n7"), heard);
+    assertEquals(List.of("start", "committed n7"), received);
   }
 
   @Test
-  void theLeaderWakesALoopWhenItsTimeHasCome() {
-    var host = FakeHost.inOffice(loop::make);
+  void leaderWakesALoopAtItsDeadline() {
+    var host = FakeHost.leading(loop::make);
     loop.deadline = host.now() + 50;
     assertEquals(host.now() + 50, host.leader().deadlineNanos());
 
     host.pass(49);
-    assertEquals(List.of("start"), heard);
+    assertEquals(List.of("start"), received);
     host.pass(1);
 
-    assertEquals(List.of("start", "woken"), heard);
+    assertEquals(List.of("start", "woken"), received);
   }
 
   @Test
-  void atTheLossOfOfficeAllThatWaitsIsToldSo() {
-    var host = FakeHost.inOffice(loop::make);
+  void leadershipLossFailsAllPendingWork() {
+    var host = FakeHost.leading(loop::make);
     loop.transactor.submit("first", tx -> tx.create(ObjectKind.NODE, node("n1")), outcomes::add);
     loop.transactor.submit("second", tx -> tx.create(ObjectKind.NODE, node("n2")), outcomes::add);
     host.take(host.leader().drain(host.now()));
@@ -254,8 +254,8 @@ final class LeaderTest {
   }
 
   @Test
-  void aPendingRequestIsToldThatTheNodeLostLeaderStatus() {
-    var host = FakeHost.inOffice(ControlApi::new, List.of());
+  void pendingRequestFailsWithLostLeaderStatus() {
+    var host = FakeHost.leading(ControlApi::new, List.of());
     var rotate =
         ControlRequest.UpdateCluster.newBuilder()
             .setSpec(host.store().cluster().orElseThrow().getSpec())
@@ -277,8 +277,8 @@ final class LeaderTest {
 
   @Test
   void equalInputsGiveEqualEffects() {
-    var first = FakeHost.inOffice(ControlApi::new, List.of());
-    var second = FakeHost.inOffice(ControlApi::new, List.of());
+    var first = FakeHost.leading(ControlApi::new, List.of());
+    var second = FakeHost.leading(ControlApi::new, List.of());
 
     assertEquals(first.store().save(), second.store().save());
   }
@@ -302,7 +302,7 @@ final class LeaderTest {
 
     @Override
     public void start(long nowNanos) {
-      heard.add("start");
+      received.add("start");
     }
 
     @Override
@@ -310,13 +310,13 @@ final class LeaderTest {
       for (StoreEvent<?> event : events) {
         event
             .about(ObjectKind.NODE)
-            .ifPresent(node -> heard.add("committed " + node.object().getId()));
+            .ifPresent(node -> received.add("committed " + node.object().getId()));
       }
     }
 
     @Override
     public void wake(long nowNanos) {
-      heard.add("woken");
+      received.add("woken");
       deadline = Long.MAX_VALUE;
     }
 

@@ -10,34 +10,34 @@ import org.junit.jupiter.api.Test;
 /** When a member may leave: the reachable ones left must be a majority of all that are left. */
 final class MemberListTest {
   @Test
-  void anyOfThreeLiveManagersMayGo() {
+  void anyOfThreeLiveManagersMayLeave() {
     assertTrue(group(3, 0).canRemove("m1"));
   }
 
   @Test
-  void ofThreeWithOneDeadTheDeadOneMayGoAndALiveOneMayNot() {
+  void ofThreeWithOneDeadOnlyTheDeadMayLeave() {
     assertTrue(group(3, 1).canRemove("m3"));
     assertFalse(group(3, 1).canRemove("m2"));
   }
 
   @Test
-  void ofFourWithOneDeadALiveOneMayGo() {
+  void ofFourWithOneDeadALiveManagerMayLeave() {
     assertTrue(group(4, 1).canRemove("m2"));
   }
 
   @Test
-  void ofFourWithTwoDeadALiveOneMayNotGoAndADeadOneMay() {
+  void ofFourWithTwoDeadOnlyTheDeadMayLeave() {
     assertFalse(group(4, 2).canRemove("m2"));
     assertTrue(group(4, 2).canRemove("m4"));
   }
 
   @Test
-  void oneOfTwoLiveManagersMayGo() {
+  void oneOfTwoLiveManagersMayLeave() {
     assertTrue(group(2, 0).canRemove("m2"));
   }
 
   @Test
-  void theOnlyManagerMayNotGo() {
+  void onlyManagerMayNotLeave() {
     assertFalse(group(1, 0).canRemove("m1"));
   }
 

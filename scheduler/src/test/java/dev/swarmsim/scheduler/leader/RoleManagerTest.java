@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Promotion and demotion: SwarmKit's catalogue API-01. */
 final class RoleManagerTest {
-  private final FakeHost host = FakeHost.inOffice();
+  private final FakeHost host = FakeHost.leading();
 
   @BeforeEach
   void threeManagers() {
@@ -29,17 +29,17 @@ final class RoleManagerTest {
   }
 
   @Test
-  void aPromotedNodeIsAManagerAtOnce() {
+  void promotedNodeIsAManagerImmediately() {
     desire("w1", Role.MANAGER);
 
     assertEquals(Role.MANAGER, role("w1"));
-    assertEquals(List.of(), host.said());
+    assertEquals(List.of(), host.effects());
   }
 
   @Test
-  void aDemotedNodeLeavesTheGroupBeforeItIsAWorker() {
+  void demotedNodeLeavesTheGroupBeforeItIsAWorker() {
     desire("m2", Role.WORKER);
-    assertEquals(List.of(new LeaderEffect.RemoveMember(1, "m2", 2)), host.said());
+    assertEquals(List.of(new LeaderEffect.RemoveMember(1, "m2", 2)), host.effects());
     assertEquals(Role.MANAGER, role("m2"));
 
     host.dropMember("m2");
@@ -51,23 +51,23 @@ final class RoleManagerTest {
   }
 
   @Test
-  void aDemotionThatWouldCostTheQuorumIsTriedAgainEveryFiveSeconds() {
+  void demotionThatWouldCostTheQuorumIsTriedAgainEveryFiveSeconds() {
     unreachable("m3");
     desire("m2", Role.WORKER);
-    assertEquals(List.of(), host.said());
+    assertEquals(List.of(), host.effects());
     assertEquals(host.now() + RoleManager.RETRY_NANOS, host.leader().deadlineNanos());
 
     host.pass(RoleManager.RETRY_NANOS);
-    assertEquals(List.of(), host.said());
+    assertEquals(List.of(), host.effects());
     host.dropMember("m3");
     host.addMember("m3", true);
     host.pass(RoleManager.RETRY_NANOS);
 
-    assertEquals(List.of(new LeaderEffect.RemoveMember(1, "m2", 2)), host.said());
+    assertEquals(List.of(new LeaderEffect.RemoveMember(1, "m2", 2)), host.effects());
   }
 
   @Test
-  void newsOfOtherNodesDoNotPutOffTheRetry() {
+  void eventsOfOtherNodesDoNotDelayTheRetry() {
     unreachable("m3");
     desire("m2", Role.WORKER);
     long deadline = host.leader().deadlineNanos();
@@ -79,29 +79,29 @@ final class RoleManagerTest {
   }
 
   @Test
-  void aRefusedRemovalIsTriedAgain() {
+  void rejectedRemovalIsTriedAgain() {
     desire("m2", Role.WORKER);
-    host.said();
+    host.effects();
 
     host.take(host.leader().memberChangeFailed(host.now(), 1, ControlError.getDefaultInstance()));
     host.pass(RoleManager.RETRY_NANOS);
 
-    assertEquals(List.of(new LeaderEffect.RemoveMember(2, "m2", 2)), host.said());
+    assertEquals(List.of(new LeaderEffect.RemoveMember(2, "m2", 2)), host.effects());
     assertEquals(Role.MANAGER, role("m2"));
   }
 
   @Test
-  void aRemovalUnderWayIsNotAskedForTwice() {
+  void pendingRemovalIsNotRequestedTwice() {
     desire("m2", Role.WORKER);
-    host.said();
+    host.effects();
 
     host.pass(RoleManager.RETRY_NANOS);
 
-    assertEquals(List.of(), host.said());
+    assertEquals(List.of(), host.effects());
   }
 
   @Test
-  void aDemotedNodeThatIsNoMemberIsAWorkerAtOnce() {
+  void demotedNodeThatIsNoMemberIsAWorkerImmediately() {
     host.dropMember("m2");
 
     desire("m2", Role.WORKER);
@@ -110,27 +110,27 @@ final class RoleManagerTest {
   }
 
   @Test
-  void aLeaderThatIsToBeAWorkerHandsOverFirst() {
+  void demotedLeaderTransfersLeadershipFirst() {
     desire(FakeHost.SELF, Role.WORKER);
 
-    assertEquals(List.of(new LeaderEffect.TransferLeadership(List.of(2L, 3L))), host.said());
+    assertEquals(List.of(new LeaderEffect.TransferLeadership(List.of(2L, 3L))), host.effects());
     assertEquals(Role.MANAGER, role(FakeHost.SELF));
   }
 
   @Test
-  void aLeaderThatIsToBeAWorkerDoesNotHandOverToAnother() {
+  void demotedLeaderDoesNotTransferToAnotherDemotedManager() {
     unreachable("m3");
     desire("m2", Role.WORKER);
 
     desire(FakeHost.SELF, Role.WORKER);
 
-    assertEquals(List.of(new LeaderEffect.TransferLeadership(List.of(3L))), host.said());
+    assertEquals(List.of(new LeaderEffect.TransferLeadership(List.of(3L))), host.effects());
   }
 
   @Test
-  void aMemberWhoseNodeIsDeletedIsEvicted() {
+  void memberWhoseNodeIsDeletedIsEvicted() {
     host.write(tx -> tx.delete(ObjectKind.NODE, "m3"));
-    assertEquals(List.of(new LeaderEffect.RemoveMember(1, "m3", 3)), host.said());
+    assertEquals(List.of(new LeaderEffect.RemoveMember(1, "m3", 3)), host.effects());
 
     host.dropMember("m3");
     host.take(host.leader().memberChanged(host.now(), 1, 3));
@@ -140,7 +140,7 @@ final class RoleManagerTest {
   }
 
   @Test
-  void aNewLeaderFinishesWhatItsPredecessorBegan() {
+  void newLeaderFinishesWhatItsPredecessorBegan() {
     unreachable("m3");
     desire("m2", Role.WORKER);
     host.dropMember("m3");

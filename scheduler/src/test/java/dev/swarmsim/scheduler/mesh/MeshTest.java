@@ -42,7 +42,7 @@ class MeshTest {
   }
 
   @Test
-  void aServicesNameIsItsVirtualAddressAndItsTasksHaveOneOfTheirOwn() {
+  void serviceNameResolvesToItsVirtualAddressAndTasksNameToItsTasks() {
     Task one = task("web", 1, FRONT, "10.0.1.3").build();
     Task two = task("web", 2, FRONT, "10.0.1.4").build();
     Task asker = task("api", 1, FRONT, "10.0.1.9").build();
@@ -64,20 +64,20 @@ class MeshTest {
   }
 
   @Test
-  void anAliasIsANameOnItsNetwork() {
+  void aliasIsANameOnItsNetwork() {
     Task.Builder one = task("web", 1, FRONT, "10.0.1.3");
     one.getNetworksBuilder(0).addAliases("shop");
     Task asker = task("api", 1, FRONT, "10.0.1.9").build();
-    Task stranger = task("far", 1, BACK, "10.0.2.9").build();
-    List<Task> known = List.of(one.build(), asker, stranger);
+    Task otherTask = task("far", 1, BACK, "10.0.2.9").build();
+    List<Task> known = List.of(one.build(), asker, otherTask);
 
     assertEquals(List.of("10.0.1.2"), Dns.resolve(known, asker, "shop"));
     assertEquals(List.of("10.0.1.3"), Dns.resolve(known, asker, "tasks.shop"));
-    assertEquals(List.of(), Dns.resolve(known, stranger, "shop"));
+    assertEquals(List.of(), Dns.resolve(known, otherTask, "shop"));
   }
 
   @Test
-  void nobodyHasANameOnIngress() {
+  void ingressHasNoNames() {
     Task one = task("web", 1, INGRESS, "10.0.0.3").build();
     Task asker = task("api", 1, INGRESS, "10.0.0.9").build();
 
@@ -98,7 +98,7 @@ class MeshTest {
   }
 
   @Test
-  void aTaskThatGoesIsSkipped() {
+  void removedTaskIsSkipped() {
     var mesh = new RoutingMesh();
     var unused = mesh.next(List.of(published(1), published(2), published(3)), Protocol.TCP, 8080);
 
@@ -107,7 +107,7 @@ class MeshTest {
   }
 
   @Test
-  void otherPortsAndProtocolsAreNobodys() {
+  void otherPortsAndProtocolsHaveNoBackend() {
     var mesh = new RoutingMesh();
 
     assertTrue(mesh.next(List.of(published(1)), Protocol.TCP, 80).isEmpty());

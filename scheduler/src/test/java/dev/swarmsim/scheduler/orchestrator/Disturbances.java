@@ -19,7 +19,7 @@ import java.util.SplittableRandom;
 
 /** Random things that happen to a swarm: what users do, what nodes and tasks suffer. */
 final class Disturbances {
-  private static final int MOST_SERVICES = 6;
+  private static final int MAX_SERVICES = 6;
 
   private final TestCluster cluster;
   private final SplittableRandom random;
@@ -90,7 +90,7 @@ final class Disturbances {
   }
 
   private void createOrRemove() {
-    if (services.size() < MOST_SERVICES && (services.size() < 2 || random.nextBoolean())) {
+    if (services.size() < MAX_SERVICES && (services.size() < 2 || random.nextBoolean())) {
       services.add(cluster.create(spec("s" + random.nextInt(1_000_000_000))));
     } else {
       String service = any(services);

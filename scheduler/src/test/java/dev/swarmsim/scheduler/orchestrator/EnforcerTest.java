@@ -60,7 +60,7 @@ class EnforcerTest {
   }
 
   @Test
-  void aChangedRoleRejectsWhatWasOnlyForWorkers() {
+  void roleChangeRejectsTasksConstrainedToWorkers() {
     cluster.addNodes("a", "b");
     String web = cluster.create(on(replicated("web", 2), "node.role==worker"));
     cluster.run(1);
@@ -84,7 +84,7 @@ class EnforcerTest {
   }
 
   @Test
-  void aNewLeaderLooksAtEveryNode() {
+  void newLeaderChecksEveryNode() {
     cluster.addNode("a");
     String web = cluster.create(on(replicated("web", 1), "node.role==worker"));
     cluster.run(1);
@@ -98,7 +98,7 @@ class EnforcerTest {
   }
 
   @Test
-  void theConstraintsOfTheServiceAsItIsNowCount() {
+  void currentConstraintsOfTheServiceApply() {
     cluster.addNodes("a", "b");
     String web = cluster.create(replicated("web", 2));
     cluster.run(1);
@@ -119,7 +119,7 @@ class EnforcerTest {
   }
 
   @Test
-  void aNamedResourceThatGoesTakesTheTaskThatHoldsIt() {
+  void removingANamedResourceRejectsItsTask() {
     cluster.addNodes("a", "b");
     for (String node : List.of("a", "b")) {
       give(cluster, node, gpu("one", 0), gpu("two", 0));
@@ -136,7 +136,7 @@ class EnforcerTest {
   }
 
   @Test
-  void aMissingGenericResourceEndsTheLookAtTheNode() {
+  void missingGenericResourceStopsTheCheckOfTheNode() {
     cluster.addNode("a");
     give(cluster, "a", gpu("", 3));
     String web = withGpus(3);
@@ -152,7 +152,7 @@ class EnforcerTest {
   }
 
   @Test
-  void theFirstTasksByIdKeepWhatIsLeft() {
+  void firstTasksByIdKeepTheRemainingResources() {
     cluster.addNode("a");
     ServiceSpec.Builder spec = replicated("web", 4);
     spec.getTaskBuilder().getReservationsBuilder().setMemoryBytes(1L << 30);
@@ -171,7 +171,7 @@ class EnforcerTest {
   }
 
   @Test
-  void tasksThatAreOnTheirWayOutAreLeftAlone() {
+  void stoppingTasksAreLeftAlone() {
     cluster.addNode("a");
     String web = cluster.create(on(replicated("web", 2), "node.role==worker"));
     cluster.run(1);

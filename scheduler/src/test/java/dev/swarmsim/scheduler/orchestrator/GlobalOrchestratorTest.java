@@ -34,7 +34,7 @@ class GlobalOrchestratorTest {
   }
 
   @Test
-  void aRemovedNodeTakesItsTasksAlong() {
+  void tasksOfARemovedNodeAreDeleted() {
     cluster.addNodes("a", "b");
     String web = cluster.create(global("web"));
     cluster.run(1);
@@ -46,7 +46,7 @@ class GlobalOrchestratorTest {
   }
 
   @Test
-  void theTasksOfADeletedServiceAreRemoved() {
+  void tasksOfADeletedServiceAreRemoved() {
     cluster.addNodes("a", "b");
     String web = cluster.create(global("web"));
     cluster.run(1);
@@ -58,7 +58,7 @@ class GlobalOrchestratorTest {
   }
 
   @Test
-  void aRollbackThatOnlyMakesTasksIsNotSaidToBeCompletedUntilTheServiceIsTouchedAgain() {
+  void rollbackThatOnlyCreatesTasksCompletesAtTheNextServiceChange() {
     cluster.addNodes("a", "b");
     String web = cluster.create(global("web"));
     cluster.run(1);
@@ -87,7 +87,7 @@ class GlobalOrchestratorTest {
   }
 
   @Test
-  void aNodeThatReturnsGetsANewTaskAtOnce() {
+  void nodeThatReturnsGetsANewTaskImmediately() {
     cluster.addNodes("a", "b");
     String web = cluster.create(global("web"));
     cluster.run(1);
@@ -102,7 +102,7 @@ class GlobalOrchestratorTest {
   }
 
   @Test
-  void aDrainedNodeLosesItsTaskAndAPausedOneKeepsIt() {
+  void drainedNodeLosesItsTaskAndAPausedOneKeepsIt() {
     cluster.addNodes("a", "b");
     String web = cluster.create(global("web"));
     cluster.run(1);
@@ -116,7 +116,7 @@ class GlobalOrchestratorTest {
   }
 
   @Test
-  void aPausedNodeGetsNoTaskUntilItIsActiveAgain() {
+  void pausedNodeGetsNoTaskUntilItIsActiveAgain() {
     cluster.addNode("a");
     cluster.availability("a", NodeSpec.Availability.PAUSE);
     String web = cluster.create(global("web"));
@@ -130,7 +130,7 @@ class GlobalOrchestratorTest {
   }
 
   @Test
-  void aFailedTaskIsRestartedOnItsNodeAfterTheDelay() {
+  void failedTaskIsRestartedOnItsNodeAfterTheDelay() {
     cluster.addNodes("a", "b");
     String web = cluster.create(global("web"));
     cluster.run(1);
@@ -154,10 +154,10 @@ class GlobalOrchestratorTest {
 
     cluster.fail(cluster.running(web).get(0));
     cluster.run(20);
-    assertEquals(0, cluster.wanted(web).size());
+    assertEquals(0, cluster.desired(web).size());
     cluster.update(web, same -> same.getAnnotationsBuilder().putLabels("a", "b"));
     cluster.run(20);
-    assertEquals(0, cluster.wanted(web).size());
+    assertEquals(0, cluster.desired(web).size());
     cluster.image(web, "web:2");
     cluster.run(20);
 
@@ -165,7 +165,7 @@ class GlobalOrchestratorTest {
   }
 
   @Test
-  void aNodeThatDoesNotMeetTheConstraintsGetsNoTask() {
+  void nodeThatDoesNotMeetTheConstraintsGetsNoTask() {
     cluster.addNodes("a", "b");
     ServiceSpec.Builder spec = global("web");
     spec.getTaskBuilder().getPlacementBuilder().addConstraints("node.labels.disk==ssd");
@@ -184,11 +184,11 @@ class GlobalOrchestratorTest {
     Task rejected = cluster.tasks(web).get(0);
     assertEquals(TaskState.REJECTED, rejected.getStatus().getState());
     assertEquals(1, cluster.tasks(web).size());
-    assertEquals(0, cluster.wanted(web).size());
+    assertEquals(0, cluster.desired(web).size());
   }
 
   @Test
-  void anOverfullNodeKeepsAPendingTaskWithTheBareReason() {
+  void overfullNodeKeepsAPendingTaskWithTheBareReason() {
     cluster.addNode("a");
     ServiceSpec.Builder spec = global("web");
     spec.getTaskBuilder().getReservationsBuilder().setNanoCpus(5_000_000_000L);
@@ -201,7 +201,7 @@ class GlobalOrchestratorTest {
   }
 
   @Test
-  void anUpdateReplacesNodeAfterNode() {
+  void updateReplacesNodeAfterNode() {
     cluster.addNodes("a", "b");
     String web = cluster.create(global("web"));
     cluster.run(1);
@@ -216,7 +216,7 @@ class GlobalOrchestratorTest {
   }
 
   @Test
-  void aNewLeaderKeepsOneOfTwoTasksOnANode() {
+  void newLeaderKeepsOneOfTwoTasksOnANode() {
     TestCluster young = new TestCluster();
     young.addNode("a");
     String web = young.create(global("web"));
@@ -231,7 +231,7 @@ class GlobalOrchestratorTest {
   }
 
   @Test
-  void aNewLeaderShutsTasksOnDrainedAndMissingNodesDown() {
+  void newLeaderShutsTasksOnDrainedAndMissingNodesDown() {
     TestCluster young = new TestCluster();
     young.addNode("a");
     young.availability("a", NodeSpec.Availability.DRAIN);
@@ -246,11 +246,11 @@ class GlobalOrchestratorTest {
     young.lead().run(10);
 
     assertEquals(3, young.tasks(web).size());
-    assertEquals(0, young.wanted(web).size());
+    assertEquals(0, young.desired(web).size());
   }
 
   @Test
-  void aNewLeaderReplacesDeadTasksOfSeveralServicesAndDeletesThoseOfUnknownOnes() {
+  void newLeaderReplacesDeadTasksOfSeveralServicesAndDeletesThoseOfUnknownOnes() {
     TestCluster young = new TestCluster();
     young.addNode("a");
     String failed = young.create(global("failed"));

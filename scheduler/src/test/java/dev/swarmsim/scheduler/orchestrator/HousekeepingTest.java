@@ -18,7 +18,7 @@ class HousekeepingTest {
   private final TestCluster cluster = TestCluster.led();
 
   @Test
-  void aHistoryOfTwoKeepsTheLivingTaskAndOneMore() {
+  void historyOfTwoKeepsTheLiveTaskAndOneMore() {
     cluster.history(2);
     cluster.addNode("a");
     String web = cluster.create(replicated("web", 2));
@@ -35,7 +35,7 @@ class HousekeepingTest {
   }
 
   @Test
-  void aHistoryOfZeroOrOneKeepsOnlyTheLivingTask() {
+  void historyOfZeroOrOneKeepsOnlyTheLiveTask() {
     for (long limit : List.of(0L, 1L)) {
       TestCluster fresh = TestCluster.led();
       fresh.history(limit);
@@ -51,7 +51,7 @@ class HousekeepingTest {
   }
 
   @Test
-  void aNegativeHistoryKeepsEverything() {
+  void negativeHistoryKeepsEverything() {
     cluster.history(-1);
     cluster.addNode("a");
     String web = cluster.create(replicated("web", 1));
@@ -66,7 +66,7 @@ class HousekeepingTest {
   }
 
   @Test
-  void theReaperWorksAQuarterOfASecondAfterTheFirstEventWhateverFollows() {
+  void reaperRuns250MsAfterTheFirstEvent() {
     cluster.addNode("a");
     String web = cluster.create(replicated("web", 1));
     cluster.run(1);
@@ -81,7 +81,7 @@ class HousekeepingTest {
   }
 
   @Test
-  void aNewLeaderDeletesWhatIsToBeRemoved() {
+  void newLeaderDeletesTasksMarkedForRemoval() {
     cluster.addNode("a");
     String web = cluster.create(replicated("web", 3));
     cluster.run(1);
@@ -95,7 +95,7 @@ class HousekeepingTest {
   }
 
   @Test
-  void tasksWhoseLabelGoesAwayAreRejectedAndReplacedElsewhere() {
+  void tasksAreRejectedAndReplacedWhenTheirLabelIsRemoved() {
     cluster.addNodes("a", "b");
     label("a", "ssd");
     label("b", "ssd");
@@ -120,7 +120,7 @@ class HousekeepingTest {
   }
 
   @Test
-  void aNodeThatShrinksLosesWhatNoLongerFits() {
+  void shrinkingNodeRejectsTasksThatNoLongerFit() {
     cluster.addNode("a");
     String web = cluster.create(reserving(1_000_000_000L, 4));
     cluster.run(1);
@@ -133,7 +133,7 @@ class HousekeepingTest {
   }
 
   @Test
-  void theEnforcerLeavesPausedNodesAlone() {
+  void enforcerLeavesPausedNodesAlone() {
     cluster.addNode("a");
     String web = cluster.create(reserving(1_000_000_000L, 4));
     cluster.run(1);
@@ -160,7 +160,7 @@ class HousekeepingTest {
   }
 
   @Test
-  void aServiceWhosePortIsTakenWaitsWithItsTasksNew() {
+  void serviceWhosePortIsTakenWaitsWithItsTasksNew() {
     cluster.addNode("a");
     String one = cluster.create(publishing("one", 8080));
     String two = cluster.create(publishing("two", 8080));
@@ -188,7 +188,7 @@ class HousekeepingTest {
   }
 
   @Test
-  void theSchedulerWaitsFiftyMillisecondsAndSaysWhatItDid() {
+  void schedulerWaits50MsAndReportsItsDecisions() {
     cluster.withoutAgents();
     cluster.addNode("a");
     String web = cluster.create(replicated("web", 1));
@@ -203,7 +203,7 @@ class HousekeepingTest {
   }
 
   @Test
-  void aTaskThatFoundNoNodeStartsWhenOneComes() {
+  void pendingTaskStartsWhenANodeJoins() {
     String web = cluster.create(replicated("web", 1));
     cluster.addNode("a");
     cluster.availability("a", NodeSpec.Availability.DRAIN);
@@ -220,7 +220,7 @@ class HousekeepingTest {
   }
 
   @Test
-  void aReservationIsFreeAgainWhenItsTaskIsDead() {
+  void reservationIsFreeAgainWhenItsTaskIsDead() {
     cluster.addNode("a");
     ServiceSpec.Builder spec = reserving(3_000_000_000L, 2);
     spec.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.Condition.NONE);
@@ -237,7 +237,7 @@ class HousekeepingTest {
   }
 
   @Test
-  void aServiceThatFitsNowhereStartsAtOnceWhenItIsCorrected() {
+  void serviceThatFitsNowhereStartsImmediatelyWhenItIsCorrected() {
     ServiceSpec.Builder spec = replicated("web", 1);
     spec.getTaskBuilder().getPlacementBuilder().addConstraints("node.id==nowhere");
     String web = cluster.create(spec);

@@ -35,7 +35,7 @@ class JobsTest {
   }
 
   @Test
-  void aJobBeginsWithAsManyTasksAsMayRunAtOnceInSlotsFromZeroOn() {
+  void jobStartsItsMaxConcurrentTasksFromSlotZero() {
     cluster.addNodes("a", "b");
 
     String job = cluster.create(replicatedJob("job", 5, 2));
@@ -103,7 +103,7 @@ class JobsTest {
   }
 
   @Test
-  void moreCompletionsThanWantedMakeNoTask() {
+  void excessCompletionsCreateNoTask() {
     cluster.withoutAgents();
     String job = cluster.create(replicatedJob("job", 2, 2));
     cluster.write(
@@ -120,7 +120,7 @@ class JobsTest {
   }
 
   @Test
-  void everyUpdateRunsTheJobAnewAndWhatStillRunsOfTheOldIterationIsRemoved() {
+  void updateRerunsTheJobAndRemovesTasksOfTheOldIteration() {
     cluster.addNode("a");
     String job = cluster.create(replicatedJob("job", 2, 2));
     cluster.run(1);
@@ -136,7 +136,7 @@ class JobsTest {
   }
 
   @Test
-  void aNewIterationOfAGlobalJobRemovesAllTasksOfTheOld() {
+  void newIterationOfAGlobalJobRemovesAllTasksOfTheOld() {
     cluster.addNodes("a", "b");
     String job = cluster.create(globalJob("job"));
     cluster.run(1);
@@ -150,7 +150,7 @@ class JobsTest {
   }
 
   @Test
-  void aGlobalJobRunsOnceOnEveryReadyActiveNodeThatMeetsTheConstraints() {
+  void globalJobRunsOnceOnEveryReadyActiveNodeThatMeetsTheConstraints() {
     cluster.addNodes("a", "b", "c", "d", "e");
     cluster.availability("b", NodeSpec.Availability.PAUSE);
     cluster.availability("c", NodeSpec.Availability.DRAIN);
@@ -168,7 +168,7 @@ class JobsTest {
   }
 
   @Test
-  void aFailedTaskOfAJobIsTriedAgainInItsSlotAfterTheDelay() {
+  void failedTaskOfAJobIsTriedAgainInItsSlotAfterTheDelay() {
     cluster.addNode("a");
     String job = cluster.create(replicatedJob("job", 1, 1));
     cluster.run(1);
@@ -206,30 +206,30 @@ class JobsTest {
     failAsOftenAsItRuns(job, 6);
 
     assertEquals(3, cluster.tasks(job).size());
-    assertEquals(0, cluster.wanted(job).size());
+    assertEquals(0, cluster.desired(job).size());
   }
 
   @Test
-  void theLimitOfAttemptsIsIgnoredForGlobalJobs() {
+  void limitOfAttemptsIsIgnoredForGlobalJobs() {
     cluster.addNode("a");
     String job = cluster.create(limited(globalJob("job"), 1));
 
     failAsOftenAsItRuns(job, 6);
 
     assertEquals(7, cluster.tasks(job).size());
-    assertEquals(1, cluster.wanted(job).size());
+    assertEquals(1, cluster.desired(job).size());
   }
 
-  private void failAsOftenAsItRuns(String job, int most) {
+  private void failAsOftenAsItRuns(String job, int max) {
     cluster.run(1);
-    for (int i = 0; i < most; i++) {
+    for (int i = 0; i < max; i++) {
       cluster.running(job).forEach(cluster::fail);
       cluster.run(2);
     }
   }
 
   @Test
-  void jobsKeepAllTheirTasksWhateverTheHistoryLimitIs() {
+  void jobsIgnoreTheHistoryLimit() {
     cluster.history(1);
     cluster.addNode("a");
     ServiceSpec.Builder spec = replicatedJob("job", 1, 1);
@@ -242,7 +242,7 @@ class JobsTest {
   }
 
   @Test
-  void jobsTakeNoNoticeOfNodesThatGoOrCome() {
+  void jobsIgnoreNodesThatJoinOrLeave() {
     cluster.addNodes("a", "b");
     String replicated = cluster.create(replicatedJob("replicated", 2, 2));
     String global = cluster.create(globalJob("global"));
@@ -260,7 +260,7 @@ class JobsTest {
   }
 
   @Test
-  void aGlobalJobComesToANewNodeWhenSomethingElseHasItLookedAt() {
+  void globalJobReachesANewNodeAtTheNextReconciliation() {
     cluster.addNode("a");
     String job = cluster.create(globalJob("job"));
     cluster.run(1);
@@ -275,7 +275,7 @@ class JobsTest {
   }
 
   @Test
-  void aGlobalJobLeavesADrainedNodeWhenSomethingElseHasItLookedAt() {
+  void globalJobLeavesADrainedNodeAtTheNextReconciliation() {
     cluster.addNodes("a", "b");
     String job = cluster.create(globalJob("job"));
     cluster.run(1);
@@ -297,7 +297,7 @@ class JobsTest {
   }
 
   @Test
-  void theTasksOfADeletedJobAreRemovedTheCompletedOnesToo() {
+  void deletingAJobRemovesCompletedTasksToo() {
     cluster.addNode("a");
     String job = cluster.create(replicatedJob("job", 2, 1));
     cluster.run(1);
@@ -311,7 +311,7 @@ class JobsTest {
   }
 
   @Test
-  void aNewLeaderGoesOnWithAJobWhereTheOldOneStopped() {
+  void newLeaderResumesAJob() {
     cluster.addNode("a");
     String job = cluster.create(limited(replicatedJob("job", 3, 1), 2));
     cluster.run(1);
@@ -332,7 +332,7 @@ class JobsTest {
   }
 
   @Test
-  void aJobThatEndedWhileNobodyLedIsTakenUpByTheNextLeader() {
+  void nextLeaderHandlesAJobThatEndedWithoutALeader() {
     cluster.addNode("a");
     String job = cluster.create(replicatedJob("job", 2, 1));
     cluster.run(1);

@@ -20,40 +20,41 @@ class OrchestratorProperties {
   private static final int STEPS = Integer.getInteger("swarmsim.orchestrator.steps", 60);
 
   @Property(tries = 40, seed = "20260101")
-  void afterAllTroubleEveryServiceIsWholeOrItCanBeSaidWhyNot(@ForAll long seed) {
+  void afterAllFaultsEveryServiceConvergesOrHasAReason(@ForAll long seed) {
     TestCluster cluster = TestCluster.led();
-    Soundness.watch(cluster);
-    Disturbances trouble = new Disturbances(cluster, new SplittableRandom(seed));
+    CommitInvariants.watch(cluster);
+    Disturbances disturbances = new Disturbances(cluster, new SplittableRandom(seed));
 
     for (int step = 0; step < STEPS; step++) {
-      trouble.step();
+      disturbances.step();
     }
-    trouble.heal();
-    completeJobs(cluster, trouble.services());
+    disturbances.heal();
+    completeJobs(cluster, disturbances.services());
     cluster.run(600);
 
-    for (String id : trouble.services()) {
+    for (String id : disturbances.services()) {
       Service service = cluster.service(id);
       assertTrue(
-          Reasons.isWhole(cluster, service) || !Reasons.why(cluster, service).isEmpty(),
-          () -> told(cluster, service));
+          ServiceDiagnosis.isWhole(cluster, service)
+              || !ServiceDiagnosis.why(cluster, service).isEmpty(),
+          () -> describe(cluster, service));
     }
     for (Task task : cluster.view().all(ObjectKind.TASK)) {
-      assertTrue(trouble.services().contains(task.getServiceId()), task::toString);
+      assertTrue(disturbances.services().contains(task.getServiceId()), task::toString);
     }
   }
 
   @Property(tries = 20, seed = "20260102")
-  void aUsersUpdateAfterAllTroubleLeavesOnlyWhatFindsNoNode(@ForAll long seed) {
+  void updateAfterAllFaultsLeavesOnlyUnschedulableTasks(@ForAll long seed) {
     TestCluster cluster = TestCluster.led();
-    Soundness.watch(cluster);
-    Disturbances trouble = new Disturbances(cluster, new SplittableRandom(seed));
+    CommitInvariants.watch(cluster);
+    Disturbances disturbances = new Disturbances(cluster, new SplittableRandom(seed));
     for (int step = 0; step < STEPS; step++) {
-      trouble.step();
+      disturbances.step();
     }
 
-    trouble.heal();
-    for (String id : trouble.services()) {
+    disturbances.heal();
+    for (String id : disturbances.services()) {
       cluster.update(
           id,
           spec -> {
@@ -67,25 +68,25 @@ class OrchestratorProperties {
             spec.getTaskBuilder().clearReservations().clearPlacement();
           });
     }
-    completeJobs(cluster, trouble.services());
+    completeJobs(cluster, disturbances.services());
     cluster.run(600);
 
-    for (String id : trouble.services()) {
+    for (String id : disturbances.services()) {
       Service service = cluster.service(id);
-      assertTrue(Reasons.isWhole(cluster, service), () -> told(cluster, service));
+      assertTrue(ServiceDiagnosis.isWhole(cluster, service), () -> describe(cluster, service));
     }
   }
 
   @Property(tries = 5, seed = "20260103")
-  void theSameTroubleTwiceLeavesTheSameStore(@ForAll long seed) {
-    assertEquals(aftermath(seed), aftermath(seed));
+  void sameFaultsGiveTheSameStore(@ForAll long seed) {
+    assertEquals(tasksAfterFaults(seed), tasksAfterFaults(seed));
   }
 
-  private static List<Task> aftermath(long seed) {
+  private static List<Task> tasksAfterFaults(long seed) {
     TestCluster cluster = TestCluster.led();
-    Disturbances trouble = new Disturbances(cluster, new SplittableRandom(seed));
+    Disturbances disturbances = new Disturbances(cluster, new SplittableRandom(seed));
     for (int step = 0; step < STEPS; step++) {
-      trouble.step();
+      disturbances.step();
     }
     return cluster.view().all(ObjectKind.TASK);
   }
@@ -102,7 +103,7 @@ class OrchestratorProperties {
     }
   }
 
-  private static String told(TestCluster cluster, Service service) {
+  private static String describe(TestCluster cluster, Service service) {
     return "%s%nhas %s".formatted(service, cluster.tasks(service.getId()));
   }
 }

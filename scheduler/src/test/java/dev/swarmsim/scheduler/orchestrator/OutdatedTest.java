@@ -42,7 +42,7 @@ class OutdatedTest {
   }
 
   @Test
-  void whatIsInTheTaskSpecOutdatesATask() {
+  void taskSpecChangeOutdatesATask() {
     assertTrue(isOutdatedBy(spec -> spec.getTaskBuilder().setForceUpdate(1)));
     assertTrue(isOutdatedBy(spec -> spec.getTaskBuilder().getContainerBuilder().setImage("x")));
     assertTrue(isOutdatedBy(spec -> spec.getTaskBuilder().getContainerBuilder().addEnv("A=1")));
@@ -58,7 +58,7 @@ class OutdatedTest {
   }
 
   @Test
-  void nothingElseDoes() {
+  void otherChangesDoNotOutdateATask() {
     assertFalse(isOutdatedBy(spec -> {}));
     assertFalse(isOutdatedBy(spec -> spec.getReplicatedBuilder().setReplicas(9)));
     assertFalse(isOutdatedBy(spec -> spec.getAnnotationsBuilder().putLabels("a", "b")));
@@ -67,7 +67,7 @@ class OutdatedTest {
   }
 
   @Test
-  void aTaskOfTheSameSpecVersionIsNeverOutdated() {
+  void taskOfTheSameSpecVersionIsNeverOutdated() {
     ServiceSpec.Builder spec = SERVICE.getSpec().toBuilder();
     spec.getTaskBuilder().setForceUpdate(7);
 
@@ -75,7 +75,7 @@ class OutdatedTest {
   }
 
   @Test
-  void aPlacementAloneOutdatesOnlyIfTheNodeDoesNotMeetItsConstraints() {
+  void placementAloneOutdatesOnlyIfTheNodeDoesNotMeetItsConstraints() {
     Consumer<ServiceSpec.Builder> met =
         spec -> spec.getTaskBuilder().getPlacementBuilder().addConstraints("node.id==a");
     Consumer<ServiceSpec.Builder> unmet =
@@ -104,7 +104,7 @@ class OutdatedTest {
   }
 
   @Test
-  void tasksAreOrderedByWhenTheirStatusWasWrittenElseReportedThoseWithoutATimeFirst() {
+  void tasksAreOrderedByAppliedTimeThenReportedTimeWithMissingTimesFirst() {
     List<Task> ordered =
         Stream.of(
                 at("reported late", 9, 0),

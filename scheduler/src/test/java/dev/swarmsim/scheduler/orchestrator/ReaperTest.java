@@ -47,7 +47,7 @@ class ReaperTest {
   }
 
   @Test
-  void aNewLeaderTakesWhatIsToBeRemovedUnlessItStillRuns() {
+  void newLeaderDeletesRemovedTasksUnlessTheyStillRun() {
     cluster.addNode("a");
     String web = cluster.create(replicated("web", 0));
     for (TaskState state : OBSERVED) {
@@ -60,7 +60,7 @@ class ReaperTest {
   }
 
   @Test
-  void aNewLeaderLeavesLivingTasksAndHistoryAlone() {
+  void newLeaderLeavesLivingTasksAndHistoryAlone() {
     cluster.history(1);
     cluster.addNode("a");
     String web = cluster.create(replicated("web", 1));
@@ -75,7 +75,7 @@ class ReaperTest {
   }
 
   @Test
-  void orphansOfNoServiceAreTakenAtOnce() {
+  void orphansWithoutAServiceAreDeletedImmediately() {
     cluster.lead();
     Service none = Service.getDefaultInstance();
 
@@ -89,7 +89,7 @@ class ReaperTest {
   }
 
   @Test
-  void theTasksOfADeletedServiceGoWhenTheyHaveStoppedAndDeadOnesAtOnce() {
+  void tasksOfADeletedServiceAreDeletedOnceStopped() {
     cluster.addNode("a");
     String web = cluster.create(replicated("web", 1));
     Task running = add(cluster.service(web), 1, TaskState.RUNNING, TaskState.RUNNING);
@@ -107,7 +107,7 @@ class ReaperTest {
   }
 
   @Test
-  void historyIsLookedAtOnlyInTheSlotWhereATaskIsCreated() {
+  void historyIsTrimmedOnlyInTheSlotOfANewTask() {
     cluster.history(2);
     cluster.addNode("a");
     String web = cluster.create(replicated("web", 2));
@@ -127,7 +127,7 @@ class ReaperTest {
   }
 
   @Test
-  void tasksThatWereNeverAssignedAndAreNotWantedCountAsHistoryToo() {
+  void unassignedAndShutDownTasksCountAsHistory() {
     cluster.history(1);
     cluster.addNode("a");
     String web = cluster.create(replicated("web", 1));
@@ -140,7 +140,7 @@ class ReaperTest {
   }
 
   @Test
-  void aSlotWithSeveralUnfinishedTasksIsLookedAtAgain() {
+  void slotWithSeveralUnfinishedTasksIsCheckedAgain() {
     cluster.history(1);
     cluster.addNode("a");
     String web = cluster.create(replicated("web", 1));
@@ -157,7 +157,7 @@ class ReaperTest {
   }
 
   @Test
-  void aLimitOfAttemptsKeepsThemAllWhateverTheClusterSays() {
+  void maxAttemptsOverridesTheClustersHistoryLimit() {
     cluster.history(1);
     cluster.addNode("a");
     ServiceSpec.Builder spec = replicated("web", 1);
@@ -177,7 +177,7 @@ class ReaperTest {
   }
 
   @Test
-  void aThousandAndOneThingsAreNotWaitedFor() {
+  void moreThanAThousandPendingItemsTriggerTheReaperImmediately() {
     cluster.addNode("a");
     String web = cluster.create(replicated("web", 0));
     cluster.lead();

@@ -20,7 +20,7 @@ class ReplicatedOrchestratorTest {
   private final TestCluster cluster = TestCluster.led();
 
   @Test
-  void aServiceGetsItsReplicasInSlotsFromOneOn() {
+  void serviceGetsItsReplicasInSlotsFromOneOn() {
     cluster.addNodes("a", "b");
 
     String web = cluster.create(replicated("web", 3));
@@ -32,7 +32,7 @@ class ReplicatedOrchestratorTest {
   }
 
   @Test
-  void aServiceThatWasThereBeforeTheLeaderGetsItsReplicas() {
+  void serviceCreatedBeforeTheLeaderGetsItsReplicas() {
     TestCluster young = new TestCluster();
     young.addNode("a");
     String web = young.create(replicated("web", 2));
@@ -43,7 +43,7 @@ class ReplicatedOrchestratorTest {
   }
 
   @Test
-  void aDeletedTaskIsReplacedInItsSlot() {
+  void deletedTaskIsReplacedInItsSlot() {
     cluster.addNode("a");
     String web = cluster.create(replicated("web", 2));
     cluster.run(1);
@@ -83,7 +83,7 @@ class ReplicatedOrchestratorTest {
   }
 
   @Test
-  void shrinkingGivesPendingTasksUpBeforeRunningOnes() {
+  void scaleDownRemovesPendingTasksBeforeRunningOnes() {
     cluster.addNodes("a", "b", "c", "d");
     String web =
         cluster.create(
@@ -95,7 +95,7 @@ class ReplicatedOrchestratorTest {
 
     cluster.scale(web, 2);
 
-    assertEquals(List.of(1L, 4L), cluster.wanted(web).stream().map(Task::getSlot).toList());
+    assertEquals(List.of(1L, 4L), cluster.desired(web).stream().map(Task::getSlot).toList());
   }
 
   @Test
@@ -116,7 +116,7 @@ class ReplicatedOrchestratorTest {
   }
 
   @Test
-  void howeverManySlotsAreRemovedTheirTasksStayUntilTheyHaveStopped() {
+  void tasksOfRemovedSlotsStayUntilTheyHaveStopped() {
     cluster.addNode("a");
     String web = cluster.create(replicated("web", 450));
     cluster.run(1);
@@ -126,11 +126,11 @@ class ReplicatedOrchestratorTest {
     cluster.run(1);
 
     assertEquals(450, cluster.tasks(web).size());
-    assertEquals(List.of(), cluster.wanted(web));
+    assertEquals(List.of(), cluster.desired(web));
   }
 
   @Test
-  void theTasksOfADeletedServiceAreRemovedWhenStopped() {
+  void tasksOfADeletedServiceAreRemovedWhenStopped() {
     cluster.addNode("a");
     String web = cluster.create(replicated("web", 2));
     cluster.run(1);
@@ -142,7 +142,7 @@ class ReplicatedOrchestratorTest {
   }
 
   @Test
-  void aLostNodesTasksStartElsewhereAfterFiveSeconds() {
+  void lostNodesTasksStartElsewhereAfterFiveSeconds() {
     cluster.addNodes("a", "b");
     String web = cluster.create(replicated("web", 2));
     cluster.run(1);
@@ -177,7 +177,7 @@ class ReplicatedOrchestratorTest {
   }
 
   @Test
-  void aDrainedNodesTasksMoveWithoutDelay() {
+  void drainedNodesTasksMoveWithoutDelay() {
     cluster.addNodes("a", "b");
     String web = cluster.create(replicated("web", 4));
     cluster.run(1);
@@ -189,14 +189,14 @@ class ReplicatedOrchestratorTest {
   }
 
   @Test
-  void aSuccessorOnADrainedNodeWaitsForItsPredecessorAMinuteAtMost() {
+  void successorOnADrainedNodeWaitsForItsPredecessorAMinuteAtMost() {
     cluster.addNodes("a", "b");
     String web = cluster.create(replicated("web", 1));
     cluster.run(1);
     cluster.withoutAgents();
 
     cluster.availability("a", NodeSpec.Availability.DRAIN);
-    Task successor = cluster.wanted(web).get(0);
+    Task successor = cluster.desired(web).get(0);
     cluster.run(59.9);
 
     assertEquals(TaskState.PREPARED, cluster.task(successor.getId()).getDesiredState());
@@ -205,7 +205,7 @@ class ReplicatedOrchestratorTest {
   }
 
   @Test
-  void aPausedNodeKeepsItsTasksAndGetsNoMore() {
+  void pausedNodeKeepsItsTasksAndGetsNoMore() {
     cluster.addNodes("a", "b");
     String web = cluster.create(replicated("web", 2));
     cluster.run(1);
@@ -219,7 +219,7 @@ class ReplicatedOrchestratorTest {
   }
 
   @Test
-  void aRemovedNodesTasksAreReplaced() {
+  void removedNodesTasksAreReplaced() {
     cluster.addNodes("a", "b");
     String web = cluster.create(replicated("web", 2));
     cluster.run(1);
@@ -290,7 +290,7 @@ class ReplicatedOrchestratorTest {
     }
 
     assertEquals(3, cluster.tasks(web).size());
-    assertEquals(0, cluster.wanted(web).size());
+    assertEquals(0, cluster.desired(web).size());
     cluster.image(web, "web:2");
     cluster.run(10);
     cluster.fail(cluster.runningInSlot(web, 1));
@@ -320,7 +320,7 @@ class ReplicatedOrchestratorTest {
   }
 
   @Test
-  void aTaskThatIsRejectedBeforeItsDelayIsOverKeepsThePace() {
+  void taskThatIsRejectedBeforeItsDelayIsOverKeepsThePace() {
     cluster.addNode("a");
     String web = cluster.create(replicated("web", 1));
     cluster.run(1);
@@ -328,7 +328,7 @@ class ReplicatedOrchestratorTest {
 
     cluster.fail(cluster.runningInSlot(web, 1));
     cluster.run(1);
-    cluster.report(cluster.wanted(web).get(0), TaskState.REJECTED);
+    cluster.report(cluster.desired(web).get(0), TaskState.REJECTED);
 
     cluster.run(3.9);
     assertEquals(2, cluster.tasks(web).size());
@@ -337,7 +337,7 @@ class ReplicatedOrchestratorTest {
   }
 
   @Test
-  void aSlotKeepsFiveTasksTheLivingOneIncluded() {
+  void slotKeepsFiveTasksIncludingTheLiveOne() {
     cluster.addNode("a");
     String web = cluster.create(replicated("web", 1));
     cluster.run(1);
@@ -352,7 +352,7 @@ class ReplicatedOrchestratorTest {
   }
 
   @Test
-  void aNewLeaderReplacesWhatDiedMeanwhile() {
+  void newLeaderReplacesTasksThatDiedMeanwhile() {
     TestCluster young = new TestCluster();
     young.addNodes("a", "b", "c", "d", "e");
     young.changeNode("b", n -> n.getStatusBuilder().setState(NodeStatus.State.DOWN));
@@ -386,7 +386,7 @@ class ReplicatedOrchestratorTest {
   }
 
   @Test
-  void aNewLeaderReplacesADeadTaskOnce() {
+  void newLeaderReplacesADeadTaskOnce() {
     TestCluster young = new TestCluster();
     young.addNode("a");
     String web = young.create(replicated("web", 1));
@@ -402,7 +402,7 @@ class ReplicatedOrchestratorTest {
   }
 
   @Test
-  void aNewLeaderStartsWhatWaitsAfterTheRestOfItsDelay() {
+  void newLeaderStartsWaitingTasksAfterTheirRemainingDelay() {
     cluster.addNode("a");
     String web = cluster.create(replicated("web", 1));
     cluster.run(1);
@@ -418,7 +418,7 @@ class ReplicatedOrchestratorTest {
   }
 
   @Test
-  void aNewLeaderRemembersTheAttemptsOfEachSlot() {
+  void newLeaderRemembersTheAttemptsOfEachSlot() {
     cluster.addNode("a");
     ServiceSpec.Builder spec = replicated("web", 1);
     spec.getTaskBuilder().getRestartBuilder().setMaxAttempts(1);
@@ -431,11 +431,11 @@ class ReplicatedOrchestratorTest {
     cluster.fail(cluster.runningInSlot(web, 1));
     cluster.run(30);
 
-    assertEquals(0, cluster.wanted(web).size());
+    assertEquals(0, cluster.desired(web).size());
   }
 
   @Test
-  void aNewLeaderDeletesTasksOfUnknownServices() {
+  void newLeaderDeletesTasksOfUnknownServices() {
     TestCluster young = new TestCluster();
     young.addNode("a");
     Service gone = Service.newBuilder().setId("gone").setSpec(replicated("gone", 1)).build();
@@ -447,7 +447,7 @@ class ReplicatedOrchestratorTest {
   }
 
   @Test
-  void aServiceOfAThousandReplicasIsCreatedInSeveralTransactions() {
+  void serviceOfAThousandReplicasIsCreatedInSeveralTransactions() {
     for (int i = 0; i < 10; i++) {
       cluster.addNode("node" + i);
     }
@@ -461,7 +461,7 @@ class ReplicatedOrchestratorTest {
   }
 
   @Test
-  void aServiceWithALargeSpecGetsAllItsReplicas() {
+  void serviceWithALargeSpecGetsAllItsReplicas() {
     cluster.addNode("a");
     ServiceSpec.Builder spec = replicated("web", 200);
     spec.getTaskBuilder().getContainerBuilder().addEnv("A=" + "x".repeat(10_000));

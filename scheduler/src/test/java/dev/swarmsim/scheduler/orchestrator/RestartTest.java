@@ -50,7 +50,7 @@ class RestartTest {
     }
 
     assertEquals(4, cluster.tasks(web).size());
-    assertEquals(0, cluster.wanted(web).size());
+    assertEquals(0, cluster.desired(web).size());
     cluster.image(web, "web:2");
     cluster.run(30);
     assertEquals(List.of(1L, 2L), cluster.runningSlots(web));
@@ -60,7 +60,7 @@ class RestartTest {
   }
 
   @Test
-  void aReplacementIsMadeAtOnceAndLiftedWhenTheDelayIsOver() {
+  void replacementIsCreatedImmediatelyAndStartedAfterTheDelay() {
     cluster.addNode("a");
     ServiceSpec.Builder spec = replicated("web", 1);
     spec.getTaskBuilder().getRestartBuilder().setDelay(seconds(7));
@@ -78,7 +78,7 @@ class RestartTest {
   }
 
   @Test
-  void whatWasBeforeTheWindowIsForgotten() {
+  void attemptsBeforeTheWindowAreForgotten() {
     ServiceSpec.Builder spec = limited(replicated("web", 1), 1);
     spec.getTaskBuilder().getRestartBuilder().setWindow(seconds(10));
     Service web = Service.newBuilder().setSpec(spec).build();
@@ -95,7 +95,7 @@ class RestartTest {
   }
 
   @Test
-  void theWindowHoldsItsFirstMomentButNotItsLast() {
+  void windowIncludesItsStartButNotItsEnd() {
     cluster.addNode("a");
     ServiceSpec.Builder spec = replicated("web", 1);
     spec.getTaskBuilder()
@@ -126,7 +126,7 @@ class RestartTest {
   }
 
   @Test
-  void theWaitForAnOldTaskEndsWhenItsNodeGoesDown() {
+  void waitForAnOldTaskEndsWhenItsNodeGoesDown() {
     cluster.addNodes("a", "b");
     String web = cluster.create(replicated("web", 1));
     cluster.run(1);
@@ -144,7 +144,7 @@ class RestartTest {
   }
 
   @Test
-  void theWaitForAnOldTaskEndsWhenItsNodeIsRemoved() {
+  void waitForAnOldTaskEndsWhenItsNodeIsRemoved() {
     cluster.addNodes("a", "b");
     String web = cluster.create(replicated("web", 1));
     cluster.run(1);
@@ -160,7 +160,7 @@ class RestartTest {
   }
 
   @Test
-  void aDelayLongerThanAMinuteIsNotCutShortByTheWaitForTheOldTask() {
+  void delayLongerThanAMinuteIsNotCutShortByTheWaitForTheOldTask() {
     cluster.addNodes("a", "b");
     ServiceSpec.Builder spec = replicated("web", 1);
     spec.getTaskBuilder().getRestartBuilder().setDelay(seconds(90));
@@ -177,7 +177,7 @@ class RestartTest {
   }
 
   @Test
-  void aNewLeaderWhoseClockIsBehindWaitsNoLongerThanTheDelay() {
+  void newLeaderWhoseClockIsBehindWaitsNoLongerThanTheDelay() {
     cluster.addNode("a");
     String web = cluster.create(replicated("web", 1));
     cluster.run(1);
@@ -196,7 +196,7 @@ class RestartTest {
   }
 
   @Test
-  void aGlobalServicesAttemptsAreCountedByNodeAndAReturnIsNoAttempt() {
+  void globalServicesAttemptsAreCountedByNodeAndAReturnIsNoAttempt() {
     cluster.addNodes("a", "b");
     String agent = cluster.create(limited(global("agent"), 1));
     cluster.run(1);
@@ -222,7 +222,7 @@ class RestartTest {
   }
 
   @Test
-  void anUnknownNodeKeepsItsTasksAndGetsNoNewOnes() {
+  void unknownNodeKeepsItsTasksAndGetsNoNewOnes() {
     cluster.addNodes("a", "b");
     String web = cluster.create(replicated("web", 2));
     cluster.run(1);
@@ -236,7 +236,7 @@ class RestartTest {
   }
 
   @Test
-  void aDisconnectedNodeKeepsItsTasksAndGetsNoNewOnes() {
+  void disconnectedNodeKeepsItsTasksAndGetsNoNewOnes() {
     cluster.addNodes("a", "b");
     String web = cluster.create(replicated("web", 2));
     cluster.run(1);
@@ -251,7 +251,7 @@ class RestartTest {
   }
 
   @Test
-  void aTaskOfASpentLimitThatAnUpdateFindsRestartedIsNotReplacedTwice() {
+  void taskPastItsAttemptLimitIsNotReplacedTwiceByAnUpdate() {
     cluster.addNode("a");
     ServiceSpec.Builder spec = limited(replicated("web", 2), 1);
     spec.getUpdateBuilder().setDelay(seconds(5));
@@ -269,8 +269,8 @@ class RestartTest {
     for (int i = 0; i < 60; i++) {
       cluster.run(0.5);
       assertEquals(
-          cluster.wanted(web).stream().map(Task::getSlot).distinct().count(),
-          cluster.wanted(web).size());
+          cluster.desired(web).stream().map(Task::getSlot).distinct().count(),
+          cluster.desired(web).size());
     }
     assertEquals(2, cluster.running(web).size());
   }

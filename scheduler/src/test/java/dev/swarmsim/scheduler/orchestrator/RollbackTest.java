@@ -69,7 +69,7 @@ class RollbackTest {
   }
 
   @Test
-  void aRollbackThatFailsUnderRollbackIsPausedAndThenSaidToBeCompleted() {
+  void failingRollbackWithActionRollbackPausesAndThenCompletes() {
     String web = web(FailureAction.ROLLBACK, FailureAction.ROLLBACK);
 
     Task failed = failBothWays(web);
@@ -89,7 +89,7 @@ class RollbackTest {
   }
 
   @Test
-  void aRollbackThatFailsUnderPauseIsPausedWithTheWordsOfAnUpdate() {
+  void failingRollbackWithActionPauseHasTheUpdateMessage() {
     String web = web(FailureAction.ROLLBACK, FailureAction.PAUSE);
 
     Task failed = failBothWays(web);
@@ -101,7 +101,7 @@ class RollbackTest {
   }
 
   @Test
-  void anAutomaticRollbackKeepsTheTimeTheUpdateStarted() {
+  void automaticRollbackKeepsTheTimeTheUpdateStarted() {
     String web = web(FailureAction.ROLLBACK, FailureAction.PAUSE);
     cluster.image(web, "web:2");
     long started = cluster.service(web).getUpdateStatus().getStartedAt();
@@ -117,7 +117,7 @@ class RollbackTest {
   }
 
   @Test
-  void aPausedUpdateStaysPausedWhateverHappensToItsTasks() {
+  void pausedUpdateStaysPausedWhenItsTasksChange() {
     String web = web(FailureAction.PAUSE, FailureAction.PAUSE);
     cluster.image(web, "web:2");
     cluster.run(0.1);

@@ -181,10 +181,10 @@ final class TestCluster implements Transactor {
     List<Task> reports = new ArrayList<>();
     for (Task task : store.all(ObjectKind.TASK)) {
       TaskState next = FakeAgent.next(task);
-      boolean heard =
+      boolean notified =
           store.get(ObjectKind.NODE, task.getNodeId()).isPresent()
               && !silentNodes.contains(task.getNodeId());
-      if (heard && next != task.getStatus().getState()) {
+      if (notified && next != task.getStatus().getState()) {
         reports.add(inState(task, next, ""));
       }
     }
@@ -406,7 +406,7 @@ final class TestCluster implements Transactor {
   }
 
   /** Those whose desired state is at most running. */
-  List<Task> wanted(String serviceId) {
+  List<Task> desired(String serviceId) {
     return tasks(serviceId).stream().filter(Tasks::isDesired).toList();
   }
 

@@ -21,7 +21,7 @@ class UpdateTest {
   private final TestCluster cluster = TestCluster.led();
 
   @Test
-  void anUpdateReplacesEverySlotAndSaysSo() {
+  void updateReplacesEverySlotAndSaysSo() {
     String web = running(4, config -> config.setParallelism(2));
 
     cluster.image(web, "web:2");
@@ -36,7 +36,7 @@ class UpdateTest {
   }
 
   @Test
-  void theDelayIsWaitedAfterEverySlotAndTheMonitorAfterTheLast() {
+  void delayFollowsEverySlotAndMonitoringFollowsTheLast() {
     String web =
         running(3, config -> config.setParallelism(1).setDelay(seconds(2)).setMonitor(seconds(3)));
 
@@ -54,7 +54,7 @@ class UpdateTest {
   }
 
   @Test
-  void parallelismZeroReplacesAllAtOnce() {
+  void parallelismZeroReplacesTogether() {
     String web = running(5, config -> config.setParallelism(0).setDelay(seconds(60)));
 
     cluster.image(web, "web:2");
@@ -138,7 +138,7 @@ class UpdateTest {
   }
 
   @Test
-  void aNewLogDriverReplacesTasks() {
+  void newLogDriverReplacesTasks() {
     String web = running(2, config -> config.setParallelism(0));
 
     cluster.update(web, spec -> spec.getTaskBuilder().getLogDriverBuilder().setName("syslog"));
@@ -149,7 +149,7 @@ class UpdateTest {
   }
 
   @Test
-  void anUpdatePausesAtItsFirstFailureHavingTriedOneTask() {
+  void updatePausesAtItsFirstFailureHavingTriedOneTask() {
     String web = running(3, config -> config.setParallelism(1).setDelay(seconds(1)));
 
     cluster.image(web, "web:2");
@@ -190,7 +190,7 @@ class UpdateTest {
   }
 
   @Test
-  void failuresWithinTheRatioAreForgiven() {
+  void failuresWithinTheRatioAreTolerated() {
     String web =
         running(
             4, config -> config.setParallelism(1).setDelay(seconds(1)).setMaxFailureRatio(0.25f));
@@ -204,7 +204,7 @@ class UpdateTest {
   }
 
   @Test
-  void anUpdateThatFailsCanRollItselfBack() {
+  void updateThatFailsCanRollItselfBack() {
     String web =
         running(
             3,
@@ -238,7 +238,7 @@ class UpdateTest {
   }
 
   @Test
-  void aNewUpdateTakesOverFromOneUnderWay() {
+  void newUpdateSupersedesARunningOne() {
     String web = running(4, config -> config.setParallelism(1).setDelay(seconds(10)));
 
     cluster.image(web, "web:2");
@@ -251,7 +251,7 @@ class UpdateTest {
   }
 
   @Test
-  void anUpdateWaitsForEverForATaskThatFindsNoNode() {
+  void updateWaitsForEverForATaskThatFindsNoNode() {
     String web = running(2, config -> config.setParallelism(1));
 
     cluster.update(
@@ -281,7 +281,7 @@ class UpdateTest {
   }
 
   @Test
-  void aChangedPlacementThatTheNodeMeetsReplacesNothing() {
+  void changedPlacementThatTheNodeMeetsReplacesNothing() {
     String web = running(2, config -> config.setParallelism(1));
 
     cluster.update(
@@ -303,7 +303,7 @@ class UpdateTest {
   }
 
   @Test
-  void scalingReplacesNothingWhicheverPortsAreChosenForTheService() {
+  void scalingReplacesNothingWithDynamicPorts() {
     cluster.addNode("a");
     ServiceSpec.Builder spec = replicated("web", 2);
     spec.getEndpointBuilder().addPortsBuilder().setTargetPort(80);
@@ -318,7 +318,7 @@ class UpdateTest {
   }
 
   @Test
-  void aNewLeaderFinishesAnUpdate() {
+  void newLeaderFinishesAnUpdate() {
     String web = running(4, config -> config.setParallelism(1).setDelay(seconds(3)));
     cluster.image(web, "web:2");
     cluster.run(4);

@@ -22,21 +22,21 @@ class ConstraintTest {
   }
 
   @Test
-  void aWrongOperatorIsNamedInSwarmKitsWords() {
+  void wrongOperatorGetsSwarmKitsMessage() {
     for (String text : List.of("", "node.id", "node.id=x", "node.id<>x")) {
-      assertEquals("constraint expected one operator from ==, !=", refusal(text));
+      assertEquals("constraint expected one operator from ==, !=", rejection(text));
     }
   }
 
   @Test
   void invalidKeysAndValuesAreNamed() {
-    assertEquals("key '1node' is invalid", refusal("1node==x"));
-    assertEquals("key 'no*de' is invalid", refusal("no*de==x"));
-    assertEquals("key 'no$de' is invalid", refusal("no$de==x"));
-    assertEquals("key 'no de' is invalid", refusal("no de==x"));
-    assertEquals("key '' is invalid", refusal("==x"));
-    assertEquals("value '' is invalid", refusal("node.id== "));
-    assertEquals("value 'a@b' is invalid", refusal("node.id==a@b"));
+    assertEquals("key '1node' is invalid", rejection("1node==x"));
+    assertEquals("key 'no*de' is invalid", rejection("no*de==x"));
+    assertEquals("key 'no$de' is invalid", rejection("no$de==x"));
+    assertEquals("key 'no de' is invalid", rejection("no de==x"));
+    assertEquals("key '' is invalid", rejection("==x"));
+    assertEquals("value '' is invalid", rejection("node.id== "));
+    assertEquals("value 'a@b' is invalid", rejection("node.id==a@b"));
   }
 
   @Test
@@ -50,7 +50,7 @@ class ConstraintTest {
   }
 
   @Test
-  void everyKeyLooksAtItsOwnProperty() {
+  void everyKeyReadsItsOwnProperty() {
     Node node = node();
 
     assertTrue(matches("node.id==abc", node));
@@ -64,7 +64,7 @@ class ConstraintTest {
   }
 
   @Test
-  void whatANodeLacksIsTheEmptyString() {
+  void missingNodePropertyIsTheEmptyString() {
     Node bare = Node.getDefaultInstance();
 
     assertFalse(matches("node.labels.zone==a", bare));
@@ -73,7 +73,7 @@ class ConstraintTest {
   }
 
   @Test
-  void anUnknownKeyNeverMatches() {
+  void unknownKeyNeverMatches() {
     assertFalse(matches("foo==bar", node()));
     assertFalse(matches("foo!=bar", node()));
     assertFalse(matches("node.labels.==bar", node()));
@@ -113,7 +113,7 @@ class ConstraintTest {
     }
   }
 
-  private static String refusal(String text) {
+  private static String rejection(String text) {
     return assertThrows(ConstraintException.class, () -> Constraint.parse(List.of(text)))
         .getMessage();
   }

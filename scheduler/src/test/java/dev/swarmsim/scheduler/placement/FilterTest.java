@@ -15,7 +15,7 @@ final class FilterTest {
   private final TestSwarm swarm = new TestSwarm();
 
   @Test
-  void aTaskRunsOnlyWhereOneOfItsPlatformsIs() {
+  void taskRunsOnlyWhereOneOfItsPlatformsIs() {
     platform("a", "linux", "x86_64");
     platform("b", "windows", "amd64");
     swarm.addNode("c");
@@ -45,7 +45,7 @@ final class FilterTest {
   }
 
   @Test
-  void theVolumeDriverLocalAndALogWithoutADriverAskForNothing() {
+  void localVolumesAndDefaultLogsNeedNoPlugin() {
     swarm.addNode("a", node -> plugin(node, "Network", "overlay", "Log", "gelf"));
 
     assertEquals("a", placed(1, withVolume("local")));
@@ -55,7 +55,7 @@ final class FilterTest {
   }
 
   @Test
-  void aNodeThatListsNoLogDriversIsBelievedToHaveThemAndOneWithoutPluginsToHaveAll() {
+  void nodeWithoutListedPluginsIsAssumedToHaveThem() {
     swarm.addNode("a", node -> plugin(node, "Network", "overlay"));
     assertEquals("a", placed(1, withLog("gelf")));
     assertEquals("no suitable node (missing plugin on 1 node)", placed(2, withVolume("nfs")));
@@ -66,7 +66,7 @@ final class FilterTest {
   }
 
   @Test
-  void aHostPortIsTakenOnceOnEachNodeAndProtocol() {
+  void hostPortIsTakenOnceOnEachNodeAndProtocol() {
     swarm.addNode("a");
     swarm.addNode("b");
 
@@ -84,7 +84,7 @@ final class FilterTest {
   }
 
   @Test
-  void aServiceHasNoMoreTasksOnANodeThanItAllows() {
+  void serviceHasNoMoreTasksOnANodeThanItAllows() {
     swarm.addNode("a");
     swarm.addNode("b");
     Task.Builder one = Task.newBuilder();
@@ -103,7 +103,7 @@ final class FilterTest {
   }
 
   @Test
-  void aNodeIsChargedToTheFirstFilterThatItFails() {
+  void nodeCountsAgainstTheFirstFilterThatItFails() {
     swarm.addNode("a");
     swarm.addNode("b");
     Task.Builder picky = onHostPort(80, PortConfig.Protocol.TCP);

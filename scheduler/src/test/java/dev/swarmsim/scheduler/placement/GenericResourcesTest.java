@@ -17,7 +17,7 @@ final class GenericResourcesTest {
   private final TestSwarm swarm = new TestSwarm();
 
   @Test
-  void namedPiecesAreClaimedByNameInTheNodesOrder() {
+  void namedResourcesAreClaimedInTheNodesOrder() {
     swarm.addNode("a", node -> offer(node, named("gpu", "red"), named("gpu", "blue")));
     swarm.addTask("web", 1, task -> reserve(task, "gpu", 1));
     swarm.addTask("web", 2, task -> reserve(task.setSpecVersion(2), "gpu", 2));
@@ -34,7 +34,7 @@ final class GenericResourcesTest {
   }
 
   @Test
-  void discretePiecesAreClaimedByNumber() {
+  void discreteResourcesAreClaimedByCount() {
     swarm.addNode("a", node -> offer(node, discrete("ssd", 3)));
     swarm.addTasks("web", 4, task -> reserve(task, "ssd", 1));
     swarm.settle();
@@ -45,7 +45,7 @@ final class GenericResourcesTest {
   }
 
   @Test
-  void aKindThatNoNodeOffersIsNowhere() {
+  void kindThatNoNodeOffersIsUnschedulable() {
     swarm.addNode("a");
     swarm.addTask("web", 1, task -> reserve(task, "fpga", 1));
     swarm.settle();
@@ -54,7 +54,7 @@ final class GenericResourcesTest {
   }
 
   @Test
-  void aNewLeaderKnowsWhichPiecesAreTaken() {
+  void newLeaderKnowsWhichResourcesAreClaimed() {
     swarm.addNode("a", node -> offer(node, named("gpu", "red"), named("gpu", "blue")));
     swarm.addTask("web", 1, task -> reserve(task, "gpu", 1));
     swarm.settle();
@@ -62,11 +62,11 @@ final class GenericResourcesTest {
     AvailableResources left = NodeSet.of(swarm.view()).node("a").orElseThrow().available();
 
     assertEquals(1, left.generic("gpu"));
-    assertEquals(List.of(named("gpu", "blue")), left.choose(wish("gpu", 1)));
+    assertEquals(List.of(named("gpu", "blue")), left.choose(request("gpu", 1)));
   }
 
   @Test
-  void whatIsGivenBackInAnyOrderLeavesEverythingAsItWas() {
+  void releasingInAnyOrderRestoresAllResources() {
     AvailableResources left =
         new AvailableResources(
             Resources.newBuilder()
@@ -76,8 +76,8 @@ final class GenericResourcesTest {
                 .addGeneric(named("gpu", "blue"))
                 .addGeneric(discrete("ssd", 2))
                 .build());
-    Resources first = wish("gpu", 1).toBuilder().setNanoCpus(3).setMemoryBytes(1).build();
-    Resources second = wish("ssd", 2);
+    Resources first = request("gpu", 1).toBuilder().setNanoCpus(3).setMemoryBytes(1).build();
+    Resources second = request("ssd", 2);
     List<GenericResource> ofFirst = left.choose(first);
     left.reserve(first, ofFirst);
     List<GenericResource> ofSecond = left.choose(second);
@@ -90,11 +90,11 @@ final class GenericResourcesTest {
     assertEquals(Map.of("gpu", 2L, "ssd", 2L), left.generic());
     assertEquals(4, left.nanoCpus());
     assertEquals(8, left.memoryBytes());
-    assertEquals(List.of(named("gpu", "red")), left.choose(wish("gpu", 1)));
+    assertEquals(List.of(named("gpu", "red")), left.choose(request("gpu", 1)));
   }
 
   @Test
-  void aTaskWhoseDesiredStateChangedStillHoldsAllButItsPlaceInTheCounts() {
+  void taskWithAChangedDesiredStateKeepsResourcesButIsNotCounted() {
     swarm.addNode("a", node -> offer(node, named("gpu", "red")));
     swarm.addTask("web", 1, task -> TestSwarm.bigTask(reserve(task, "gpu", 1)));
     swarm.settle();
@@ -119,7 +119,7 @@ final class GenericResourcesTest {
     node.getDescriptionBuilder().getResourcesBuilder().addAllGeneric(List.of(pieces));
   }
 
-  private static Resources wish(String kind, long count) {
+  private static Resources request(String kind, long count) {
     return Resources.newBuilder().addGeneric(discrete(kind, count)).build();
   }
 

@@ -23,25 +23,25 @@ final class NodeSetProperties {
       List.of(TaskState.PENDING, TaskState.ASSIGNED, TaskState.RUNNING, TaskState.FAILED);
 
   @Property(tries = 300, seed = "20260101")
-  void booksThatFollowedEveryCommitEqualThoseOpenedAnew(@ForAll long seed) {
+  void incrementalNodeStateEqualsARebuiltOne(@ForAll long seed) {
     var random = new SplittableRandom(seed);
     var store = new Store();
-    var books = new NodeSet();
+    var usage = new NodeSet();
 
     for (int round = 1; round <= 20; round++) {
       var entry = store.transact(round, round, tx -> write(tx, random));
       for (StoreEvent<?> event : store.apply(entry)) {
-        event.about(ObjectKind.NODE).ifPresent(books::nodeChanged);
-        event.about(ObjectKind.TASK).ifPresent(books::taskChanged);
+        event.about(ObjectKind.NODE).ifPresent(usage::nodeChanged);
+        event.about(ObjectKind.TASK).ifPresent(usage::taskChanged);
       }
-      assertEquals(describe(NodeSet.of(store)), describe(books));
+      assertEquals(describe(NodeSet.of(store)), describe(usage));
     }
   }
 
   /** All that is in the books. */
-  private static List<String> describe(NodeSet books) {
+  private static List<String> describe(NodeSet usage) {
     List<String> lines = new ArrayList<>();
-    for (NodeUsage info : books.nodes()) {
+    for (NodeUsage info : usage.nodes()) {
       var line = new StringBuilder(info.id() + " " + info.activeTasks());
       for (int service = 0; service < 2; service++) {
         line.append(" ").append(info.activeTasksOf("s" + service));
@@ -54,7 +54,7 @@ final class NodeSetProperties {
       line.append(" ").append(left.generic("ssd")).append(" ").append(info.position());
       lines.add(line.toString());
     }
-    lines.add(books.activeTasksOf("s0") + " " + books.activeTasksOf("s1"));
+    lines.add(usage.activeTasksOf("s0") + " " + usage.activeTasksOf("s1"));
     return lines;
   }
 

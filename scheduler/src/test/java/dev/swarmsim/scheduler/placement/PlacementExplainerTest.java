@@ -18,7 +18,7 @@ final class PlacementExplainerTest {
   private final TestSwarm swarm = new TestSwarm();
 
   @Test
-  void everyRefusalSaysExactlyWhatIsMissing() {
+  void everyRejectionSaysExactlyWhatIsMissing() {
     swarm.addNode("a");
     swarm.drain("a");
     swarm.addNode("b");
@@ -55,7 +55,7 @@ final class PlacementExplainerTest {
   }
 
   @Test
-  void memoryIsToldInTheUnitsThatPeopleType() {
+  void memoryIsShownInCommonUnits() {
     swarm.addNode("a");
     swarm.addTask("db", 1, task -> reserve(task, 1500L << 20));
     swarm.settle();
@@ -73,7 +73,7 @@ final class PlacementExplainerTest {
   }
 
   @Test
-  void aPlacedTaskIsExplainedAsIfItWereNotThere() {
+  void placedTaskIsExplainedWithoutCountingItself() {
     swarm.addNode("a");
     swarm.addNode("b");
     swarm.addRunning("db", 1, "a");
@@ -90,7 +90,7 @@ final class PlacementExplainerTest {
   }
 
   @Test
-  void aTieAndALoneNodeAreCalledThat() {
+  void tieAndSingleNodeAreReportedAsSuch() {
     swarm.addNode("a");
     swarm.addTask("web", 1);
     swarm.settle();
@@ -102,7 +102,7 @@ final class PlacementExplainerTest {
   }
 
   @Test
-  void branchesShowWhatTheyHaveAndWhatTheyAreToHave() {
+  void branchesShowActualAndTargetCounts() {
     zoned("a", "east");
     zoned("b", "east");
     zoned("c", "west");
@@ -128,7 +128,7 @@ final class PlacementExplainerTest {
   }
 
   @Test
-  void aPreassignedTaskIsExplainedByItsNodeAlone() {
+  void preassignedTaskIsExplainedByItsNodeAlone() {
     swarm.addNode("a");
     swarm.addNode("b");
     swarm.drain("a");
@@ -176,7 +176,7 @@ final class PlacementExplainerTest {
   }
 
   @Test
-  void aTaskThatIsNotThereHasNoExplanation() {
+  void unknownTaskHasNoExplanation() {
     assertTrue(PlacementExplainer.explain(swarm.view(), "nothing", 0).isEmpty());
   }
 

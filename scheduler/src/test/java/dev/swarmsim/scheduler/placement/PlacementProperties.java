@@ -41,10 +41,10 @@ final class PlacementProperties {
         String nodeId = "n" + random.nextInt(count);
         tasks.add(TestSwarm.task("s" + random.nextInt(3), 100 + i, running(nodeId)));
       }
-      Consumer<Task.Builder> wishes = wishes();
+      Consumer<Task.Builder> requirements = requirements();
       int size = random.nextInt(1, 30);
       for (int slot = 1; slot <= size; slot++) {
-        group.add(TestSwarm.task("s0", slot, wishes));
+        group.add(TestSwarm.task("s0", slot, requirements));
       }
     }
 
@@ -84,11 +84,11 @@ final class PlacementProperties {
       };
     }
 
-    private Consumer<Task.Builder> wishes() {
+    private Consumer<Task.Builder> requirements() {
       boolean reserving = random.nextInt(2) == 0;
       boolean publishing = random.nextInt(5) == 0;
       boolean constrained = random.nextInt(4) == 0;
-      int most = random.nextInt(3) == 0 ? random.nextInt(1, 4) : 0;
+      int max = random.nextInt(3) == 0 ? random.nextInt(1, 4) : 0;
       int levels = random.nextInt(3);
       return task -> {
         var spec = task.getSpecBuilder();
@@ -101,7 +101,7 @@ final class PlacementProperties {
         if (constrained) {
           spec.getPlacementBuilder().addConstraints("node.labels.zone==zone1");
         }
-        spec.getPlacementBuilder().setMaxReplicas(most);
+        spec.getPlacementBuilder().setMaxReplicas(max);
         for (String label : List.of("zone", "rack").subList(0, levels)) {
           spec.getPlacementBuilder().addSpread("node.labels." + label);
         }
@@ -115,30 +115,30 @@ final class PlacementProperties {
           .setPublishedPort(80);
     }
 
-    List<NodeUsage> books() {
-      Map<String, NodeUsage> books = new LinkedHashMap<>();
-      nodes.forEach(node -> books.put(node.getId(), new NodeUsage(node)));
+    List<NodeUsage> usage() {
+      Map<String, NodeUsage> usage = new LinkedHashMap<>();
+      nodes.forEach(node -> usage.put(node.getId(), new NodeUsage(node)));
       tasks.stream()
           .filter(NodeUsage::isCharged)
-          .forEach(task -> books.get(task.getNodeId()).add(task));
-      return List.copyOf(books.values());
+          .forEach(task -> usage.get(task.getNodeId()).add(task));
+      return List.copyOf(usage.values());
     }
   }
 
   @Property(tries = 1000, seed = "20260101")
-  void aGroupGoesWhereTheSlowAndObviousSchedulerPutsIt(@ForAll long seed) {
+  void groupPlacementEqualsTheReferenceScheduler(@ForAll long seed) {
     Swarm swarm = new Swarm(seed);
 
     Map<String, String> expected =
         new ReferenceScheduler(swarm.nodes, swarm.tasks).place(swarm.group);
 
-    assertEquals(expected, placed(scheduler(swarm.books()), swarm.group));
+    assertEquals(expected, placed(scheduler(swarm.usage()), swarm.group));
   }
 
   @Property(tries = 500, seed = "20260101")
-  void tasksOneByOneGoWhereTheSlowAndObviousSchedulerPutsThem(@ForAll long seed) {
+  void singleTaskPlacementEqualsTheReferenceScheduler(@ForAll long seed) {
     Swarm swarm = new Swarm(seed);
-    Scheduler scheduler = scheduler(swarm.books());
+    Scheduler scheduler = scheduler(swarm.usage());
     ReferenceScheduler reference = new ReferenceScheduler(swarm.nodes, swarm.tasks);
 
     for (int i = 0; i < swarm.group.size(); i++) {
@@ -152,15 +152,15 @@ final class PlacementProperties {
   @Property(tries = 500, seed = "20260101")
   void noNodeIsGivenMoreThanItHasLeft(@ForAll long seed) {
     Swarm swarm = new Swarm(seed);
-    List<NodeUsage> books = swarm.books();
+    List<NodeUsage> usage = swarm.usage();
     Map<String, Long> before = new LinkedHashMap<>();
-    books.forEach(info -> before.put(info.id(), info.available().nanoCpus()));
+    usage.forEach(info -> before.put(info.id(), info.available().nanoCpus()));
     Task sample = swarm.group.get(0);
-    long most = sample.getSpec().getPlacement().getMaxReplicas();
+    long max = sample.getSpec().getPlacement().getMaxReplicas();
 
-    Map<String, String> placed = placed(scheduler(books), swarm.group);
+    Map<String, String> placed = placed(scheduler(usage), swarm.group);
 
-    for (NodeUsage info : books) {
+    for (NodeUsage info : usage) {
       long given = placed.values().stream().filter(info.id()::equals).count();
       if (given == 0) {
         continue;
@@ -171,26 +171,26 @@ final class PlacementProperties {
           before.get(info.id()) - given * sample.getSpec().getReservations().getNanoCpus(),
           info.available().nanoCpus());
       assertTrue(HostModePort.of(sample).isEmpty() || given == 1);
-      assertTrue(most == 0 || info.activeTasksOf("s0") <= most);
+      assertTrue(max == 0 || info.activeTasksOf("s0") <= max);
     }
   }
 
   @Property(tries = 200, seed = "20260101")
-  void equalSwarmsGiveEqualPlacementsWhateverTheOrderTheyAreGivenIn(@ForAll long seed) {
+  void placementIsIndependentOfInputOrder(@ForAll long seed) {
     Swarm swarm = new Swarm(seed);
-    List<NodeUsage> turned = new ArrayList<>(swarm.books());
+    List<NodeUsage> turned = new ArrayList<>(swarm.usage());
     Collections.reverse(turned);
     List<Task> turnedGroup = new ArrayList<>(swarm.group);
     Collections.reverse(turnedGroup);
 
     assertEquals(
-        placed(scheduler(swarm.books()), swarm.group), placed(scheduler(turned), turnedGroup));
+        placed(scheduler(swarm.usage()), swarm.group), placed(scheduler(turned), turnedGroup));
   }
 
   @Property(tries = 200, seed = "20260101")
   void everyInnerNodeOfThePreferenceTreeCountsTheSumOfItsBranches(@ForAll long seed) {
     Swarm swarm = new Swarm(seed);
-    List<NodeUsage> books = swarm.books();
+    List<NodeUsage> usage = swarm.usage();
     Task.Builder task = swarm.group.get(0).toBuilder();
     task.getSpecBuilder()
         .getPlacementBuilder()
@@ -198,14 +198,14 @@ final class PlacementProperties {
         .addSpread("node.labels.zone")
         .addSpread("node.labels.rack");
 
-    PreferenceTree tree = PreferenceTree.of(books, task.build());
+    PreferenceTree tree = PreferenceTree.of(usage, task.build());
 
-    assertEquals(books.stream().mapToInt(info -> info.activeTasksOf("s0")).sum(), tree.tasks());
+    assertEquals(usage.stream().mapToInt(info -> info.activeTasksOf("s0")).sum(), tree.tasks());
     checkSums(tree);
   }
 
   @Property(tries = 200, seed = "20260101")
-  void theExplanationOfATaskAgreesWithItsPlacement(@ForAll long seed) {
+  void explanationOfATaskAgreesWithItsPlacement(@ForAll long seed) {
     Swarm swarm = new Swarm(seed);
     TestSwarm store = new TestSwarm();
     swarm.nodes.forEach(node -> store.addNode(node.getId(), own -> own.mergeFrom(node)));
@@ -231,8 +231,8 @@ final class PlacementProperties {
     tree.branches().forEach(PlacementProperties::checkSums);
   }
 
-  private static Scheduler scheduler(List<NodeUsage> books) {
-    return new Scheduler(books, new RecentFailures(), NOW);
+  private static Scheduler scheduler(List<NodeUsage> usage) {
+    return new Scheduler(usage, new RecentFailures(), NOW);
   }
 
   private static Map<String, String> placed(Scheduler scheduler, List<Task> group) {

@@ -149,14 +149,14 @@ final class ReferenceScheduler {
     List<Task> there =
         charged(tasks).stream().filter(other -> other.getNodeId().equals(node.getId())).toList();
     long cpus = there.stream().mapToLong(other -> reservedCpus(other)).sum() + reservedCpus(task);
-    long most = task.getSpec().getPlacement().getMaxReplicas();
+    long max = task.getSpec().getPlacement().getMaxReplicas();
     return node.getStatus().getState() == NodeStatus.State.READY
         && node.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE
         && (reservedCpus(task) == 0 || cpus <= node.getDescription().getResources().getNanoCpus())
         && task.getSpec().getPlacement().getConstraintsList().stream()
             .allMatch(constraint -> holds(constraint, node))
         && there.stream().noneMatch(other -> ports(other).stream().anyMatch(ports(task)::contains))
-        && (most == 0 || activeOn(List.of(node), task.getServiceId()) < most);
+        && (max == 0 || activeOn(List.of(node), task.getServiceId()) < max);
   }
 
   private static boolean holds(String constraint, Node node) {

@@ -49,12 +49,12 @@ final class SchedulerBenchmark {
   private int assigned;
 
   private SchedulerBenchmark() {
-    var surroundings =
+    var context =
         new Leader.Surroundings(store, () -> commitIndex, List::of, new SplittableRandom(1));
     leader =
         new Leader(
             new Incumbent("manager", "cluster", NodeSpec.Availability.DRAIN),
-            surroundings,
+            context,
             (transactor, members, random) -> (request, reply) -> {},
             List.of((transactor, random) -> new SchedulerLoop(transactor)));
     todo.addAll(leader.start(nowNanos));

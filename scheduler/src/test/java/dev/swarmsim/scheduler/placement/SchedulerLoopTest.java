@@ -22,7 +22,7 @@ final class SchedulerLoopTest {
   private final TestSwarm swarm = new TestSwarm();
 
   @Test
-  void aNodeWithATaskIsPassedOverUntilItsTaskIsDeleted() {
+  void nodeWithATaskIsSkippedUntilTheTaskIsDeleted() {
     swarm.addNode("a");
     swarm.addRunning("web", 1, "a");
     swarm.addNode("b");
@@ -38,7 +38,7 @@ final class SchedulerLoopTest {
   }
 
   @Test
-  void aTaskThatLosesItsNodeIsPlacedAnew() {
+  void taskThatLosesItsNodeIsPlacedAgain() {
     swarm.addNode("a");
     swarm.addTask("web", 1);
     swarm.settle();
@@ -53,7 +53,7 @@ final class SchedulerLoopTest {
   }
 
   @Test
-  void aNodeMadeAndDeletedInOneTransactionGetsNothing() {
+  void nodeMadeAndDeletedInOneTransactionGetsNothing() {
     swarm.addTask("web", 1);
     swarm
         .host()
@@ -68,7 +68,7 @@ final class SchedulerLoopTest {
   }
 
   @Test
-  void aDeletedNodeGetsNothingAndItsTasksCountAgainWhenItReturns() {
+  void deletedNodeGetsNothingAndItsTasksCountAgainWhenItReturns() {
     swarm.addNode("a");
     swarm.addRunning("web", 1, "a");
     swarm.deleteNode("a");
@@ -84,7 +84,7 @@ final class SchedulerLoopTest {
   }
 
   @Test
-  void aNodeGetsTasksOnceItIsReady() {
+  void nodeGetsTasksOnceItIsReady() {
     swarm.addNode("a", node -> node.getStatusBuilder().setState(NodeStatus.State.UNKNOWN));
     swarm.addTask("web", 1);
     swarm.settle();
@@ -111,7 +111,7 @@ final class SchedulerLoopTest {
   }
 
   @Test
-  void aSpreadPreferenceWorksInGroupsAndOneByOne() {
+  void spreadPreferenceWorksInGroupsAndOneByOne() {
     for (boolean together : List.of(true, false)) {
       TestSwarm zones = new TestSwarm();
       zones.addNode("a", zone("az1"));
@@ -132,7 +132,7 @@ final class SchedulerLoopTest {
   }
 
   @Test
-  void aNodeThatFailsAServiceFiveTimesIsLeftAlone() {
+  void nodeIsAvoidedAfterFiveFailuresOfAService() {
     swarm.addNode("a");
     swarm.addNode("b");
     swarm.addRunning("web", 1, "b");
@@ -175,7 +175,7 @@ final class SchedulerLoopTest {
   }
 
   @Test
-  void aReservationIsFreedWhenItsTaskEndsAndNotBefore() {
+  void reservationIsFreedWhenItsTaskEndsAndNotBefore() {
     swarm.addNode("a");
     swarm.addTasks("web", 2, TestSwarm::bigTask);
     swarm.settle();
@@ -192,7 +192,7 @@ final class SchedulerLoopTest {
   }
 
   @Test
-  void refusalsAreCountedByFilterAndALargeNodeEndsThem() {
+  void rejectionsAreCountedByFilterUntilALargeNodeJoins() {
     swarm.addNode("a", node -> node.getStatusBuilder().setState(NodeStatus.State.DOWN));
     swarm.addNode("b", node -> node.getStatusBuilder().setState(NodeStatus.State.UNKNOWN));
     swarm.addNode("c", node -> node.getDescriptionBuilder().getResourcesBuilder().setNanoCpus(CPU));
@@ -209,7 +209,7 @@ final class SchedulerLoopTest {
   }
 
   @Test
-  void limitsTakeNothingFromANode() {
+  void limitsReserveNothing() {
     swarm.addNode("a");
     swarm.addTasks("web", 3, task -> task.getSpecBuilder().getLimitsBuilder().setNanoCpus(3 * CPU));
     swarm.settle();
@@ -235,7 +235,7 @@ final class SchedulerLoopTest {
   }
 
   @Test
-  void aPreassignedTaskThatDoesNotFitWaitsWithTheBareReason() {
+  void preassignedTaskThatDoesNotFitWaitsWithTheBareReason() {
     swarm.addNode("a", node -> node.getDescriptionBuilder().getResourcesBuilder().setNanoCpus(CPU));
     swarm.addTask("web", 1, task -> TestSwarm.bigTask(task.setNodeId("a")));
     swarm.settle();
@@ -245,7 +245,7 @@ final class SchedulerLoopTest {
   }
 
   @Test
-  void tasksThatNobodyWantsAreNotPlaced() {
+  void tasksDesiredToStopAreNotPlaced() {
     swarm.addNode("a");
     swarm.addTask("web", 1, task -> task.setDesiredState(TaskState.SHUTDOWN));
     swarm.addTask("web", 2, task -> task.setDesiredState(TaskState.REMOVE));
@@ -255,7 +255,7 @@ final class SchedulerLoopTest {
   }
 
   @Test
-  void anUnwantedPendingTaskEndsOnlyIfItsServiceHasMovedOn() {
+  void undesiredPendingTaskEndsOnlyAfterAServiceUpdate() {
     swarm.addTask("web", 1, task -> task.setDesiredState(TaskState.SHUTDOWN));
     swarm.settle();
     assertEquals(TaskState.PENDING, swarm.task("web.1").getStatus().getState());
@@ -274,7 +274,7 @@ final class SchedulerLoopTest {
   }
 
   @Test
-  void aPassWaitsFiftyMillisecondsForMoreAndAtMostASecond() {
+  void passIsDebouncedBy50MsAndAtMostASecond() {
     swarm.addNode("a");
     swarm.settle();
     swarm.addTask("web", 1);
@@ -294,7 +294,7 @@ final class SchedulerLoopTest {
   }
 
   @Test
-  void aPassIsWrittenInTransactionsOfTwoHundredAndDecidedAtOnce() {
+  void passIsDecidedTogetherAndWrittenInBatchesOf200() {
     swarm.addNode("a");
     swarm.addNode("b");
     swarm.addTasks("web", 500, task -> {});
@@ -314,7 +314,7 @@ final class SchedulerLoopTest {
   }
 
   @Test
-  void aDecisionThatANodesChangeOvertakesIsDroppedAndMadeAnew() {
+  void decisionOutdatedByANodeChangeIsMadeAgain() {
     swarm.addNode("a");
     swarm.addTasks("web", 500, task -> {});
     var host = swarm.host();
@@ -336,21 +336,21 @@ final class SchedulerLoopTest {
   }
 
   @Test
-  void eachPlacementIsToldWithItsReason() {
+  void eachPlacementIsReportedWithItsReason() {
     swarm.addNode("a");
     swarm.addNode("b");
     swarm.addRunning("db", 1, "a");
     swarm.addTasks("web", 2, task -> {});
     swarm.settle();
 
-    Placed.Why first = swarm.told().get(0).why();
+    Placed.Why first = swarm.placements().get(0).why();
     assertEquals(new Rank(0, 0, 0, "b"), first.winner());
     assertEquals(new Rank(0, 0, 1, "a"), first.runnerUp().orElseThrow());
     assertEquals(2, first.nodesPassed());
     assertEquals(
         "fewer tasks in total (0 vs. 1)",
         first.winner().reasonOver(first.runnerUp().orElseThrow()));
-    assertEquals(List.of("b", "a"), swarm.told().stream().map(Placed::nodeId).toList());
+    assertEquals(List.of("b", "a"), swarm.placements().stream().map(Placed::nodeId).toList());
   }
 
   private long pastDebounce() {

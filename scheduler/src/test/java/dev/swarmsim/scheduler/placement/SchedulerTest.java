@@ -42,7 +42,7 @@ class SchedulerTest {
   }
 
   @Test
-  void theFilterThatRefusedMostNodesComesFirst() {
+  void filterThatRejectedMostNodesComesFirst() {
     node("a", node -> node.getStatusBuilder().setState(NodeStatus.State.DOWN));
     node("b", node -> {});
     node("c", node -> {});
@@ -58,7 +58,7 @@ class SchedulerTest {
   }
 
   @Test
-  void everyFilterSpeaksDockersWordsForOneAndForMany() {
+  void everyFilterHasDockersSingularAndPluralMessage() {
     node("a", SchedulerTest::plain);
     assertEquals("scheduling constraints not satisfied on 1 node", bare(constrained("node.id==x")));
     assertEquals("missing plugin on 1 node", bare(withLogDriver("gelf")));
@@ -71,7 +71,7 @@ class SchedulerTest {
   }
 
   @Test
-  void pluginsMatchWithAndWithoutLatestAndNoneIsEverywhere() {
+  void pluginsMatchWithOrWithoutLatestAndNoneAlwaysMatches() {
     node("a", SchedulerTest::plain);
 
     assertEquals("", bare(withLogDriver("json-file")));
@@ -89,7 +89,7 @@ class SchedulerTest {
   }
 
   @Test
-  void aThirdTaskWithTheSameHostPortFindsNoNode() {
+  void thirdTaskWithTheSameHostPortFindsNoNode() {
     node("a", node -> {});
     node("b", node -> {});
     List<Task> group = new ArrayList<>();
@@ -130,7 +130,7 @@ class SchedulerTest {
   }
 
   @Test
-  void fewestTasksOfTheServiceThenFewestAtAll() {
+  void rankingUsesServiceTasksThenTotalTasks() {
     node("a", node -> {});
     node("b", node -> {});
     nodes.get(0).add(running("other", "a"));
@@ -142,7 +142,7 @@ class SchedulerTest {
   }
 
   @Test
-  void anEmptiedNodeCatchesUpForOneServiceOnly() {
+  void emptiedNodeCatchesUpForOneServiceOnly() {
     for (String id : List.of("a", "b", "c", "d", "e")) {
       node(id, node -> {});
     }
@@ -160,7 +160,7 @@ class SchedulerTest {
   }
 
   @Test
-  void aSpreadPreferenceEvensOutItsBranches() {
+  void spreadPreferenceEvensOutItsBranches() {
     zoned("a", "az1");
     for (String id : List.of("b", "c", "d", "e")) {
       zoned(id, "az2");
@@ -176,7 +176,7 @@ class SchedulerTest {
   }
 
   @Test
-  void nodesWithoutTheLabelAreABranchOfTheirOwn() {
+  void nodesWithoutTheLabelFormTheirOwnBranch() {
     zoned("a", "az1");
     zoned("b", "az2");
     node("c", node -> {});
@@ -192,7 +192,7 @@ class SchedulerTest {
   }
 
   @Test
-  void failuresThatNoLongerCountAreForgottenOfServicesThatAreGoneToo() {
+  void expiredFailuresAreForgottenEvenForDeletedServices() {
     Task gone = task("gone", 1).setNodeId("a").build();
     failures.record(gone, NOW);
 
@@ -202,7 +202,7 @@ class SchedulerTest {
   }
 
   @Test
-  void aNodeWithFiveRecentFailuresIsTakenLast() {
+  void nodeWithFiveRecentFailuresIsTakenLast() {
     node("a", node -> {});
     node("b", node -> {});
     nodes.get(1).add(running("web", "b"));
@@ -219,7 +219,7 @@ class SchedulerTest {
   }
 
   @Test
-  void aPreassignedTaskIsConfirmedOrRefusedWithTheBareReason() {
+  void preassignedTaskIsConfirmedOrRejectedWithTheBareReason() {
     node("a", node -> {});
     Task.Builder task = task("web", 0).setNodeId("a");
     task.getSpecBuilder().getReservationsBuilder().setNanoCpus(3 * CPU);
@@ -227,13 +227,13 @@ class SchedulerTest {
 
     assertEquals("a", scheduler.confirm(task.build()).placed().orElseThrow().nodeId());
     Task second = task.setId("second").build();
-    Scheduler.Confirmation refused = scheduler.confirm(second);
-    assertEquals(Optional.empty(), refused.placed());
-    assertEquals("insufficient resources on 1 node", refused.explanation().bare());
+    Scheduler.Confirmation rejected = scheduler.confirm(second);
+    assertEquals(Optional.empty(), rejected.placed());
+    assertEquals("insufficient resources on 1 node", rejected.explanation().bare());
   }
 
   @Test
-  void booksGoExactlyBackAndForth() {
+  void addingAndRemovingATaskRestoresTheNodeState() {
     node("a", node -> {});
     NodeUsage info = nodes.get(0);
     Task.Builder task = task("web", 1).setNodeId("a");

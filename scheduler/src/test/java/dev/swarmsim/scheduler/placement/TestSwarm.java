@@ -18,9 +18,9 @@ import java.util.function.Consumer;
 final class TestSwarm {
   static final long CPU = 1_000_000_000L;
 
-  private final List<Placed> told = new ArrayList<>();
+  private final List<Placed> placements = new ArrayList<>();
   private final FakeHost host =
-      FakeHost.inOffice((transactor, random) -> new SchedulerLoop(transactor, told::add));
+      FakeHost.leading((transactor, random) -> new SchedulerLoop(transactor, placements::add));
 
   TestSwarm() {
     // The leader's own node takes no tasks and shows in no explanation.
@@ -67,8 +67,8 @@ final class TestSwarm {
   }
 
   /** What the scheduler told of its decisions. */
-  List<Placed> told() {
-    return told;
+  List<Placed> placements() {
+    return placements;
   }
 
   void addNode(String id) {

@@ -18,7 +18,7 @@ final class ServiceNamesTest {
   private long commitIndex = 10;
 
   @Test
-  void aServiceIsFoundByNameWithoutCase() {
+  void serviceIsFoundByNameWithoutCase() {
     commit(tx -> tx.create(ObjectKind.SERVICE, service("s1", "Web")));
 
     assertEquals("s1", store.named(ObjectKind.SERVICE, "wEB").orElseThrow().getId());
@@ -26,21 +26,21 @@ final class ServiceNamesTest {
   }
 
   @Test
-  void aTakenServiceNameIsRefusedWithDockersWords() {
+  void duplicateServiceNameGetsDockersMessage() {
     commit(tx -> tx.create(ObjectKind.SERVICE, service("s1", "web")));
 
-    var refusal =
+    var error =
         assertThrows(
             StoreException.class,
             () -> commit(tx -> tx.create(ObjectKind.SERVICE, service("s2", "WEB"))));
 
-    assertEquals(Reason.NAME_CONFLICT, refusal.reason());
+    assertEquals(Reason.NAME_CONFLICT, error.reason());
     assertEquals(
-        "name conflicts with an existing object: service WEB already exists", refusal.getMessage());
+        "name conflicts with an existing object: service WEB already exists", error.getMessage());
   }
 
   @Test
-  void aNameIsFreeAgainOnceItsServiceIsDeletedEvenInTheSameTransaction() {
+  void nameIsFreeAgainOnceItsServiceIsDeletedEvenInTheSameTransaction() {
     commit(tx -> tx.create(ObjectKind.SERVICE, service("s1", "web")));
 
     commit(
@@ -54,7 +54,7 @@ final class ServiceNamesTest {
   }
 
   @Test
-  void aNameMayPassFromOneServiceToAnotherInOneTransaction() {
+  void nameMayPassFromOneServiceToAnotherInOneTransaction() {
     commit(
         tx -> {
           tx.create(ObjectKind.SERVICE, service("s1", "old"));
@@ -73,7 +73,7 @@ final class ServiceNamesTest {
   }
 
   @Test
-  void twoNodesMayBearOneName() {
+  void twoNodesMayShareAName() {
     commit(
         tx -> {
           tx.create(ObjectKind.NODE, node("n1"));

@@ -22,7 +22,7 @@ final class StoreProperties {
   private static final int TRANSACTIONS = 30;
 
   @Property(tries = 200, seed = "20260101")
-  void theStoreAfterAnEntryReadsAsTheTransactionDidAtItsEnd(@ForAll long seed) {
+  void storeAfterAnEntryEqualsTheTransactionsFinalView(@ForAll long seed) {
     var random = new SplittableRandom(seed);
     var store = new Store();
 
@@ -56,7 +56,7 @@ final class StoreProperties {
   }
 
   @Property(tries = 100, seed = "20260101")
-  void aStoreRestoredHalfWayEndsAsTheOneThatAppliedEverything(@ForAll long seed) {
+  void storeRestoredHalfWayEndsAsTheOneThatAppliedEverything(@ForAll long seed) {
     var random = new SplittableRandom(seed);
     var whole = new Store();
     var restored = new Store();
@@ -77,7 +77,7 @@ final class StoreProperties {
   }
 
   @Property(tries = 100, seed = "20260101")
-  void listsAndIndexesAgreeWithAPlainWalkOverAllTasks(@ForAll long seed) {
+  void listsAndIndexesAgreeWithAFullScan(@ForAll long seed) {
     var random = new SplittableRandom(seed);
     var store = new Store();
 
@@ -109,9 +109,9 @@ final class StoreProperties {
         } else {
           writeTask(tx, random);
         }
-      } catch (StoreException refused) {
+      } catch (StoreException error) {
         // A refused write must leave the transaction as it was: the comparison afterwards says so.
-        assertFalse(refused.getMessage().isEmpty());
+        assertFalse(error.getMessage().isEmpty());
       }
     }
   }

@@ -27,7 +27,7 @@ final class StoreTest {
   private long commitIndex = 10;
 
   @Test
-  void anObjectIsFoundByIdOnceItsEntryIsApplied() {
+  void objectIsFoundByIdOnceItsEntryIsApplied() {
     var entry = store.transact(1, commitIndex, tx -> tx.create(ObjectKind.NODE, node("n1")));
 
     assertEquals(Optional.empty(), store.get(ObjectKind.NODE, "n1"));
@@ -50,7 +50,7 @@ final class StoreTest {
   }
 
   @Test
-  void aTransactionReadsItsOwnWritesInOrder() {
+  void transactionReadsItsOwnWritesInOrder() {
     commit(
         tx -> {
           tx.create(ObjectKind.TASK, task("t2", "s1", "n1"));
@@ -100,7 +100,7 @@ final class StoreTest {
   }
 
   @Test
-  void aTaskThatIsGivenANodeIsFoundThereAfterwards() {
+  void taskThatIsGivenANodeIsFoundThereAfterwards() {
     commit(tx -> tx.create(ObjectKind.TASK, task("t1", "s1", "")));
     assertEquals(List.of(), store.tasksOfNode(""));
 
@@ -115,18 +115,18 @@ final class StoreTest {
   }
 
   @Test
-  void aTakenIdIsRefused() {
+  void duplicateIdIsRejected() {
     commit(tx -> tx.create(ObjectKind.NODE, node("n1")));
 
-    var refusal =
+    var error =
         assertThrows(
             StoreException.class, () -> commit(tx -> tx.create(ObjectKind.NODE, node("n1"))));
 
-    assertEquals(Reason.EXISTS, refusal.reason());
+    assertEquals(Reason.EXISTS, error.reason());
   }
 
   @Test
-  void anUpdateOrDeletionOfNothingIsRefused() {
+  void updateOrDeletionOfAMissingObjectIsRejected() {
     var update =
         assertThrows(
             StoreException.class, () -> commit(tx -> tx.update(ObjectKind.NODE, node("n1"))));
@@ -139,7 +139,7 @@ final class StoreTest {
   }
 
   @Test
-  void aFailedTransactionLeavesNothing() {
+  void failedTransactionLeavesNothing() {
     var before = store.save();
 
     assertThrows(
@@ -155,20 +155,20 @@ final class StoreTest {
   }
 
   @Test
-  void anUpdateOfAStaleCopyIsOutOfSequence() {
+  void updateOfAStaleCopyIsOutOfSequence() {
     commit(tx -> tx.create(ObjectKind.NODE, node("n1")));
     var stale = store.get(ObjectKind.NODE, "n1").orElseThrow();
     commit(tx -> tx.update(ObjectKind.NODE, stale));
 
-    var refusal =
+    var error =
         assertThrows(StoreException.class, () -> commit(tx -> tx.update(ObjectKind.NODE, stale)));
 
-    assertEquals(Reason.OUT_OF_SEQUENCE, refusal.reason());
-    assertEquals("update out of sequence", refusal.getMessage());
+    assertEquals(Reason.OUT_OF_SEQUENCE, error.reason());
+    assertEquals("update out of sequence", error.getMessage());
   }
 
   @Test
-  void aTransactionMayUpdateAnObjectAgainAndOnlyTheLastStateIsWritten() {
+  void transactionMayUpdateAnObjectAgainAndOnlyTheLastStateIsWritten() {
     commit(tx -> tx.create(ObjectKind.TASK, task("t1", "s1", "")));
 
     var entry =
@@ -185,7 +185,7 @@ final class StoreTest {
   }
 
   @Test
-  void allThatATransactionWritesBearsTheCommitIndexAtItsBeginning() {
+  void allWritesOfATransactionCarryItsStartingCommitIndex() {
     commit(tx -> tx.create(ObjectKind.NODE, node("n1")));
     long began = commitIndex;
 
@@ -200,7 +200,7 @@ final class StoreTest {
   }
 
   @Test
-  void anObjectKeepsWhenItWasCreatedAndLearnsWhenItWasUpdated() {
+  void objectKeepsItsCreationTimeAndGetsAnUpdateTime() {
     store.apply(store.transact(100, 1, tx -> tx.create(ObjectKind.NODE, node("n1"))));
     store.apply(
         store.transact(
@@ -213,7 +213,7 @@ final class StoreTest {
   }
 
   @Test
-  void whatIsCreatedAndDeletedInOneTransactionLeavesNoTrace() {
+  void createAndDeleteInOneTransactionLeavesNothing() {
     var entry =
         store.transact(
             1,
@@ -227,7 +227,7 @@ final class StoreTest {
   }
 
   @Test
-  void whatIsDeletedAndCreatedAnewInOneTransactionIsOneUpdate() {
+  void deleteAndCreateInOneTransactionIsOneUpdate() {
     commit(tx -> tx.create(ObjectKind.NODE, node("n1")));
 
     var entry =
@@ -244,14 +244,14 @@ final class StoreTest {
   }
 
   @Test
-  void aTransactionThatOnlyReadsChangesNothing() {
+  void transactionThatOnlyReadsChangesNothing() {
     var entry = store.transact(1, commitIndex, tx -> tx.all(ObjectKind.NODE));
 
     assertEquals(0, entry.getActionsCount());
   }
 
   @Test
-  void eventsSayInOrderWhatWasAndWhatIs() {
+  void eventsCarryOldAndNewObjectsInOrder() {
     commit(tx -> tx.create(ObjectKind.TASK, task("t1", "s1", "")));
     var was = store.get(ObjectKind.TASK, "t1").orElseThrow();
 
@@ -274,7 +274,7 @@ final class StoreTest {
   }
 
   @Test
-  void aRestoredSnapshotIsTheStoreWithItsIndexes() {
+  void restoredSnapshotIsTheStoreWithItsIndexes() {
     commit(
         tx -> {
           tx.create(ObjectKind.NODE, node("n1"));
@@ -292,7 +292,7 @@ final class StoreTest {
   }
 
   @Test
-  void aListReadEarlierDoesNotChangeUnderItsReader() {
+  void listReadEarlierDoesNotChangeUnderItsReader() {
     commit(tx -> tx.create(ObjectKind.NODE, node("n1")));
     var read = store.all(ObjectKind.NODE);
 
@@ -302,12 +302,12 @@ final class StoreTest {
   }
 
   @Test
-  void anEntryFullOfAnUnknownKindOfObjectIsRefused() {
+  void entryWithAnUnknownObjectKindIsRejected() {
     var entry = StoreActions.newBuilder().addActions(StoreAction.getDefaultInstance()).build();
 
-    var refusal = assertThrows(IllegalArgumentException.class, () -> store.apply(entry));
+    var error = assertThrows(IllegalArgumentException.class, () -> store.apply(entry));
 
-    assertTrue(refusal.getMessage().contains("newer version"), refusal.getMessage());
+    assertTrue(error.getMessage().contains("newer version"), error.getMessage());
   }
 
   private void commit(Consumer<Transaction> body) {

@@ -25,7 +25,7 @@ class RenderingsTest {
   }
 
   @Test
-  void anObjectThatHasNotChangedIsWrittenOnce() {
+  void unchangedObjectIsRenderedOnce() {
     Json.Written first = renderings.of(TASK, TaskJson::of);
 
     Json.Written second = renderings.of(TASK.toBuilder().build(), TaskJson::of);
@@ -34,7 +34,7 @@ class RenderingsTest {
   }
 
   @Test
-  void aChangedObjectIsWrittenAnew() {
+  void changedObjectIsRenderedAgain() {
     Task moved = TASK.toBuilder().setNodeId("n").build();
     renderings.of(TASK, TaskJson::of);
 
@@ -44,7 +44,7 @@ class RenderingsTest {
   }
 
   @Test
-  void aListOfWrittenObjectsReadsAsOneOfTrees() {
+  void listOfCachedRenderingsEqualsAListOfTrees() {
     List<Object> written = List.of(renderings.of(TASK, TaskJson::of), "next");
 
     assertEquals(Json.compact(List.of(TaskJson.of(TASK), "next")), Json.compact(written));

@@ -15,7 +15,7 @@ class TypedInputTest {
   private final List<String> events = new ArrayList<>();
 
   @Test
-  void aProcessIsToldNoMoreThanItCanKeepAndTheClientWhy() {
+  void inputBeyondTheProcessBufferIsRejectedWithAReason() {
     var input =
         new TypedInput(
             outlet(),

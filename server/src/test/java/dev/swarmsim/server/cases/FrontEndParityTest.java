@@ -96,7 +96,7 @@ class FrontEndParityTest {
         if (step.kind().equals("fault")) {
           labs.inBoth(lab -> lab.fault(step.text()));
         }
-        if (!Looks.looks(step.args())) {
+        if (!Observations.looks(step.args())) {
           readsSinceChange.clear();
         }
         if (isComparable(step, labs.lab())

@@ -46,7 +46,7 @@ class RecordedCasesTest {
     "39-seven-managers, 7, 2",
     "40-events, 3, 1"
   })
-  void theSimulationAnswersAsTheRealSwarmDid(String name, int machines, String seeds)
+  void simulationRespondsLikeTheRecordedSwarm(String name, int machines, String seeds)
       throws IOException {
     List<Replay.Outcome> outcomes = Replay.of(name, machines, numbers(seeds));
 
@@ -78,8 +78,8 @@ class RecordedCasesTest {
   }
 
   private static List<Long> numbers(String seeds) {
-    String wanted = System.getProperty("cases.seeds", seeds);
-    return Stream.of(wanted.split(" ", -1)).map(Long::valueOf).toList();
+    String expected = System.getProperty("cases.seeds", seeds);
+    return Stream.of(expected.split(" ", -1)).map(Long::valueOf).toList();
   }
 
   private static String counts(String name, List<Replay.Outcome> outcomes) {

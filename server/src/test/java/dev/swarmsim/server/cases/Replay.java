@@ -7,19 +7,19 @@ import java.util.function.Predicate;
 
 /** Does in the simulated lab what was recorded in the real one, and compares command by command. */
 final class Replay {
-  private static final double PATIENCE_SECONDS = 120;
+  private static final double TIMEOUT_SECONDS = 120;
 
   /** How a command compares. */
   enum Likeness {
     SAME,
     /** The same but for the order of lines and the nodes that chance chose. */
-    SAME_BUT_FOR_CHANCE,
+    SAME_EXCEPT_RANDOM_VALUES,
     /** What was recorded was to be seen a little earlier or later. */
     SAME_BUT_FOR_TIME,
     /** One of many looks at something that moves, all of whose rows were to be seen meanwhile. */
     SAME_IN_SERIES,
     /** Another seed than the first gives the recorded answer in one of the ways above. */
-    SAME_WITH_OTHER_DICE,
+    SAME_WITH_ANOTHER_SEED,
     DIFFERENT
   }
 
@@ -32,9 +32,9 @@ final class Replay {
 
   private final Lab lab;
   private final Placeholders placeholders;
-  private final Looks looks;
-  private final Waiting waiting;
-  private final Series series = new Series();
+  private final Observations looks;
+  private final ShellWait waiting;
+  private final ObservationSeries series = new ObservationSeries();
   private final List<Outcome> outcomes = new ArrayList<>();
   private double recordedEnd;
 
@@ -45,9 +45,9 @@ final class Replay {
     this.lab = lab;
     this.placeholders = new Placeholders(lab);
     this.looks =
-        new Looks(
+        new Observations(
             lab, (node, words, printed) -> series.simulated(node, words, comparable(printed)));
-    this.waiting = new Waiting(lab, looks, placeholders);
+    this.waiting = new ShellWait(lab, looks, placeholders);
   }
 
   /** Plays a case once for each seed; each command as the run compares that comes nearest to it. */
@@ -58,7 +58,7 @@ final class Replay {
       for (int i = 0; i < nearest.size(); i++) {
         boolean met = other.get(i).likeness() != Likeness.DIFFERENT;
         if (met && nearest.get(i).likeness() == Likeness.DIFFERENT) {
-          nearest.set(i, other.get(i).with(Likeness.SAME_WITH_OTHER_DICE));
+          nearest.set(i, other.get(i).with(Likeness.SAME_WITH_ANOTHER_SEED));
         }
       }
     }
@@ -77,7 +77,7 @@ final class Replay {
   private void step(RecordedStep step) {
     double gap = owed + Math.max(0, step.startSeconds() - recordedEnd);
     owed = 0;
-    boolean look = step.kind().equals("docker") && Looks.looks(step.args());
+    boolean look = step.kind().equals("docker") && Observations.looks(step.args());
     if (look) {
       looks.passTowards(gap, step.node(), words(step));
     } else {
@@ -93,7 +93,7 @@ final class Replay {
       case "docker" -> command(step);
       case "terminal", "request" -> {
         // Cursor movements and HTTP are not compared; what was done is done.
-        lab.docker(step.node(), words(step), step.seconds() + PATIENCE_SECONDS);
+        lab.docker(step.node(), words(step), step.seconds() + TIMEOUT_SECONDS);
       }
       case "mark" -> waiting.until(step.text());
       case "fault" -> lab.fault(step.text());
@@ -107,15 +107,13 @@ final class Replay {
     List<String> words = words(step);
     Stage.Printed printed =
         lab.docker(
-            step.node(),
-            words,
-            stopped ? step.stoppedSeconds() : step.seconds() + PATIENCE_SECONDS);
+            step.node(), words, stopped ? step.stoppedSeconds() : step.seconds() + TIMEOUT_SECONDS);
     String recorded = comparable(step.exitCode(), step.stdout(), step.stderr());
     String simulated = comparable(printed);
     Likeness likeness = likeness(recorded, simulated);
     int place = outcomes.size();
     outcomes.add(new Outcome(step, likeness, recorded, simulated));
-    if (likeness == Likeness.DIFFERENT && Looks.looks(step.args())) {
+    if (likeness == Likeness.DIFFERENT && Observations.looks(step.args())) {
       Runnable met =
           () -> outcomes.set(place, outcomes.get(place).with(Likeness.SAME_BUT_FOR_TIME));
       Predicate<Stage.Printed> meets =
@@ -124,7 +122,7 @@ final class Replay {
         met.run();
       }
     }
-    if (Looks.looks(step.args())) {
+    if (Observations.looks(step.args())) {
       looks.remember(step.node(), words, printed);
       series.recorded(step.node(), words, place);
     }
@@ -147,8 +145,9 @@ final class Replay {
       return Likeness.SAME;
     }
     boolean election = recorded.contains("Unknown");
-    return Normal.unordered(recorded, election).equals(Normal.unordered(simulated, election))
-        ? Likeness.SAME_BUT_FOR_CHANCE
+    return OutputNormalizer.unordered(recorded, election)
+            .equals(OutputNormalizer.unordered(simulated, election))
+        ? Likeness.SAME_EXCEPT_RANDOM_VALUES
         : Likeness.DIFFERENT;
   }
 
@@ -157,8 +156,8 @@ final class Replay {
   }
 
   private static String comparable(int exitCode, String stdout, String stderr) {
-    String text = Normal.text(stdout);
-    String error = Normal.text(stderr);
+    String text = OutputNormalizer.text(stdout);
+    String error = OutputNormalizer.text(stderr);
     return text + (error.isEmpty() ? "" : "\nstderr: " + error) + "\nexit " + exitCode;
   }
 }

@@ -56,7 +56,7 @@ final class ResultComparison {
   private static List<String> output(Stage.Printed printed) {
     List<String> lines = new ArrayList<>();
     // The in-process docker info omits the host: kernel, storage, runtimes.
-    String stdout = Normal.withoutHostInfo(printed.stdout());
+    String stdout = OutputNormalizer.withoutHostInfo(printed.stdout());
     stdout.stripTrailing().lines().forEach(line -> lines.add("stdout " + line));
     printed.stderr().stripTrailing().lines().forEach(line -> lines.add("stderr " + line));
     lines.add("exit " + printed.exitCode());

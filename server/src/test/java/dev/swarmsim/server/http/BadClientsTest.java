@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class BadClientsTest {
   private static final Limits LIMITS =
       new Limits(1_000, 500, 200, 100_000, Duration.ofMillis(1_500), 150);
-  private static final int PATIENCE_MILLIS = 20_000;
+  private static final int TIMEOUT_MILLIS = 20_000;
   private static final byte[] PIECE = new byte[10_000];
 
   private final UnpooledByteBufAllocator buffers = new UnpooledByteBufAllocator(false);
@@ -44,11 +44,11 @@ class BadClientsTest {
   void listen() throws IOException {
     address =
         server
-            .open(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), this::answer)
+            .open(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), this::response)
             .address();
   }
 
-  private CompletableFuture<HttpResponse> answer(HttpRequest request) {
+  private CompletableFuture<HttpResponse> response(HttpRequest request) {
     requests.incrementAndGet();
     return switch (request.path()) {
       case "/stream" ->
@@ -75,7 +75,7 @@ class BadClientsTest {
   }
 
   @Test
-  void followersThatVanishAreForgotten() throws IOException {
+  void disconnectedStreamReadersAreReleased() throws IOException {
     List<Socket> followers = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
       followers.add(send("GET /stream HTTP/1.1\r\nHost: x\r\n\r\n"));
@@ -94,7 +94,7 @@ class BadClientsTest {
   }
 
   @Test
-  void aFollowerThatDoesNotReadIsCutOff() throws IOException {
+  void streamReaderThatDoesNotReadIsDisconnected() throws IOException {
     try (Socket follower = send("GET /stream HTTP/1.1\r\nHost: x\r\n\r\n")) {
       eventually(() -> streams.size() == 1, "it follows");
       HttpResponse.BodyWriter stream = streams.getFirst();
@@ -110,19 +110,19 @@ class BadClientsTest {
   }
 
   @Test
-  void whoAsksAndAsksWithoutReadingIsNotServedOn() throws IOException {
+  void clientThatSendsWithoutReadingIsThrottled() throws IOException {
     try (Socket client = send("GET /large HTTP/1.1\r\nHost: x\r\n\r\n".repeat(500))) {
       eventually(() -> requests.get() > 0, "it is served");
-      int most = 50;
+      int max = 50;
 
       eventually(() -> isClosed(client), "it is cut off");
 
-      assertTrue(requests.get() < most, requests + " requests");
+      assertTrue(requests.get() < max, requests + " requests");
     }
   }
 
   @Test
-  void aClientThatGoesAwayBeforeItsAnswerIsNoticed() throws IOException {
+  void disconnectBeforeTheResponseIsNoticed() throws IOException {
     for (int i = 0; i < 300; i++) {
       send("GET /never HTTP/1.1\r\nHost: x\r\n\r\n").close();
     }
@@ -150,7 +150,7 @@ class BadClientsTest {
   }
 
   @Test
-  void aRequestBehindAStreamIsAnsweredAfterIt() throws IOException {
+  void requestBehindAStreamIsServedAfterIt() throws IOException {
     try (Socket client =
         send(
             """
@@ -179,7 +179,7 @@ class BadClientsTest {
   }
 
   @Test
-  void anOldClientGetsAStreamWithoutChunks() throws IOException {
+  void oldClientGetsAStreamWithoutChunks() throws IOException {
     try (Socket client = send("GET /stream HTTP/1.0\r\n\r\n")) {
       eventually(() -> streams.size() == 1, "it follows");
 
@@ -193,7 +193,7 @@ class BadClientsTest {
 
   private Socket send(String text) throws IOException {
     var socket = new Socket(address.getAddress(), address.getPort());
-    socket.setSoTimeout(PATIENCE_MILLIS);
+    socket.setSoTimeout(TIMEOUT_MILLIS);
     try {
       socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
     } catch (IOException reset) {
@@ -205,9 +205,9 @@ class BadClientsTest {
   private String say(String text) throws IOException {
     for (int tries = 0; tries < 100; tries++) {
       try (Socket socket = send(text)) {
-        String answer = rest(socket);
-        if (!answer.isEmpty()) {
-          return answer;
+        String response = rest(socket);
+        if (!response.isEmpty()) {
+          return response;
         }
       }
     }
@@ -239,7 +239,7 @@ class BadClientsTest {
   }
 
   private static void eventually(BooleanSupplier holds, String what) {
-    long deadline = System.nanoTime() + Duration.ofMillis(PATIENCE_MILLIS).toNanos();
+    long deadline = System.nanoTime() + Duration.ofMillis(TIMEOUT_MILLIS).toNanos();
     while (!holds.getAsBoolean()) {
       assertTrue(System.nanoTime() < deadline, "not in time: " + what);
       try {

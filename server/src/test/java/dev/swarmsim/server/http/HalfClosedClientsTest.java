@@ -25,17 +25,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that close their side of an upgraded connection, as {@code docker run -i} does. */
 class HalfClosedClientsTest {
-  private static final int PATIENCE_SECONDS = 20;
+  private static final int TIMEOUT_SECONDS = 20;
 
-  @TempDir private Path folder;
-  private final CompletableFuture<String> heard = new CompletableFuture<>();
+  @TempDir private Path directory;
+  private final CompletableFuture<String> received = new CompletableFuture<>();
 
   @Test
-  void aClientAtAnyPortIsAnsweredAfterItHasClosedItsSide() throws IOException {
+  void tcpClientGetsAResponseAfterClosingItsOutput() throws IOException {
     var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     for (ListeningSockets sockets : ListeningSockets.all()) {
       try (var server = new HttpServer(Limits.DEFAULT, Optional.empty(), sockets)) {
-        SocketAddress address = server.open(loopback, this::answerAtTheEnd).address();
+        SocketAddress address = server.open(loopback, this::respondAtEndOfInput).address();
 
         assertEquals("heard it all", asked(address));
       }
@@ -43,41 +43,41 @@ class HalfClosedClientsTest {
   }
 
   @Test
-  void aClientAtAUnixSocketIsAnsweredAfterItHasClosedItsSide() throws IOException {
+  void unixClientGetsAResponseAfterClosingItsOutput() throws IOException {
     assumeTrue(Epoll.isAvailable());
-    Path path = folder.resolve("m1.sock");
+    Path path = directory.resolve("m1.sock");
     try (var server = new HttpServer(Limits.DEFAULT)) {
-      server.open(path, this::answerAtTheEnd);
+      server.open(path, this::respondAtEndOfInput);
 
       assertEquals("heard it all", asked(UnixDomainSocketAddress.of(path)));
     }
   }
 
   @Test
-  void withoutEpollTheEndOfWhatIsSentToAUnixSocketIsHeardAllTheSame() throws Exception {
-    Path path = folder.resolve("m1.sock");
+  void endOfUnixInputIsDetectedWithoutEpoll() throws Exception {
+    Path path = directory.resolve("m1.sock");
     try (var server =
         new HttpServer(Limits.DEFAULT, Optional.empty(), ListeningSockets.all().getLast())) {
-      server.open(path, this::answerAtTheEnd);
+      server.open(path, this::respondAtEndOfInput);
 
       asked(UnixDomainSocketAddress.of(path));
 
-      assertEquals("it all", heard.get(PATIENCE_SECONDS, TimeUnit.SECONDS));
+      assertEquals("it all", received.get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
     }
   }
 
-  private CompletableFuture<HttpResponse> answerAtTheEnd(HttpRequest request) {
+  private CompletableFuture<HttpResponse> respondAtEndOfInput(HttpRequest request) {
     return CompletableFuture.completedFuture(
-        new HttpResponse.Streamed(101, "text/plain", this::answerAtTheEnd));
+        new HttpResponse.Streamed(101, "text/plain", this::respondAtEndOfInput));
   }
 
-  private void answerAtTheEnd(HttpResponse.BodyWriter outlet) {
+  private void respondAtEndOfInput(HttpResponse.BodyWriter outlet) {
     var all = new StringBuilder();
     outlet.onInput(
         sent -> {
           sent.ifPresent(all::append);
           if (sent.isEmpty()) {
-            heard.complete(all.toString());
+            received.complete(all.toString());
             outlet.write(("heard " + all).getBytes(StandardCharsets.UTF_8));
             outlet.end();
           }
@@ -89,18 +89,18 @@ class HalfClosedClientsTest {
     try (var client = SocketChannel.open(family(address))) {
       assertTrue(client.connect(address));
       client.write(ascii("POST / HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\n\r\n"));
-      InputStream answers = Channels.newInputStream(client);
-      readHead(answers);
+      InputStream responses = Channels.newInputStream(client);
+      readHead(responses);
       client.write(ascii("it all"));
       client.shutdownOutput();
-      return new String(answers.readAllBytes(), StandardCharsets.US_ASCII);
+      return new String(responses.readAllBytes(), StandardCharsets.US_ASCII);
     }
   }
 
-  private static void readHead(InputStream answers) throws IOException {
+  private static void readHead(InputStream responses) throws IOException {
     var head = new StringBuilder();
     while (head.indexOf("\r\n\r\n") < 0) {
-      int next = answers.read();
+      int next = responses.read();
       assertTrue(next >= 0, head::toString);
       head.append((char) next);
     }

@@ -25,7 +25,7 @@ class RawInputTest {
   }
 
   @Test
-  void noMoreIsReadWhileMuchWaitsToBeUsed() {
+  void readingPausesWhileTheBufferIsFull() {
     Queue<CompletableFuture<Void>> unused = new ArrayDeque<>();
     incoming.subscribe(
         text -> {
@@ -43,19 +43,19 @@ class RawInputTest {
   }
 
   @Test
-  void whatComesBeforeAnybodyWantsItIsKeptAndNoMoreIsRead() {
-    List<Integer> heard = new ArrayList<>();
+  void inputWithoutAConsumerIsBufferedAndReadingPauses() {
+    List<Integer> received = new ArrayList<>();
 
     sendPiece();
     sendPiece();
     assertFalse(channel.config().isAutoRead());
     incoming.subscribe(
         text -> {
-          heard.add(text.map(String::length).orElse(0));
+          received.add(text.map(String::length).orElse(0));
           return CompletableFuture.completedFuture(null);
         });
 
-    assertEquals(List.of(PIECE, PIECE), heard);
+    assertEquals(List.of(PIECE, PIECE), received);
     assertTrue(channel.config().isAutoRead());
   }
 

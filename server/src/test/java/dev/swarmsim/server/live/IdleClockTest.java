@@ -13,7 +13,7 @@ class IdleClockTest {
   private static final long HOUR = TimeUnit.HOURS.toNanos(1);
 
   @Test
-  void aWorldWithoutEventsKeepsTime() throws ScenarioException {
+  void worldWithoutEventsKeepsTime() throws ScenarioException {
     var scenario =
         ScenarioRunner.reader()
             .read("idle", "{scenario: 1, name: idle, cluster: {managers: 0, spare: 1}}");

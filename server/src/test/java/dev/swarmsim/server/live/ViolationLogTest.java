@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /** What is kept of the broken checks of a live world. */
 class ViolationLogTest {
   @Test
-  void aCheckThatBreaksAfterHundredsOfOthersIsNotForgotten() {
+  void violationAfterHundredsOfOthersIsKept() {
     var breaches = new ViolationLog();
     for (int i = 0; i < 300; i++) {
       breaches.add(new Violation("unique-ports", i, "again"));

@@ -39,7 +39,7 @@ class RegistryCredentialsTest {
   }
 
   @Test
-  void aTypedLoginKeepsItsPasswordOnlyForASimulatedRegistry() {
+  void typedLoginKeepsItsPasswordOnlyForASimulatedRegistry() {
     String local = "login -u a.example --password-stdin m1:5000 <<< hush";
 
     assertEquals(local, recorded(local));

@@ -120,33 +120,33 @@ public final class BrokenMembers {
   }
 
   /** As leaders they stay in office though they hear no quorum. */
-  public static MemberFactory keepingOffice() {
+  public static MemberFactory neverSteppingDown() {
     return with(
         new SafetyRules() {
           @Override
-          boolean keepsLeadership(VoteResult heard) {
+          boolean keepsLeadership(VoteResult contact) {
             return true;
           }
         });
   }
 
   /** As leaders they commit what a single member has. */
-  public static MemberFactory committingAlone() {
+  public static MemberFactory committingWithoutQuorum() {
     return with(
         new SafetyRules() {
           @Override
           long committed(QuorumRule rule, long[] incoming, long[] outgoing) {
-            long most = 0;
+            long max = 0;
             for (long match : incoming) {
-              most = Math.max(most, match);
+              max = Math.max(max, match);
             }
-            return most;
+            return max;
           }
         });
   }
 
   private static MemberFactory with(SafetyRules rules) {
-    return (id, config, durable, dice, nowNanos) ->
-        new RaftNode(id, config, durable, dice, nowNanos, rules);
+    return (id, config, durable, random, nowNanos) ->
+        new RaftNode(id, config, durable, random, nowNanos, rules);
   }
 }

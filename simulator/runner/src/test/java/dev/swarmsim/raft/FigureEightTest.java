@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
  */
 class FigureEightTest {
   @Test
-  void anOldTermsEntryCommittedByCountingBreaksLeaderCompleteness() {
+  void oldTermsEntryCommittedByCountingBreaksLeaderCompleteness() {
     ScriptedGroup group = figure8(BrokenMembers.countingOldTerms());
     assertEquals(2, group.node(1).commitIndex(), "the entry of term 2 is counted");
     assertEquals(List.of("raft-steps"), group.broken(), "nothing is lost yet");
@@ -28,7 +28,7 @@ class FigureEightTest {
   }
 
   @Test
-  void theSameCourseIsHarmlessWhenOnlyTheOwnTermCounts() {
+  void sameSequenceIsSafeWhenOnlyTheCurrentTermCounts() {
     ScriptedGroup group = figure8(RaftNode::new);
     assertEquals(1, group.node(1).commitIndex(), "the entry of term 2 is not counted");
 

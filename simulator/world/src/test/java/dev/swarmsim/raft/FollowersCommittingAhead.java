@@ -15,7 +15,7 @@ public final class FollowersCommittingAhead {
             return leaderCommit;
           }
         };
-    return (id, config, durable, dice, nowNanos) ->
-        new RaftNode(id, config, durable, dice, nowNanos, rules);
+    return (id, config, durable, random, nowNanos) ->
+        new RaftNode(id, config, durable, random, nowNanos, rules);
   }
 }

@@ -30,14 +30,14 @@ class TarTest {
 
   /** Image ids and so trace hashes depend on these bytes. */
   @Test
-  void anArchiveHasTheSameDigestEverywhere() {
+  void archiveHasTheSameDigestEverywhere() {
     assertEquals(
         "sha256:8a249980ae2eb17452ad902e08a1c355ca3256a048ad471cb9e9c9ebdedb6a39",
         FileContent.digest(Tar.write(tree("/" + "a".repeat(120), "b"))));
   }
 
   @Test
-  void theLargestFilesLoseTheirContentFirst() {
+  void largestFilesLoseTheirContentFirst() {
     SortedMap<String, String> files = tree("/a", "a".repeat(900));
     files.put("/b", "b".repeat(200));
     files.put("/c", "c".repeat(5000));
@@ -55,7 +55,7 @@ class TarTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 511, 600, 1600})
-  void aTruncatedArchiveIsRejected(int length) {
+  void truncatedArchiveIsRejected(int length) {
     SortedMap<String, String> files = tree("/a", "a".repeat(1000));
     files.put("/b", "b");
     String cut = FileContent.of(Arrays.copyOf(FileContent.bytes(Tar.write(files)), length));

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class GoRegexpTest {
   @Test
-  void aPatternThatWouldBacktrackEnds() {
+  void patternThatWouldBacktrackEnds() {
     assertFalse(GoRegexp.compile("(.*a){25}b").orElseThrow().occursIn("a".repeat(60)));
   }
 

@@ -23,11 +23,11 @@ class StoredLinesTest {
   private static final List<String> OBJECTS =
       List.of("{\"run\":1,\"text\":\"größer\"}", "{\"run\":2}", "{\"run\":3,\"of\":{\"a\":[]}}");
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void noChangedByteLeavesAnotherTextThatSeemsWhole(long seed) throws IOException {
+  void noChangedByteGivesOtherValidText(long seed) throws IOException {
     List<String> sealed = OBJECTS.stream().map(Checksum::seal).toList();
     byte[] original = bytes(String.join("\n", sealed) + "\n");
     var random = new Random(seed);
@@ -43,16 +43,16 @@ class StoredLinesTest {
               .filter(line -> line.state() == StoredLines.State.WHOLE)
               .map(StoredLines.Line::text)
               .toList();
-      boolean told = lines.stream().anyMatch(line -> line.state() == StoredLines.State.DAMAGED);
+      boolean reported = lines.stream().anyMatch(line -> line.state() == StoredLines.State.DAMAGED);
       assertTrue(
-          whole.stream().allMatch(StoredLinesTest::saysWhatWasWritten)
-              && (told || whole.size() == sealed.size()),
+          whole.stream().allMatch(StoredLinesTest::equalsWrittenText)
+              && (reported || whole.size() == sealed.size()),
           "byte " + at + " to " + changed[at]);
     }
   }
 
   @Test
-  void aFileCutAnywhereHasOnlyItsLastLineCutOff() throws IOException {
+  void fileCutAnywhereHasOnlyItsLastLineCutOff() throws IOException {
     for (boolean sealed : List.of(true, false)) {
       List<String> lines = sealed ? OBJECTS.stream().map(Checksum::seal).toList() : OBJECTS;
       byte[] original = bytes(String.join("\n", lines) + "\n");
@@ -69,7 +69,7 @@ class StoredLinesTest {
   }
 
   @Test
-  void linesWithoutChecksumsAreWholeIfTheyAreJson() throws IOException {
+  void linesWithoutChecksumsAreValidIfTheyAreJson() throws IOException {
     String text = OBJECTS.get(0) + "\n{\"run\":2,\"te\n" + OBJECTS.get(1) + " " + OBJECTS.get(2);
 
     assertEquals(
@@ -78,7 +78,7 @@ class StoredLinesTest {
   }
 
   @Test
-  void afterALineWithAChecksumNoneMayLackIt() throws IOException {
+  void checksumsAreRequiredAfterTheFirstOne() throws IOException {
     String text = OBJECTS.get(0) + "\n" + Checksum.seal(OBJECTS.get(1)) + "\n" + OBJECTS.get(2);
 
     assertEquals(
@@ -99,13 +99,13 @@ class StoredLinesTest {
   }
 
   /** In the first line the name of the checksum's field may have changed: nothing rests on it. */
-  private static boolean saysWhatWasWritten(String line) {
+  private static boolean equalsWrittenText(String line) {
     return OBJECTS.stream()
         .anyMatch(object -> line.startsWith(object.substring(0, object.length() - 1) + ","));
   }
 
   private List<StoredLines.Line> read(byte[] content) throws IOException {
-    Path file = Files.write(folder.resolve("lines.jsonl"), content);
+    Path file = Files.write(directory.resolve("lines.jsonl"), content);
     var found = new ArrayList<StoredLines.Line>();
     try (StoredLines lines = StoredLines.open(file)) {
       Stream.iterate(lines.next(), Optional::isPresent, line -> next(lines))

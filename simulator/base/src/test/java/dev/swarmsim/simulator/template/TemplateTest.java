@@ -24,7 +24,7 @@ class TemplateTest {
     return GoTemplate.parse(template).fill(SERVICE);
   }
 
-  private static String refused(String template) {
+  private static String rejected(String template) {
     return assertThrows(TemplateException.class, () -> filled(template)).getMessage();
   }
 
@@ -62,7 +62,7 @@ class TemplateTest {
         "a {{- \" b \" -}} c # a b c",
         "{{\"}}\"}}{{`\\n`}} # }}\\n",
       })
-  void templatesSayWhatGoMakesOfThem(String template, String text) {
+  void templatesRenderAsInGo(String template, String text) {
     assertEquals(text.strip(), filled(template).strip());
   }
 
@@ -84,12 +84,12 @@ class TemplateTest {
         "{{lt .Name 3}} # template: :1:2: executing \"\" at <lt>: error calling lt: incompatible"
             + " types for comparison",
       })
-  void whatCannotBeReadOrFilledInIsRefusedInGosWords(String template, String text) {
-    assertEquals(text, refused(template));
+  void invalidTemplateGetsGosError(String template, String text) {
+    assertEquals(text, rejected(template));
   }
 
   @Test
-  void aStructRefusesFieldsThatItNeverHas() {
+  void structRejectsFieldsThatItNeverHas() {
     var row = new Struct("service.serviceContext", Map.of("Name", "web"));
 
     var failure =
@@ -103,7 +103,7 @@ class TemplateTest {
   }
 
   @Test
-  void aMethodTakesItsArgumentsAndIsNotWrittenAsJson() {
+  void methodTakesItsArgumentsAndIsNotWrittenAsJson() {
     Struct.Method label = arguments -> "label " + arguments.getFirst();
     var row = new Struct("row", Map.of("Name", "web", "Label", label));
 
@@ -112,7 +112,7 @@ class TemplateTest {
   }
 
   @Test
-  void aHeadingIsLeftAsItIsByWhatChangesLooks() {
+  void formattingFunctionsLeaveHeadingsUnchanged() {
     var headings = new Struct("row", Map.of("ID", "ID", "Name", "NAME"));
 
     String text = GoTemplate.parse("{{slice .ID 0 5}}\t{{lower .Name}}").headings(headings);
@@ -130,13 +130,13 @@ class TemplateTest {
         "{{range 99}}{{printf \"%999999s\" $.Name}}{{end}}"
       })
   void workAndOutputAreBounded(String template) {
-    assertTrue(refused(template).contains("swarmsim's limit"));
+    assertTrue(rejected(template).contains("swarmsim's limit"));
   }
 
   @Test
   void nestingIsBounded() {
-    assertTrue(refused("{{if 1}}".repeat(9_999)).contains("100 nested levels"));
-    assertTrue(refused("{{" + "(".repeat(9_999) + "}}").contains("100 nested levels"));
+    assertTrue(rejected("{{if 1}}".repeat(9_999)).contains("100 nested levels"));
+    assertTrue(rejected("{{" + "(".repeat(9_999) + "}}").contains("100 nested levels"));
   }
 
   @Test
@@ -152,7 +152,7 @@ class TemplateTest {
   }
 
   @Test
-  void aTemplateStopsWhenItsWorldIsClosed() {
+  void templateStopsWhenItsWorldIsClosed() {
     Thread.currentThread().interrupt();
     try {
       assertThrows(CancellationException.class, () -> filled("x"));

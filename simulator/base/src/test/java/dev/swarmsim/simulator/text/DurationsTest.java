@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class DurationsTest {
   @Test
-  void aDurationIsNumbersWithUnits() throws TextException {
+  void durationIsNumbersWithUnits() throws TextException {
     assertEquals(30_000_000_000L, Durations.parse("30s"));
     assertEquals(90_000_000_000L, Durations.parse("1m30s"));
     assertEquals(200_000L, Durations.parse("0.2ms"));
@@ -27,12 +27,12 @@ final class DurationsTest {
 
   @Test
   void durationPastTheLimitIsRejectedWithoutOverflow() {
-    assertMistake("400d0.1ns", Optional.empty());
-    assertMistake("999999999999999999d999999999999999999h", Optional.empty());
+    assertError("400d0.1ns", Optional.empty());
+    assertError("999999999999999999d999999999999999999h", Optional.empty());
   }
 
   @Test
-  void aDurationIsShownAsItIsRead() {
+  void durationRoundTrips() {
     assertEquals("0s", Durations.format(0));
     assertEquals("1m30s", Durations.format(90_000_000_000L));
     assertEquals("2m", Durations.format(120_000_000_000L));
@@ -44,24 +44,24 @@ final class DurationsTest {
   }
 
   @Test
-  void aMissingOrUnknownUnitIsNamedAndMended() {
-    assertMistake("30", Optional.of("30s"));
-    assertMistake("5 sek", Optional.of("5s"));
-    assertMistake("5minutes", Optional.of("5m"));
-    assertMistake("5µs", Optional.of("5us"));
-    assertMistake("5 parsecs", Optional.empty());
+  void missingOrUnknownUnitGetsASuggestion() {
+    assertError("30", Optional.of("30s"));
+    assertError("5 sek", Optional.of("5s"));
+    assertError("5minutes", Optional.of("5m"));
+    assertError("5µs", Optional.of("5us"));
+    assertError("5 parsecs", Optional.empty());
   }
 
   @Test
-  void unitsStandFromLargeToSmallEachOnce() {
-    assertMistake("30s1m", Optional.empty());
-    assertMistake("1s1s", Optional.empty());
-    assertMistake("-5s", Optional.empty());
-    assertMistake("", Optional.empty());
+  void unitsAreInDescendingOrderAndUnique() {
+    assertError("30s1m", Optional.empty());
+    assertError("1s1s", Optional.empty());
+    assertError("-5s", Optional.empty());
+    assertError("", Optional.empty());
   }
 
-  private static void assertMistake(String text, Optional<String> suggestion) {
-    var mistake = assertThrows(TextException.class, () -> Durations.parse(text));
-    assertEquals(suggestion, mistake.suggestion(), mistake.getMessage());
+  private static void assertError(String text, Optional<String> suggestion) {
+    var error = assertThrows(TextException.class, () -> Durations.parse(text));
+    assertEquals(suggestion, error.suggestion(), error.getMessage());
   }
 }

@@ -15,15 +15,15 @@ final class SizesTest {
   }
 
   @Test
-  void aMissingOrUnknownUnitIsNamedAndMended() {
-    assertEquals(Optional.of("8g"), mistake("8").suggestion());
-    assertEquals(Optional.of("8g"), mistake("8GB").suggestion());
-    assertEquals(Optional.empty(), mistake("8 apples").suggestion());
-    assertEquals("\"9999t\" is more than 1024t", mistake("9999t").getMessage());
-    assertEquals(Optional.empty(), mistake("much").suggestion());
+  void missingOrUnknownUnitGetsASuggestion() {
+    assertEquals(Optional.of("8g"), error("8").suggestion());
+    assertEquals(Optional.of("8g"), error("8GB").suggestion());
+    assertEquals(Optional.empty(), error("8 apples").suggestion());
+    assertEquals("\"9999t\" is more than 1024t", error("9999t").getMessage());
+    assertEquals(Optional.empty(), error("much").suggestion());
   }
 
-  private static TextException mistake(String text) {
+  private static TextException error(String text) {
     return assertThrows(TextException.class, () -> ByteSizes.parse(text));
   }
 }

@@ -8,13 +8,13 @@ import org.junit.jupiter.api.Test;
 
 final class SuggestionsTest {
   @Test
-  void aSlipOfTheFingerFindsItsWord() {
+  void typoGetsASuggestion() {
     assertEquals(Optional.of("partition"), nearest("partion", "pause", "partition"));
     assertEquals(Optional.of("restart"), nearest("retsart", "reset", "restart"));
   }
 
   @Test
-  void anotherWordFindsNothing() {
+  void unrelatedWordGetsNoSuggestion() {
     assertEquals(Optional.empty(), nearest("explode", "pause", "partition"));
   }
 
@@ -24,13 +24,13 @@ final class SuggestionsTest {
   }
 
   @Test
-  void aMissingNumberedNodeIsNotTakenForAnotherOne() {
+  void missingNumberedNodeIsNotTakenForAnotherOne() {
     assertEquals(Optional.empty(), nearest("m4", "m1", "m2", "m3"));
     assertEquals(Optional.empty(), nearest("w12", "w1", "w2"));
   }
 
   @Test
-  void aSwapOfNeighboursIsOneChange() {
+  void swapOfNeighboursIsOneChange() {
     assertEquals(1, Suggestions.distance("term", "trem"));
     assertEquals(2, Suggestions.distance("partion", "partition"));
     assertEquals(0, Suggestions.distance("", ""));

@@ -13,7 +13,7 @@ final class LocalClockTest {
   private final LocalClock clock = new LocalClock(queue);
 
   @Test
-  void anUntouchedClockIsRight() {
+  void defaultClockHasNoError() {
     queue.advanceTo(7 * SECOND + 3);
 
     assertEquals(7 * SECOND + 3, clock.nowNanos());
@@ -21,7 +21,7 @@ final class LocalClockTest {
   }
 
   @Test
-  void aFastClockIsAheadByItsDrift() {
+  void fastClockIsAheadByItsDrift() {
     queue.advanceTo(SECOND);
     clock.drift(200);
     queue.advanceTo(1001 * SECOND);
@@ -30,7 +30,7 @@ final class LocalClockTest {
   }
 
   @Test
-  void aJumpMovesDatesButNoTimer() {
+  void jumpMovesDatesButNoTimer() {
     queue.advanceTo(10 * SECOND);
     clock.jump(-30 * SECOND);
     queue.advanceTo(12 * SECOND);
@@ -52,7 +52,7 @@ final class LocalClockTest {
   }
 
   @Test
-  void whatIsDueAtALocalTimeIsDueThenAndNotBefore() {
+  void localDeadlineIsNotDueEarly() {
     for (long ppm : new long[] {-100_000, -37, 1, 200, 100_000}) {
       clock.drift(ppm);
       for (long ahead : new long[] {1, 999, SECOND + 1, 3600 * SECOND + 7}) {

@@ -18,7 +18,7 @@ final class CommandModelTest {
   private static final ProcessContext ALONE = new ProcessContext("", Map.of(), Map.of(), 0);
 
   @Test
-  void sleepEndsWithZeroAfterItsTime() {
+  void sleepExitsWithZeroAfterItsDuration() {
     assertEquals(end(5 * SECOND, 0), CommandModel.of(List.of("sleep", "5")).end());
     assertEquals(end(300 * SECOND, 0), CommandModel.of(List.of("sleep", "5m")).end());
     assertEquals(end(SECOND / 2, 0), CommandModel.of(List.of("sleep", "0.5")).end());
@@ -27,14 +27,14 @@ final class CommandModelTest {
   }
 
   @Test
-  void trueFalseAndExitEndAtOnce() {
+  void trueFalseAndExitEndImmediately() {
     assertEquals(end(0, 0), CommandModel.of(List.of("true")).end());
     assertEquals(end(0, 1), CommandModel.of(List.of("false")).end());
     assertEquals(end(0, 3), CommandModel.of(List.of("exit", "3")).end());
   }
 
   @Test
-  void aScriptRunsItsCommandsInTurn() {
+  void scriptRunsItsCommandsInTurn() {
     assertEquals(end(3 * SECOND, 2), CommandModel.of(List.of("sh", "-c", "sleep 3; exit 2")).end());
     assertEquals(end(0, 1), CommandModel.of(List.of("/bin/sh", "-c", "exit 1")).end());
     assertEquals(end(0, 1), CommandModel.of(List.of("sh", "-c", "false && sleep 9")).end());
@@ -54,21 +54,21 @@ final class CommandModelTest {
   }
 
   @Test
-  void whatReadsWhereNobodySendsAnythingIsAtTheEndAtOnce() {
+  void readWithoutInputGetsEndOfFileImmediately() {
     assertEquals(end(0, 0), CommandModel.of(List.of("cat")).end());
     assertEquals(end(0, 0), CommandModel.of(List.of("sh")).end());
     assertEquals(end(0, 1), CommandModel.of(List.of("sh", "-c", "read line")).end());
   }
 
   @Test
-  void whatIsNotKnownRunsOn() {
+  void unknownCommandKeepsRunning() {
     assertEquals(Optional.empty(), CommandModel.of(List.of("nginx", "-g", "daemon off;")).end());
     assertEquals(Optional.empty(), CommandModel.of(List.of("sh", "-c", "sleep 1; ./server")).end());
     assertEquals(Optional.empty(), CommandModel.of(List.of("sh", "-c", "echo 'open")).end());
   }
 
   @Test
-  void aProcessWithoutHandlersDoesNotHearSigtermUnlessThereIsAnInit() {
+  void processWithoutHandlersIgnoresSigtermUnlessThereIsAnInit() {
     var sleep = ContainerSpec.newBuilder().addArgs("sleep").addArgs("1000");
 
     assertTrue(CommandModel.of(sleep.build(), ALONE).ignoresSigterm());

@@ -24,49 +24,49 @@ final class ContainerLifecycleTest {
   private static final long SECOND = 1_000_000_000L;
   private static final long MEBI = 1L << 20;
 
-  private final TestContainerHost ground = new TestContainerHost();
+  private final TestContainerHost host = new TestContainerHost();
 
   @Test
-  void theFirstUseOfAnImagePullsItAndLaterOnesFindItThere() {
-    life("a", spec("nginx"), Behaviours.plain()).prepare("");
-    ground.runFor(10 * SECOND);
-    long secondAsks = ground.nowNanos();
-    life("b", spec("nginx"), Behaviours.plain()).prepare("");
-    ground.runFor(10 * SECOND);
+  void imageIsPulledOnlyOnFirstUse() {
+    lifecycle("a", spec("nginx"), Behaviours.plain()).prepare("");
+    host.runFor(10 * SECOND);
+    long secondAsks = host.nowNanos();
+    lifecycle("b", spec("nginx"), Behaviours.plain()).prepare("");
+    host.runFor(10 * SECOND);
 
     assertEquals(
-        List.of(new ContainerEvent.Prepared("a"), new ContainerEvent.Prepared("b")), ground.told());
-    assertEquals(5_100_000_000L, ground.toldAt(0));
-    assertEquals(secondAsks + 100_000_000L, ground.toldAt(1));
+        List.of(new ContainerEvent.Prepared("a"), new ContainerEvent.Prepared("b")), host.events());
+    assertEquals(5_100_000_000L, host.eventNanos(0));
+    assertEquals(secondAsks + 100_000_000L, host.eventNanos(1));
   }
 
   @Test
-  void whoAsksWhileAnImageIsPulledWaitsForTheSamePull() {
-    life("a", spec("nginx"), Behaviours.plain()).prepare("");
-    ground.runFor(4 * SECOND);
-    life("b", spec("nginx"), Behaviours.plain()).prepare("");
-    ground.runFor(2 * SECOND);
+  void concurrentRequestsShareOnePull() {
+    lifecycle("a", spec("nginx"), Behaviours.plain()).prepare("");
+    host.runFor(4 * SECOND);
+    lifecycle("b", spec("nginx"), Behaviours.plain()).prepare("");
+    host.runFor(2 * SECOND);
 
-    assertEquals(ground.toldAt(0), ground.toldAt(1));
+    assertEquals(host.eventNanos(0), host.eventNanos(1));
   }
 
   @Test
-  void aPullFailsUntilTheRegistryIsBack() {
+  void pullFailsUntilTheRegistryIsBack() {
     Behaviour behaviour = Behaviours.pullFailsUntil(30 * SECOND);
-    life("a", spec("nginx"), behaviour).prepare("");
-    ground.runFor(40 * SECOND);
-    life("b", spec("nginx"), behaviour).prepare("");
-    ground.runFor(10 * SECOND);
+    lifecycle("a", spec("nginx"), behaviour).prepare("");
+    host.runFor(40 * SECOND);
+    lifecycle("b", spec("nginx"), behaviour).prepare("");
+    host.runFor(10 * SECOND);
 
     assertEquals(
         List.of(
             new ContainerEvent.PrepareFailed("a", "No such image: nginx"),
             new ContainerEvent.Prepared("b")),
-        ground.told());
+        host.events());
   }
 
   @Test
-  void aMissingBindSourceIsRejectedInDockersWords() {
+  void missingBindSourceIsRejectedWithDockersMessage() {
     var spec =
         TaskSpec.newBuilder()
             .setContainer(
@@ -78,8 +78,8 @@ final class ContainerLifecycleTest {
                             .setSource("/no/such/dir")
                             .setTarget("/data")));
 
-    life("a", spec, Behaviours.plain()).prepare("");
-    ground.runFor(SECOND);
+    lifecycle("a", spec, Behaviours.plain()).prepare("");
+    host.runFor(SECOND);
 
     assertEquals(
         List.of(
@@ -87,11 +87,11 @@ final class ContainerLifecycleTest {
                 "a",
                 "invalid mount config for type \"bind\": bind source path does not exist:"
                     + " /no/such/dir")),
-        ground.told());
+        host.events());
   }
 
   @Test
-  void aPortOfTheHostBeyondTheLastIsRefusedWhenTheContainerIsMade() {
+  void hostPortAboveTheMaximumIsRejectedAtCreate() {
     var task = Task.newBuilder().setId("a").setSpec(spec("nginx"));
     task.getEndpointBuilder()
         .getSpecBuilder()
@@ -101,12 +101,12 @@ final class ContainerLifecycleTest {
                 .setPublishedPort(70_000)
                 .setPublishMode(PortConfig.PublishMode.HOST));
 
-    new ContainerLifecycle(ground, task.build(), Behaviours.plain(), "a").prepare("");
-    ground.runFor(SECOND);
+    new ContainerLifecycle(host, task.build(), Behaviours.plain(), "a").prepare("");
+    host.runFor(SECOND);
 
     assertEquals(
         List.of(new ContainerEvent.PrepareFailed("a", "invalid port specification: \"70000\"")),
-        ground.told());
+        host.events());
   }
 
   @Test
@@ -116,70 +116,71 @@ final class ContainerLifecycleTest {
         Behaviours.memory(
             new Behaviour.Memory(24 * MEBI, 10 * MEBI, new Distribution.Fixed(SECOND)));
 
-    ContainerLifecycle life = started("a", spec, leak);
-    ground.runFor(4 * SECOND + SECOND / 2);
-    assertTrue(life.runs());
-    ground.runFor(SECOND);
+    ContainerLifecycle lifecycle = started("a", spec, leak);
+    host.runFor(4 * SECOND + SECOND / 2);
+    assertTrue(lifecycle.runs());
+    host.runFor(SECOND);
 
-    assertEquals(new ContainerEvent.Exited("a", 137, ""), ground.told().getLast());
-    assertTrue(life.container().orElseThrow().oomKilled());
+    assertEquals(new ContainerEvent.Exited("a", 137, ""), host.events().getLast());
+    assertTrue(lifecycle.container().orElseThrow().oomKilled());
   }
 
   @Test
-  void aTaskStartsOnlyWhenItsHealthCheckSucceeds() {
+  void taskStartsOnlyWhenItsHealthCheckSucceeds() {
     var spec = healthy(spec("nginx"), "true");
     var slow = Behaviours.health(12 * SECOND, Optional.empty());
 
-    ContainerLifecycle life = started("a", spec, slow);
+    ContainerLifecycle lifecycle = started("a", spec, slow);
 
-    assertEquals(Container.Health.STARTING, life.container().orElseThrow().health());
-    ground.runFor(16 * SECOND);
-    assertEquals(Container.Health.HEALTHY, life.container().orElseThrow().health());
+    assertEquals(Container.Health.STARTING, lifecycle.container().orElseThrow().health());
+    host.runFor(16 * SECOND);
+    assertEquals(Container.Health.HEALTHY, lifecycle.container().orElseThrow().health());
     assertEquals(
-        new ContainerEvent.Started("a", life.container().orElseThrow().id(), List.of()),
-        ground.told().getLast());
+        new ContainerEvent.Started("a", lifecycle.container().orElseThrow().id(), List.of()),
+        host.events().getLast());
     assertEquals(
-        15 * SECOND, ground.lastToldAt() - life.container().orElseThrow().startedAtNanos());
+        15 * SECOND, host.lastEventNanos() - lifecycle.container().orElseThrow().startedAtNanos());
   }
 
   @Test
-  void anUnhealthyContainerIsKilledAfterItsGracePeriod() {
+  void unhealthyContainerIsKilledAfterItsGracePeriod() {
     var spec = healthy(spec("nginx"), "exit 1");
     spec.getContainerBuilder().setStopGracePeriod(2 * SECOND);
 
-    ContainerLifecycle life = started("a", spec, Behaviours.plain());
-    ground.runFor(20 * SECOND);
+    ContainerLifecycle lifecycle = started("a", spec, Behaviours.plain());
+    host.runFor(20 * SECOND);
 
     assertEquals(
         new ContainerEvent.Exited("a", 137, "dockerexec: unhealthy container"),
-        ground.told().getLast());
+        host.events().getLast());
     // Three probes, 5 s apart, then the grace period.
     assertEquals(
-        17 * SECOND, ground.lastToldAt() - life.container().orElseThrow().startedAtNanos());
+        17 * SECOND, host.lastEventNanos() - lifecycle.container().orElseThrow().startedAtNanos());
   }
 
   @Test
-  void aNewAgentDoesNotSaveAContainerThatIsAboutToBeKilled() {
-    ContainerLifecycle life = started("a", healthy(spec("nginx"), "exit 1"), Behaviours.plain());
-    ground.runFor(16 * SECOND);
+  void newAgentDoesNotSaveAContainerThatIsAboutToBeKilled() {
+    ContainerLifecycle lifecycle =
+        started("a", healthy(spec("nginx"), "exit 1"), Behaviours.plain());
+    host.runFor(16 * SECOND);
 
-    life.start();
-    ground.runFor(10 * SECOND);
+    lifecycle.start();
+    host.runFor(10 * SECOND);
 
     assertEquals(
         new ContainerEvent.Exited("a", 137, "dockerexec: unhealthy container"),
-        ground.told().getLast());
+        host.events().getLast());
   }
 
   @Test
-  void theHealthLogTellsWhatTheLastChecksSaid() {
+  void healthLogHasTheLatestResults() {
     var spec = healthy(spec("nginx"), "echo ill >&2; exit 3");
     spec.getContainerBuilder().getHealthCheckBuilder().setRetries(100);
 
-    ContainerLifecycle life = started("a", spec, Behaviours.plain());
-    ground.runFor(41 * SECOND);
+    ContainerLifecycle lifecycle = started("a", spec, Behaviours.plain());
+    host.runFor(41 * SECOND);
 
-    HealthLog log = life.container().orElseThrow().healthLog();
+    HealthLog log = lifecycle.container().orElseThrow().healthLog();
     assertEquals(8, log.failingStreak());
     assertEquals(5, log.entries().size());
     assertEquals(new HealthLog.Result(3, "ill\n"), log.entries().getLast().result());
@@ -190,10 +191,11 @@ final class ContainerLifecycleTest {
     var spec = healthy(spec("nginx"), "true");
     spec.getContainerBuilder().getHealthCheckBuilder().setStartPeriod(60 * SECOND);
 
-    ContainerLifecycle life = started("a", spec, Behaviours.health(50 * SECOND, Optional.empty()));
-    ground.runFor(51 * SECOND);
+    ContainerLifecycle lifecycle =
+        started("a", spec, Behaviours.health(50 * SECOND, Optional.empty()));
+    host.runFor(51 * SECOND);
 
-    assertEquals(Container.Health.HEALTHY, life.container().orElseThrow().health());
+    assertEquals(Container.Health.HEALTHY, lifecycle.container().orElseThrow().health());
   }
 
   @Test
@@ -203,53 +205,54 @@ final class ContainerLifecycleTest {
 
     ContainerLifecycle deaf = started("a", sleep, Behaviours.plain());
     deaf.stop(10 * SECOND);
-    ground.runFor(9 * SECOND);
+    host.runFor(9 * SECOND);
     assertTrue(deaf.runs());
-    ground.runFor(2 * SECOND);
-    assertEquals(new ContainerEvent.Stopped("a", 137), ground.told().getLast());
+    host.runFor(2 * SECOND);
+    assertEquals(new ContainerEvent.Stopped("a", 137), host.events().getLast());
 
     ContainerLifecycle server = started("b", spec("nginx"), Behaviours.plain());
     server.stop(10 * SECOND);
-    ground.runFor(SECOND);
-    assertEquals(new ContainerEvent.Stopped("b", 0), ground.told().getLast());
+    host.runFor(SECOND);
+    assertEquals(new ContainerEvent.Stopped("b", 0), host.events().getLast());
   }
 
   @Test
-  void aHungContainerDoesNotHearTheSignal() {
-    ContainerLifecycle life = started("a", spec("nginx"), Behaviours.plain());
+  void hungContainerIgnoresTheSignal() {
+    ContainerLifecycle lifecycle = started("a", spec("nginx"), Behaviours.plain());
 
-    life.hang(true);
-    life.stop(3 * SECOND);
-    ground.runFor(4 * SECOND);
+    lifecycle.hang(true);
+    lifecycle.stop(3 * SECOND);
+    host.runFor(4 * SECOND);
 
-    assertEquals(new ContainerEvent.Stopped("a", 137), ground.told().getLast());
-    assertFalse(life.runs());
+    assertEquals(new ContainerEvent.Stopped("a", 137), host.events().getLast());
+    assertFalse(lifecycle.runs());
   }
 
   @Test
   void linesArePrintedAtTheirTimesAndStayTheSame() {
-    ContainerLifecycle life = started("a", spec("nginx"), Behaviours.log("line {n}", 2 * SECOND));
-    ground.runFor(5 * SECOND);
-    var early = life.logs();
-    ground.runFor(5 * SECOND);
+    ContainerLifecycle lifecycle =
+        started("a", spec("nginx"), Behaviours.log("line {n}", 2 * SECOND));
+    host.runFor(5 * SECOND);
+    var early = lifecycle.logs();
+    host.runFor(5 * SECOND);
 
     assertEquals(List.of("line 1", "line 2"), early.stream().map(line -> line.text()).toList());
-    assertEquals(early, life.logs().subList(0, 2));
-    assertEquals(5, life.logs().size());
+    assertEquals(early, lifecycle.logs().subList(0, 2));
+    assertEquals(5, lifecycle.logs().size());
   }
 
   private ContainerLifecycle started(String id, TaskSpec.Builder spec, Behaviour behaviour) {
-    ContainerLifecycle life = life(id, spec, behaviour);
-    life.prepare("");
-    ground.runUntilTold(new ContainerEvent.Prepared(id));
-    life.start();
-    ground.runUntil(life::runs);
-    return life;
+    ContainerLifecycle lifecycle = lifecycle(id, spec, behaviour);
+    lifecycle.prepare("");
+    host.runUntilEvent(new ContainerEvent.Prepared(id));
+    lifecycle.start();
+    host.runUntil(lifecycle::runs);
+    return lifecycle;
   }
 
-  private ContainerLifecycle life(String id, TaskSpec.Builder spec, Behaviour behaviour) {
+  private ContainerLifecycle lifecycle(String id, TaskSpec.Builder spec, Behaviour behaviour) {
     return new ContainerLifecycle(
-        ground, Task.newBuilder().setId(id).setSpec(spec).build(), behaviour, id);
+        host, Task.newBuilder().setId(id).setSpec(spec).build(), behaviour, id);
   }
 
   private static TaskSpec.Builder spec(String image) {

@@ -17,8 +17,8 @@ final class TestContainerHost implements ContainerHost {
   private final RandomStreams streams = new RandomStreams(7);
   private final ImageStore images = new ImageStore();
   private final HostFiles files = new HostFiles();
-  private final List<ContainerEvent> told = new ArrayList<>();
-  private final List<Long> toldAt = new ArrayList<>();
+  private final List<ContainerEvent> events = new ArrayList<>();
+  private final List<Long> eventNanos = new ArrayList<>();
 
   void runFor(long nanos) {
     long end = queue.nowNanos() + nanos;
@@ -34,20 +34,20 @@ final class TestContainerHost implements ContainerHost {
     }
   }
 
-  void runUntilTold(ContainerEvent event) {
-    runUntil(() -> told.contains(event));
+  void runUntilEvent(ContainerEvent event) {
+    runUntil(() -> events.contains(event));
   }
 
-  List<ContainerEvent> told() {
-    return told;
+  List<ContainerEvent> events() {
+    return events;
   }
 
-  long toldAt(int number) {
-    return toldAt.get(number);
+  long eventNanos(int number) {
+    return eventNanos.get(number);
   }
 
-  long lastToldAt() {
-    return toldAt.getLast();
+  long lastEventNanos() {
+    return eventNanos.getLast();
   }
 
   @Override
@@ -67,8 +67,8 @@ final class TestContainerHost implements ContainerHost {
 
   @Override
   public void notifyAgent(ContainerEvent event) {
-    told.add(event);
-    toldAt.add(queue.nowNanos());
+    events.add(event);
+    eventNanos.add(queue.nowNanos());
   }
 
   @Override

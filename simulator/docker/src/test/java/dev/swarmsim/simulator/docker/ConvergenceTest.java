@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.docker;
 
-import static dev.swarmsim.simulator.docker.Desk.SECOND;
+import static dev.swarmsim.simulator.docker.CliFixture.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,21 +16,21 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ConvergenceTest {
-  private final Desk desk = new Desk();
+  private final CliFixture cli = new CliFixture();
 
   @BeforeEach
   void twoNodes() {
-    desk.engine.nodes.add(Sample.node(Sample.NODE1, "node1"));
-    desk.engine.nodes.add(Sample.node(Sample.NODE2, "node2"));
+    cli.engine.nodes.add(Sample.node(Sample.NODE1, "node1"));
+    cli.engine.nodes.add(Sample.node(Sample.NODE2, "node2"));
   }
 
   private void at(long millis, Runnable action) {
-    desk.queue.at(millis * 1_000_000L, action);
+    cli.queue.at(millis * 1_000_000L, action);
   }
 
   private void tasks(Task... tasks) {
-    desk.engine.tasks.clear();
-    desk.engine.tasks.addAll(List.of(tasks));
+    cli.engine.tasks.clear();
+    cli.engine.tasks.addAll(List.of(tasks));
   }
 
   private static Task task(String id, Service service, long slot, TaskState state) {
@@ -38,8 +38,8 @@ class ConvergenceTest {
   }
 
   private void status(UpdateStatus.State state, String message) {
-    Service service = desk.engine.services.getFirst();
-    desk.engine.services.set(
+    Service service = cli.engine.services.getFirst();
+    cli.engine.services.set(
         0,
         service.toBuilder()
             .setUpdateStatus(UpdateStatus.newBuilder().setState(state).setMessage(message))
@@ -47,7 +47,7 @@ class ConvergenceTest {
   }
 
   @Test
-  void aNewServiceIsWatchedUntilItIsStable() {
+  void newServiceIsWatchedUntilItIsStable() {
     Service created = Sample.web(2).toBuilder().setSpecVersion(1).build();
     at(300, () -> tasks(task("a", created, 1, TaskState.RUNNING)));
     at(
@@ -59,25 +59,25 @@ class ConvergenceTest {
 
     Golden.check(
         "create-progress",
-        desk.out("service create --name web --replicas 2 busybox:local sleep 100000"));
-    assertEquals(5_600_000_000L, desk.nowNanos());
+        cli.out("service create --name web --replicas 2 busybox:local sleep 100000"));
+    assertEquals(5_600_000_000L, cli.nowNanos());
   }
 
   @Test
-  void quietAndDetachedTellOnlyTheId() {
+  void quietAndDetachPrintOnlyTheId() {
     String id = Sample.WEB + "\n";
 
-    assertEquals(id, desk.out("service create --name web -q --replicas 0 nginx"));
-    assertEquals(5 * SECOND, desk.nowNanos());
-    desk.engine.services.clear();
-    assertEquals(id, desk.out("service create --name web -d nginx"));
-    assertEquals(5 * SECOND, desk.nowNanos());
+    assertEquals(id, cli.out("service create --name web -q --replicas 0 nginx"));
+    assertEquals(5 * SECOND, cli.nowNanos());
+    cli.engine.services.clear();
+    assertEquals(id, cli.out("service create --name web -d nginx"));
+    assertEquals(5 * SECOND, cli.nowNanos());
   }
 
   @Test
-  void errorsOfTasksShowAndAFailureStartsTheWatchAnew() {
+  void taskErrorsAreShownAndAFailureRestartsTheVerification() {
     Service web = Sample.web(1);
-    desk.engine.services.add(web);
+    cli.engine.services.add(web);
     tasks(task("a", web, 1, TaskState.RUNNING));
     var failed =
         Sample.ended(
@@ -85,7 +85,7 @@ class ConvergenceTest {
     at(300, () -> tasks(failed));
     at(500, () -> tasks(task("c", web, 1, TaskState.RUNNING)));
 
-    String out = desk.out("service update web --force");
+    String out = cli.out("service update web --force");
 
     assertTrue(
         out.startsWith(
@@ -109,36 +109,36 @@ class ConvergenceTest {
   @Test
   void tasksOfAnEarlierSpecCountIfNothingInThemChanged() {
     Service web = Sample.web(1);
-    desk.engine.services.add(web);
+    cli.engine.services.add(web);
     tasks(task("a", web, 1, TaskState.RUNNING).toBuilder().setSpecVersion(3).build());
 
-    assertTrue(desk.out("service scale web=1").contains("overall progress: 1 out of 1 tasks"));
+    assertTrue(cli.out("service scale web=1").contains("overall progress: 1 out of 1 tasks"));
   }
 
   @Test
   void tasksOfAnotherImageDoNotCount() {
     Service web = Sample.web(1);
-    desk.engine.services.add(web);
+    cli.engine.services.add(web);
     var old = task("a", web, 1, TaskState.RUNNING).toBuilder().setSpecVersion(3);
     old.getSpecBuilder().getContainerBuilder().setImage("other");
     tasks(old.build());
     at(300, () -> tasks(task("b", web, 1, TaskState.RUNNING)));
 
-    String out = desk.out("service update web");
+    String out = cli.out("service update web");
 
     assertTrue(out.contains("overall progress: 0 out of 1 tasks\noverall progress: 1 out"), out);
   }
 
   @Test
-  void aGlobalServiceCountsTheNodesThatHaveItsTasks() {
+  void globalServiceCountsTheNodesThatHaveItsTasks() {
     Service glob = Sample.global();
-    desk.engine.services.add(glob);
+    cli.engine.services.add(glob);
     tasks(
         Sample.task("a", glob, 0, Sample.NODE1, TaskState.RUNNING),
         Sample.task("b", glob, 0, Sample.NODE2, TaskState.STARTING));
     at(300, () -> tasks(Sample.task("a", glob, 0, Sample.NODE1, TaskState.RUNNING)));
 
-    String out = desk.out("service update glob");
+    String out = cli.out("service update glob");
 
     assertTrue(
         out.startsWith(
@@ -154,24 +154,24 @@ class ConvergenceTest {
   }
 
   @Test
-  void aPausedUpdateEndsTheWaitWithItsReason() {
-    desk.engine.services.add(Sample.web(1));
+  void pausedUpdateEndsTheWaitWithItsReason() {
+    cli.engine.services.add(Sample.web(1));
     status(UpdateStatus.State.PAUSED, "update paused due to failure of task x");
 
     assertEquals(
         new DockerResult(
             1, "web\n", "service update paused: update paused due to failure of task x\n"),
-        desk.run("service update --image other web"));
+        cli.run("service update --image other web"));
   }
 
   @Test
-  void aRollbackIsToldAndEndsWell() {
+  void rollbackIsReportedAndSucceeds() {
     Service web = Sample.web(1);
-    desk.engine.services.add(web);
+    cli.engine.services.add(web);
     tasks(task("a", web, 1, TaskState.RUNNING));
     status(UpdateStatus.State.ROLLBACK_STARTED, "manually requested rollback");
 
-    String out = desk.out("service rollback web");
+    String out = cli.out("service rollback web");
 
     assertTrue(
         out.startsWith(
@@ -184,15 +184,15 @@ class ConvergenceTest {
             verify: Waiting 5 seconds\
             """),
         out);
-    assertTrue(desk.engine.writes.getFirst().getUpdateService().getRollback());
+    assertTrue(cli.engine.writes.getFirst().getUpdateService().getRollback());
   }
 
   @Test
-  void aLostQuorumEndsTheWait() {
-    desk.engine.services.add(Sample.web(1));
-    at(300, () -> desk.engine.refusal = new EngineException(500, "The swarm has no leader."));
+  void lostQuorumEndsTheWait() {
+    cli.engine.services.add(Sample.web(1));
+    at(300, () -> cli.engine.error = new EngineException(500, "The swarm has no leader."));
 
-    DockerResult result = desk.run("service update --force web");
+    DockerResult result = cli.run("service update --force web");
 
     assertEquals(1, result.exitCode());
     assertEquals("Error response from daemon: The swarm has no leader.\n", result.stderr());
@@ -201,35 +201,35 @@ class ConvergenceTest {
   @Test
   void tasksOnDeadNodesDoNotCount() {
     Service web = Sample.web(1);
-    desk.engine.services.add(web);
-    var dead = desk.engine.nodes.getFirst().toBuilder();
+    cli.engine.services.add(web);
+    var dead = cli.engine.nodes.getFirst().toBuilder();
     dead.getStatusBuilder().setState(NodeStatus.State.DOWN);
-    desk.engine.nodes.set(0, dead.build());
+    cli.engine.nodes.set(0, dead.build());
     tasks(task("a", web, 1, TaskState.RUNNING));
     at(300, () -> tasks(Sample.task("b", web, 1, Sample.NODE2, TaskState.RUNNING)));
 
-    assertTrue(desk.out("service update web").contains("0 out of 1 tasks\noverall progress: 1"));
+    assertTrue(cli.out("service update web").contains("0 out of 1 tasks\noverall progress: 1"));
   }
 
   @Test
-  void aCancelledCommandStopsAsking() {
-    desk.engine.services.add(Sample.web(1));
+  void cancelledCommandStopsPolling() {
+    cli.engine.services.add(Sample.web(1));
     CompletableFuture<DockerResult> waiting =
-        desk.docker.run(List.of("service", "update", "--force", "web"));
-    desk.queue.step();
+        cli.docker.run(List.of("service", "update", "--force", "web"));
+    cli.queue.step();
 
     waiting.cancel(false);
-    desk.queue.step();
+    cli.queue.step();
 
-    assertEquals(Long.MAX_VALUE, desk.queue.nextNanos());
+    assertEquals(Long.MAX_VALUE, cli.queue.nextNanos());
   }
 
   @Test
-  void scaleGoesOnAfterARefusal() {
-    desk.engine.services.add(Sample.web(0));
-    desk.engine.services.add(Sample.global());
+  void scaleContinuesAfterAnError() {
+    cli.engine.services.add(Sample.web(0));
+    cli.engine.services.add(Sample.global());
 
-    DockerResult result = desk.run("service scale -d web=1 nosuch=2 glob=3");
+    DockerResult result = cli.run("service scale -d web=1 nosuch=2 glob=3");
 
     assertEquals(
         new DockerResult(

@@ -38,7 +38,7 @@ final class FakeEngine implements Engine {
   final List<Node> nodes = new ArrayList<>();
   final List<Container> containers = new ArrayList<>();
   final List<ControlRequest> writes = new ArrayList<>();
-  final List<String> told = new ArrayList<>();
+  final List<String> calls = new ArrayList<>();
   final List<SwarmInit> inits = new ArrayList<>();
   final List<Secret> secrets = new ArrayList<>();
   final List<Config> configs = new ArrayList<>();
@@ -59,7 +59,7 @@ final class FakeEngine implements Engine {
           "20.10.24",
           0,
           0);
-  EngineException refusal;
+  EngineException error;
 
   @Override
   public String hostname() {
@@ -73,8 +73,8 @@ final class FakeEngine implements Engine {
 
   @Override
   public CompletableFuture<ControlReply> control(ControlRequest request) {
-    if (refusal != null) {
-      return CompletableFuture.failedFuture(refusal);
+    if (error != null) {
+      return CompletableFuture.failedFuture(error);
     }
     return CompletableFuture.completedFuture(reply(request));
   }
@@ -142,24 +142,25 @@ final class FakeEngine implements Engine {
   @Override
   public CompletableFuture<String> swarmInit(SwarmInit request) {
     inits.add(request);
-    return tell("init " + request.forceNewCluster() + " " + request.availability(), info.nodeId());
+    return record(
+        "init " + request.forceNewCluster() + " " + request.availability(), info.nodeId());
   }
 
   @Override
   public CompletableFuture<Void> swarmUnlock(String key) {
-    return tell("unlock " + key, null);
+    return record("unlock " + key, null);
   }
 
   @Override
   public CompletableFuture<NodeSpec.Role> swarmJoin(SwarmJoin request) {
-    return tell(
+    return record(
         "join " + request.remote() + " " + request.token() + " " + request.availability(),
         NodeSpec.Role.WORKER);
   }
 
   @Override
   public CompletableFuture<Void> swarmLeave(boolean force) {
-    return tell("leave " + force, null);
+    return record("leave " + force, null);
   }
 
   @Override
@@ -190,7 +191,7 @@ final class FakeEngine implements Engine {
 
   @Override
   public CompletableFuture<Void> kill(String container) {
-    return tell("kill " + container, null);
+    return record("kill " + container, null);
   }
 
   @Override
@@ -198,12 +199,12 @@ final class FakeEngine implements Engine {
     return List.of();
   }
 
-  private <T> CompletableFuture<T> tell(String what, T answer) {
-    if (refusal != null) {
-      return CompletableFuture.failedFuture(refusal);
+  private <T> CompletableFuture<T> record(String what, T result) {
+    if (error != null) {
+      return CompletableFuture.failedFuture(error);
     }
-    told.add(what);
-    return CompletableFuture.completedFuture(answer);
+    calls.add(what);
+    return CompletableFuture.completedFuture(result);
   }
 
   @Override

@@ -9,16 +9,16 @@ import java.nio.file.Path;
 
 /** Expected outputs in files; {@code -Dgolden.rewrite=true} writes them anew. */
 final class Golden {
-  private static final Path FOLDER =
+  private static final Path DIRECTORY =
       Path.of("src", "test", "resources", "dev", "swarmsim", "simulator", "docker");
 
   private Golden() {}
 
   static void check(String name, String actual) {
-    Path file = FOLDER.resolve(name + ".txt");
+    Path file = DIRECTORY.resolve(name + ".txt");
     try {
       if (Boolean.getBoolean("golden.rewrite")) {
-        Files.createDirectories(FOLDER);
+        Files.createDirectories(DIRECTORY);
         Files.writeString(file, actual);
       }
       assertEquals(Files.readString(file), actual);

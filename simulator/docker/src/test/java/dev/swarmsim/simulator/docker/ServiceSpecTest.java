@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.docker;
 
-import static dev.swarmsim.simulator.docker.Desk.SECOND;
+import static dev.swarmsim.simulator.docker.CliFixture.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -11,27 +11,27 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ServiceSpecTest {
-  private final Desk desk = new Desk();
+  private final CliFixture cli = new CliFixture();
 
   private ServiceSpec created(String flags) {
-    desk.out("service create -d " + flags);
-    return desk.engine.writes.getLast().getCreateService().getSpec();
+    cli.out("service create -d " + flags);
+    return cli.engine.writes.getLast().getCreateService().getSpec();
   }
 
   private ServiceSpec updated(String flags) {
-    desk.out("service update -d " + flags + " web");
-    return desk.engine.writes.getLast().getUpdateService().getSpec();
+    cli.out("service update -d " + flags + " web");
+    return cli.engine.writes.getLast().getUpdateService().getSpec();
   }
 
   @Test
-  void aPlainServiceSaysNoMoreThanWasSaid() {
+  void plainServiceHasOnlyTheGivenSettings() {
     ServiceSpec spec = created("--name web nginx");
 
     Golden.check("plain-spec", TextFormat.printer().printToString(spec));
   }
 
   @Test
-  void everyFlagFindsItsPlace() {
+  void everyFlagSetsItsField() {
     ServiceSpec spec =
         created(
             """
@@ -53,7 +53,7 @@ class ServiceSpecTest {
   }
 
   @Test
-  void severalPublishedPortsMayLeadToOne() {
+  void severalPublishedPortsMayShareATarget() {
     ServiceSpec spec = created("--name web -p 8080-8081:80 nginx");
 
     assertEquals(
@@ -64,8 +64,8 @@ class ServiceSpecTest {
   }
 
   @Test
-  void variablesOfFilesComeFirstAndThoseWithoutAValueAreTheUsers() {
-    desk.files.put("web.env", "# colours\n  A=1 \n\nHOME\nNOBODY\n");
+  void envFilesComeFirstAndBareNamesComeFromTheEnvironment() {
+    cli.files.put("web.env", "# colours\n  A=1 \n\nHOME\nNOBODY\n");
 
     ServiceSpec spec = created("--name web -e B=2 --env-file web.env nginx");
 
@@ -73,15 +73,15 @@ class ServiceSpecTest {
   }
 
   @Test
-  void aFileOfVariablesThatIsMissingOrBrokenIsRefused() {
-    desk.files.put("broken.env", "A B=1\n");
+  void fileOfVariablesThatIsMissingOrBrokenIsRejected() {
+    cli.files.put("broken.env", "A B=1\n");
 
     assertEquals(
         "open no.env: no such file or directory\n",
-        desk.run("service create --env-file no.env nginx").stderr());
+        cli.run("service create --env-file no.env nginx").stderr());
     assertEquals(
         "invalid env file (broken.env): variable 'A B' contains whitespaces\n",
-        desk.run("service create --env-file broken.env nginx").stderr());
+        cli.run("service create --env-file broken.env nginx").stderr());
   }
 
   @Test
@@ -92,25 +92,25 @@ class ServiceSpecTest {
   }
 
   @Test
-  void aServiceWithoutANameGetsOne() {
+  void serviceWithoutANameGetsOne() {
     assertEquals("brave_babbage", created("nginx").getAnnotations().getName());
     assertEquals("calm_babbage", created("nginx").getAnnotations().getName());
   }
 
   @Test
-  void anUpdateLeavesWhatItDoesNotName() {
-    desk.engine.services.add(Sample.web(3));
+  void updateKeepsUnmentionedSettings() {
+    cli.engine.services.add(Sample.web(3));
 
     assertEquals(Sample.web(3).getSpec(), updated(""));
   }
 
   @Test
-  void listsAreAddedToAndTakenFrom() {
+  void listFlagsAddAndRemove() {
     var web = Sample.web(3).toBuilder();
     web.getSpecBuilder().getTaskBuilder().getPlacementBuilder().addConstraints("node.role==worker");
     web.getSpecBuilder().getTaskBuilder().getContainerBuilder().addEnv("B=1").addEnv("C=1");
     web.getSpecBuilder().getAnnotationsBuilder().putLabels("old", "1");
-    desk.engine.services.add(web.build());
+    cli.engine.services.add(web.build());
 
     ServiceSpec spec =
         updated(
@@ -124,15 +124,15 @@ class ServiceSpecTest {
   }
 
   @Test
-  void forceCountsUp() {
-    desk.engine.services.add(Sample.web(3));
+  void forceIncrementsTheCounter() {
+    cli.engine.services.add(Sample.web(3));
 
     assertEquals(1, updated("--force").getTask().getForceUpdate());
   }
 
   @Test
-  void theFirstUpdateSettingBringsTheDefaultsOfTheOthers() {
-    desk.engine.services.add(Sample.web(3));
+  void firstUpdateSettingBringsTheDefaultsOfTheOthers() {
+    cli.engine.services.add(Sample.web(3));
 
     ServiceSpec spec = updated("--update-delay 2s");
 
@@ -142,30 +142,30 @@ class ServiceSpecTest {
   }
 
   @Test
-  void replicasOfAGlobalServiceAreRefused() {
-    desk.engine.services.add(Sample.global());
+  void replicasOfAGlobalServiceAreRejected() {
+    cli.engine.services.add(Sample.global());
 
     assertEquals(
         new DockerResult(1, "", "replicas can only be used with replicated mode\n"),
-        desk.run("service update --replicas 2 glob"));
+        cli.run("service update --replicas 2 glob"));
   }
 
   @Test
-  void aServiceIsInspectedInTheShapeOfTheApi() {
-    desk.engine.services.add(Sample.web(3));
+  void serviceIsInspectedInTheShapeOfTheApi() {
+    cli.engine.services.add(Sample.web(3));
 
-    desk.engine.services.set(
+    cli.engine.services.set(
         0,
         Sample.web(3).toBuilder()
             .setMeta(Meta.newBuilder().setVersion(21).setCreatedAt(1_500_000_000L))
             .build());
 
-    Golden.check("service-inspect", desk.out("service inspect web"));
+    Golden.check("service-inspect", cli.out("service inspect web"));
     assertEquals(
         "web 3\n",
-        desk.out("service inspect -f '{{.Spec.Name}} {{.Spec.Mode.Replicated.Replicas}}' web"));
+        cli.out("service inspect -f '{{.Spec.Name}} {{.Spec.Mode.Replicated.Replicas}}' web"));
     assertEquals(
         new DockerResult(1, "[]\n", "Error: no such service: nosuch\n"),
-        desk.run("service inspect nosuch"));
+        cli.run("service inspect nosuch"));
   }
 }

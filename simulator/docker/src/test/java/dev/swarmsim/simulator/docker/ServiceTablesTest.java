@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.docker;
 
-import static dev.swarmsim.simulator.docker.Desk.SECOND;
+import static dev.swarmsim.simulator.docker.CliFixture.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.swarmsim.scheduler.model.PortConfig;
@@ -11,17 +11,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ServiceTablesTest {
-  private final Desk desk = new Desk();
+  private final CliFixture cli = new CliFixture();
   private final Service web = Sample.web(3);
 
   @BeforeEach
   void aSwarmWithTwoServices() {
-    desk.engine.services.add(web);
-    desk.engine.counts.add(Sample.count(3, 3));
-    desk.engine.services.add(Sample.global());
-    desk.engine.counts.add(Sample.count(2, 3));
-    desk.engine.nodes.add(Sample.node(Sample.NODE1, "node1"));
-    desk.engine.nodes.add(Sample.node(Sample.NODE2, "node2"));
+    cli.engine.services.add(web);
+    cli.engine.counts.add(Sample.count(3, 3));
+    cli.engine.services.add(Sample.global());
+    cli.engine.counts.add(Sample.count(2, 3));
+    cli.engine.nodes.add(Sample.node(Sample.NODE1, "node1"));
+    cli.engine.nodes.add(Sample.node(Sample.NODE2, "node2"));
   }
 
   private Task task(String id, long slot, String node) {
@@ -36,30 +36,30 @@ class ServiceTablesTest {
         kk1fu746vtby   glob      global       2/3        busybox:local  \s
         c1ko0yqiwecp   web       replicated   3/3        busybox:local  \s
         """,
-        desk.out("service ls"));
+        cli.out("service ls"));
   }
 
   @Test
   void listsAreFilteredByPrefixOfTheName() {
-    assertEquals("c1ko0yqiwecp\n", desk.out("service ls -q --filter name=we"));
-    assertEquals("kk1fu746vtby\n", desk.out("service ls -q -f mode=global"));
+    assertEquals("c1ko0yqiwecp\n", cli.out("service ls -q --filter name=we"));
+    assertEquals("kk1fu746vtby\n", cli.out("service ls -q -f mode=global"));
   }
 
   @Test
-  void formatsAreFilledIn() {
-    assertEquals("glob 2/3\nweb 3/3\n", desk.out("service ls --format '{{.Name}} {{.Replicas}}'"));
+  void formatTemplatesAreApplied() {
+    assertEquals("glob 2/3\nweb 3/3\n", cli.out("service ls --format '{{.Name}} {{.Replicas}}'"));
     assertEquals(
         """
         {"ID":"kk1fu746vtby","Image":"busybox:local","Mode":"global","Name":"glob","Ports":"","Replicas":"2/3"}
         """,
-        desk.out("service ls --filter name=glob --format json"));
+        cli.out("service ls --filter name=glob --format json"));
     assertEquals(
         """
         NAME      REPLICAS
         glob      2/3
         web       3/3
         """,
-        desk.out("service ls --format 'table {{.Name}}\\t{{.Replicas}}'"));
+        cli.out("service ls --format 'table {{.Name}}\\t{{.Replicas}}'"));
   }
 
   @Test
@@ -78,11 +78,11 @@ class ServiceTablesTest {
             .setPublishedPort(9)
             .setTargetPort(9)
             .setPublishMode(PortConfig.PublishMode.HOST));
-    desk.engine.services.set(0, service.build());
+    cli.engine.services.set(0, service.build());
 
     assertEquals(
         "*:8080-8081->80-81/tcp, *:53->53/udp\n",
-        desk.out("service ls -f name=web --format {{.Ports}}"));
+        cli.out("service ls -f name=web --format {{.Ports}}"));
   }
 
   @Test
@@ -91,9 +91,9 @@ class ServiceTablesTest {
     var ports = service.getEndpointBuilder();
     ports.addPorts(PortConfig.newBuilder().setPublishedPort(8080).setTargetPort(80));
     ports.addPorts(PortConfig.newBuilder().setPublishedPort(8081).setTargetPort(80));
-    desk.engine.services.set(0, service.build());
+    cli.engine.services.set(0, service.build());
 
-    assertEquals("*:8080-8081->80/tcp\n", desk.out("service ls -f name=web --format {{.Ports}}"));
+    assertEquals("*:8080-8081->80/tcp\n", cli.out("service ls -f name=web --format {{.Ports}}"));
   }
 
   @Test
@@ -101,34 +101,34 @@ class ServiceTablesTest {
     String whole = "docker.io/library/nginx:latest@sha256:" + "e6".repeat(32);
     var service = web.toBuilder();
     service.getSpecBuilder().getTaskBuilder().getContainerBuilder().setImage(whole);
-    desk.engine.services.set(0, service.build());
-    desk.engine.tasks.add(
+    cli.engine.services.set(0, service.build());
+    cli.engine.tasks.add(
         Sample.task(
             "m0v6b1irs0rw6my8kboaoywvq", service.build(), 1, Sample.NODE1, TaskState.RUNNING));
 
-    assertEquals("nginx:latest\n", desk.out("service ls -f name=web --format {{.Image}}"));
-    assertEquals("nginx:latest\n", desk.out("service ps web --format {{.Image}}"));
-    assertEquals(whole + "\n", desk.out("service ps web --no-trunc --format {{.Image}}"));
+    assertEquals("nginx:latest\n", cli.out("service ls -f name=web --format {{.Image}}"));
+    assertEquals("nginx:latest\n", cli.out("service ps web --format {{.Image}}"));
+    assertEquals(whole + "\n", cli.out("service ps web --no-trunc --format {{.Image}}"));
   }
 
   @Test
   void tasksAreSortedBySlotNewestFirstAndOlderOnesMarked() {
-    desk.engine.tasks.add(task("m0v6b1irs0rw6my8kboaoywvq", 10, Sample.NODE1));
-    desk.engine.tasks.add(
+    cli.engine.tasks.add(task("m0v6b1irs0rw6my8kboaoywvq", 10, Sample.NODE1));
+    cli.engine.tasks.add(
         Sample.ended(
             task("i24d0c1gd5s3gumm7mfzgfvu3", 2, "gone"),
             TaskState.SHUTDOWN,
             "starting container failed: no such thing",
             1,
             10 * SECOND));
-    desk.engine.tasks.add(
+    cli.engine.tasks.add(
         Sample.ended(
             task("x54t3kkf06gid1fpae8sw7jan", 2, Sample.NODE2),
             TaskState.RUNNING,
             "",
             2,
             69 * SECOND));
-    desk.after(70);
+    cli.after(70);
 
     assertEquals(
         """
@@ -137,44 +137,43 @@ class ServiceTablesTest {
         i24d0c1gd5s3    \\_ web.2   busybox:local   gone      Shutdown        Running about a minute ago   "starting container failed: no…"  \s
         m0v6b1irs0rw   web.10      busybox:local   node1     Running         Running about a minute ago                                     \s
         """,
-        desk.out("service ps web"));
+        cli.out("service ps web"));
   }
 
   @Test
   void noTruncShowsAllOfIdsAndErrors() {
     String error = "starting container failed: no such thing";
-    desk.engine.tasks.add(
+    cli.engine.tasks.add(
         Sample.ended(task("i24d0c1gd5s3gumm7mfzgfvu3", 2, ""), TaskState.SHUTDOWN, error, 1, 0));
 
     assertEquals(
         "i24d0c1gd5s3gumm7mfzgfvu3 \"" + error + "\"\n",
-        desk.out("service ps --no-trunc --format '{{.ID}} {{.Error}}' c1ko0"));
+        cli.out("service ps --no-trunc --format '{{.ID}} {{.Error}}' c1ko0"));
   }
 
   @Test
-  void tasksOfGlobalServicesGoByTheirNode() {
-    desk.engine.tasks.add(
-        Sample.task("8vg9", Sample.global(), 0, Sample.NODE1, TaskState.PREPARED));
+  void tasksOfGlobalServicesAreNamedByNode() {
+    cli.engine.tasks.add(Sample.task("8vg9", Sample.global(), 0, Sample.NODE1, TaskState.PREPARED));
 
     assertEquals(
         "glob." + Sample.NODE1 + " node1 Ready less than a second ago\n",
-        desk.out("service ps --format '{{.Name}} {{.Node}} {{.CurrentState}}' glob"));
+        cli.out("service ps --format '{{.Name}} {{.Node}} {{.CurrentState}}' glob"));
   }
 
   @Test
   void tasksAreFilteredByDesiredStateAndNode() {
-    desk.engine.tasks.add(task("a", 1, Sample.NODE1));
-    desk.engine.tasks.add(Sample.ended(task("b", 1, Sample.NODE2), TaskState.SHUTDOWN, "", 0, 0));
+    cli.engine.tasks.add(task("a", 1, Sample.NODE1));
+    cli.engine.tasks.add(Sample.ended(task("b", 1, Sample.NODE2), TaskState.SHUTDOWN, "", 0, 0));
 
-    assertEquals("a\n", desk.out("service ps -q -f desired-state=running web"));
-    assertEquals("b\n", desk.out("service ps -q -f node=node2 web"));
-    assertEquals("a\n", desk.out("node ps -q"));
-    assertEquals("b\n", desk.out("node ps -q node2"));
+    assertEquals("a\n", cli.out("service ps -q -f desired-state=running web"));
+    assertEquals("b\n", cli.out("service ps -q -f node=node2 web"));
+    assertEquals("a\n", cli.out("node ps -q"));
+    assertEquals("b\n", cli.out("node ps -q node2"));
   }
 
   @Test
-  void whatIsFoundIsListedAndWhatIsMissingRefused() {
-    DockerResult result = desk.run("service ps web nosuch");
+  void foundServicesAreListedAndMissingOnesReported() {
+    DockerResult result = cli.run("service ps web nosuch");
 
     assertEquals(1, result.exitCode());
     assertEquals("no such service: nosuch\n", result.stderr());

@@ -21,7 +21,7 @@ final class StackCommandsTest {
       "Since --detach=false was not specified, tasks will be created in the background.\n"
           + "In a future release, --detach=false will become the default.\n";
 
-  private final Desk desk = new Desk();
+  private final CliFixture cli = new CliFixture();
 
   @BeforeEach
   void lendFiles() throws IOException {
@@ -36,13 +36,13 @@ final class StackCommandsTest {
 
   private void lend(String path) throws IOException {
     try (InputStream in = StackCommandsTest.class.getResourceAsStream("/" + path)) {
-      desk.files.put(path, new String(in.readAllBytes(), StandardCharsets.UTF_8));
+      cli.files.put(path, new String(in.readAllBytes(), StandardCharsets.UTF_8));
     }
   }
 
   @Test
   void networksComeBeforeServicesEachInTheOrderOfNames() {
-    DockerResult result = desk.run("stack deploy -c compose/vote.yml --resolve-image never vote");
+    DockerResult result = cli.run("stack deploy -c compose/vote.yml --resolve-image never vote");
 
     assertEquals(
         """
@@ -63,7 +63,7 @@ final class StackCommandsTest {
 
   @Test
   void secretsAndConfigsComeBetweenNetworksAndServices() {
-    DockerResult result = desk.run("stack deploy -c compose/conf.yml --detach=true conf");
+    DockerResult result = cli.run("stack deploy -c compose/conf.yml --detach=true conf");
 
     assertEquals(
         """
@@ -76,7 +76,7 @@ final class StackCommandsTest {
     assertEquals("", result.stderr());
     assertEquals(
         "8q93bwpmdrcyu29da58qa6t65",
-        desk.engine
+        cli.engine
             .services
             .getFirst()
             .getSpec()
@@ -87,16 +87,16 @@ final class StackCommandsTest {
   }
 
   @Test
-  void whatIsThereIsUpdatedWithTheVersionThatWasRead() {
-    desk.engine.services.add(voteService("vote_redis", "qu17nc71kr2vyczdot2agersd"));
+  void existingObjectsAreUpdatedWithTheirReadVersion() {
+    cli.engine.services.add(voteService("vote_redis", "qu17nc71kr2vyczdot2agersd"));
 
-    DockerResult result = desk.run("stack deploy -c compose/vote.yml vote");
+    DockerResult result = cli.run("stack deploy -c compose/vote.yml vote");
 
     assertEquals(
         true,
         result.stdout().contains("Updating service vote_redis (id: qu17nc71kr2vyczdot2agersd)\n"));
     ControlRequest.UpdateService update =
-        desk.engine.writes.stream()
+        cli.engine.writes.stream()
             .filter(ControlRequest::hasUpdateService)
             .findFirst()
             .orElseThrow()
@@ -109,10 +109,10 @@ final class StackCommandsTest {
 
   @Test
   void pruningRemovesWhatTheFileNoLongerHas() {
-    desk.engine.services.add(voteService("vote_visualizer", "j5hz4tex6hutgquuiosuwf5om"));
+    cli.engine.services.add(voteService("vote_visualizer", "j5hz4tex6hutgquuiosuwf5om"));
 
-    DockerResult kept = desk.run("stack deploy -c compose/vote2.yml vote");
-    DockerResult pruned = desk.run("stack deploy -c compose/vote2.yml --prune vote");
+    DockerResult kept = cli.run("stack deploy -c compose/vote2.yml vote");
+    DockerResult pruned = cli.run("stack deploy -c compose/vote2.yml --prune vote");
 
     assertFalse(kept.stdout().contains("Removing"));
     assertEquals(
@@ -120,21 +120,21 @@ final class StackCommandsTest {
   }
 
   @Test
-  void mistakesAreToldInDockersWords() {
-    assertRefused("stack deploy vote", "", "Specify a Compose file (with --compose-file)\n");
-    assertRefused(
+  void errorsHaveDockersMessages() {
+    assertRejected("stack deploy vote", "", "Specify a Compose file (with --compose-file)\n");
+    assertRejected(
         "stack deploy -c /no/such/file.yml vote",
         "",
         "open /no/such/file.yml: no such file or directory\n");
-    assertRefused(
+    assertRejected(
         "stack deploy -c compose/bad1.yml bad",
         "",
         "services.a Additional property nosuchkey is not allowed\n");
-    assertRefused(
+    assertRejected(
         "stack deploy -c compose/bad2.yml bad",
         "Creating network bad_undefined_net\n",
         DETACHED + "service a: undefined network \"undefined_net\"\n");
-    assertRefused(
+    assertRejected(
         "stack deploy -c compose/bad3.yml bad",
         "",
         """
@@ -146,7 +146,7 @@ final class StackCommandsTest {
 
         invalid image reference for service a: no image specified
         """);
-    assertRefused(
+    assertRejected(
         "stack deploy -c compose/external.yml --resolve-image never ext",
         "",
         DETACHED
@@ -155,8 +155,8 @@ final class StackCommandsTest {
   }
 
   @Test
-  void aFileOnStandardInputHasNoFilesBesideIt() {
-    assertRefused(
+  void fileOnStandardInputHasNoFilesBesideIt() {
+    assertRejected(
         "stack deploy -c - conf3 <<< \"services: {a: {image: i}}\nsecrets: {s: {file: ./s.txt}}\"",
         "Creating network conf3_default\n",
         DETACHED + "open /root/s.txt: no such file or directory\n");
@@ -164,57 +164,57 @@ final class StackCommandsTest {
 
   @Test
   void stacksAreListedWithTheNumberOfTheirServices() {
-    assertEquals("NAME      SERVICES\n", desk.out("stack ls"));
+    assertEquals("NAME      SERVICES\n", cli.out("stack ls"));
 
-    desk.engine.services.add(voteService("vote_redis", "a"));
-    desk.engine.services.add(voteService("vote_db", "b"));
+    cli.engine.services.add(voteService("vote_redis", "a"));
+    cli.engine.services.add(voteService("vote_db", "b"));
 
-    assertEquals("NAME      SERVICES\nvote      2\n", desk.out("stack ls"));
-    assertEquals("{\"Name\":\"vote\",\"Services\":\"2\"}\n", desk.out("stack ls --format json"));
+    assertEquals("NAME      SERVICES\nvote      2\n", cli.out("stack ls"));
+    assertEquals("{\"Name\":\"vote\",\"Services\":\"2\"}\n", cli.out("stack ls --format json"));
   }
 
   @Test
-  void nothingFoundIsNoFailureForServicesAndRmButForPs() {
-    DockerResult services = desk.run("stack services nosuch");
-    DockerResult rm = desk.run("stack rm nosuch");
+  void emptyStackFailsOnlyPs() {
+    DockerResult services = cli.run("stack services nosuch");
+    DockerResult rm = cli.run("stack rm nosuch");
 
     assertEquals(new DockerResult(0, "", "Nothing found in stack: nosuch\n"), services);
     assertEquals(new DockerResult(0, "", "Nothing found in stack: nosuch\n"), rm);
-    assertRefused("stack ps nosuch", "", "nothing found in stack: nosuch\n");
+    assertRejected("stack ps nosuch", "", "nothing found in stack: nosuch\n");
   }
 
   @Test
   void onlyTheStacksOwnServicesAndTasksAreListed() {
     Service redis = voteService("vote_redis", "ji1bregmct76jhngxsc97dnrd");
-    desk.engine.services.add(redis);
-    desk.engine.services.add(Sample.web(2));
-    desk.engine.tasks.add(
+    cli.engine.services.add(redis);
+    cli.engine.services.add(Sample.web(2));
+    cli.engine.tasks.add(
         Sample.task("45hgrw2d9nifhxfy0yixicqr7", redis, 1, Sample.NODE1, TaskState.RUNNING));
-    desk.engine.tasks.add(
+    cli.engine.tasks.add(
         Sample.task("0xxkhbyqqzb82vl5fb5kd5dj8", Sample.web(2), 1, "", TaskState.NEW));
 
-    assertEquals("ji1bregmct76\n", desk.out("stack services -q vote"));
-    assertEquals("45hgrw2d9nif\n", desk.out("stack ps -q vote"));
+    assertEquals("ji1bregmct76\n", cli.out("stack services -q vote"));
+    assertEquals("45hgrw2d9nif\n", cli.out("stack ps -q vote"));
   }
 
   @Test
-  void aStackIsRemovedServicesFirst() {
-    desk.run("stack deploy -c compose/conf.yml conf");
+  void stackIsRemovedServicesFirst() {
+    cli.run("stack deploy -c compose/conf.yml conf");
 
     assertEquals(
         "Removing service conf_a\nRemoving secret conf_sec\nRemoving config conf_conf\n",
-        desk.out("stack rm conf"));
+        cli.out("stack rm conf"));
   }
 
   @Test
-  void theMergedFileIsPrinted() {
-    String printed = desk.out("stack config -c compose/vote.yml -c compose/over.yml");
+  void mergedFileIsPrinted() {
+    String printed = cli.out("stack config -c compose/vote.yml -c compose/over.yml");
 
     assertEquals(true, printed.contains("      replicas: 1\n      update_config:\n"), printed);
   }
 
-  private void assertRefused(String line, String stdout, String stderr) {
-    assertEquals(new DockerResult(1, stdout, stderr), desk.run(line));
+  private void assertRejected(String line, String stdout, String stderr) {
+    assertEquals(new DockerResult(1, stdout, stderr), cli.run(line));
   }
 
   private static Service voteService(String name, String id) {

@@ -23,7 +23,7 @@ class StackVariablesTest {
   }
 
   @Test
-  void anExplicitAssignmentTakesPrecedence() {
+  void explicitAssignmentTakesPrecedence() {
     assertEquals(List.of("BARE=a b"), select("TAG=8 stack deploy -c - s", FILE));
   }
 

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 @SuppressWarnings("StringConcatToTextBlock") // Line by line, as the command prints them.
 final class ComposeLoaderTest {
   @Test
-  void anUnknownKeyIsRefusedInDockersWordsWithItsPlace() {
-    ComposeException refused =
+  void unknownKeyGetsDockersMessageAndAPosition() {
+    ComposeException error =
         assertThrows(
             ComposeException.class,
             () ->
@@ -26,44 +26,44 @@ final class ComposeLoaderTest {
                         nosuchkey: 1
                     """));
 
-    assertEquals("services.a Additional property nosuchkey is not allowed", refused.getMessage());
-    assertEquals("stack.yml:4:16", refused.place().toString());
+    assertEquals("services.a Additional property nosuchkey is not allowed", error.getMessage());
+    assertEquals("stack.yml:4:16", error.place().toString());
   }
 
   @Test
-  void valuesOfTheWrongKindAreRefused() {
-    assertRefused("services: {a: {image: 5}}", "services.a.image must be a string");
-    assertRefused("services: {a: {image: i, ports: 80}}", "services.a.ports must be a list");
+  void valuesOfTheWrongKindAreRejected() {
+    assertRejected("services: {a: {image: 5}}", "services.a.image must be a string");
+    assertRejected("services: {a: {image: i, ports: 80}}", "services.a.ports must be a list");
     for (String port : new String[] {"8080:80:90", "80:", "x", "80/foo", "8080-8082:80-81"}) {
-      assertRefused(
+      assertRejected(
           "services: {a: {image: i, ports: ['%s']}}".formatted(port),
           "services.a.ports.0 Does not match format 'ports'");
     }
-    assertRefused(
+    assertRejected(
         "services: {a: {image: i, environment: 5}}", "services.a.environment must be a mapping");
-    assertRefused(
+    assertRejected(
         "services: {a: {image: i, deploy: {replicas: many}}}",
         "services.a.deploy.replicas must be a integer");
-    assertRefused(
+    assertRejected(
         "services: {a: {image: i, stop_grace_period: soon}}",
         "services.a.stop_grace_period Does not match format 'duration'");
-    assertRefused("version: '2.4'\nservices: {}", "unsupported Compose file version: 2.4");
-    assertRefused("sevices: {}", "(root) Additional property sevices is not allowed");
-    assertRefused("- a", "top-level object must be a mapping");
+    assertRejected("version: '2.4'\nservices: {}", "unsupported Compose file version: 2.4");
+    assertRejected("sevices: {}", "(root) Additional property sevices is not allowed");
+    assertRejected("- a", "top-level object must be a mapping");
   }
 
   @Test
-  void whatIsNoYamlIsRefusedWithItsPlace() {
-    ComposeException refused =
+  void invalidYamlIsRejectedWithItsPosition() {
+    ComposeException error =
         assertThrows(ComposeException.class, () -> Files.load("services:\n  a: [b\n"));
 
-    assertTrue(refused.getMessage().startsWith("yaml: line 3: "), refused.getMessage());
-    assertEquals(3, refused.place().line());
+    assertTrue(error.getMessage().startsWith("yaml: line 3: "), error.getMessage());
+    assertEquals(3, error.place().line());
   }
 
   @Test
   void optionsOfOldFilesAreForbidden() {
-    assertRefused(
+    assertRejected(
         "services: {a: {image: i, mem_limit: 1g, cpuset: '0'}}",
         "Compose file contains unsupported options:\n\n"
             + "cpuset: Set resource limits using deploy.resources\n\n"
@@ -71,7 +71,7 @@ final class ComposeLoaderTest {
   }
 
   @Test
-  void optionsThatAStackIgnoresAreTold() throws ComposeException {
+  void ignoredOptionsAreReported() throws ComposeException {
     Compose compose =
         new ComposeLoader(Files::recorded, name -> Optional.empty(), warning -> {})
             .load(List.of("compose/bad3.yml"));
@@ -82,13 +82,13 @@ final class ComposeLoaderTest {
             "Ignoring deprecated options:\n\n"
                 + "container_name: Setting the container name is not supported.\n\n"),
         compose.warnings());
-    ComposeException refused =
+    ComposeException error =
         assertThrows(ComposeException.class, () -> ComposeLoader.checkImages(compose));
-    assertEquals("invalid image reference for service a: no image specified", refused.getMessage());
+    assertEquals("invalid image reference for service a: no image specified", error.getMessage());
   }
 
   @Test
-  void variablesAreFilledIn() throws ComposeException {
+  void variablesAreInterpolated() throws ComposeException {
     var environment = new TreeMap<>(Map.of("TAG", "2", "N", "3"));
     String text =
         "services: {a: {image: 'app:${TAG}${NONE}', command: 'echo $$HOME ${X:-y} ${TAG:-z}',"
@@ -108,12 +108,12 @@ final class ComposeLoaderTest {
   }
 
   @Test
-  void aVariableThatMustBeThereIsMissed() {
-    assertRefused(
+  void missingRequiredVariableIsAnError() {
+    assertRejected(
         "services: {a: {image: '${TAG:?say which}'}}",
         "invalid interpolation format for services.a.image: \"required variable TAG is missing a"
             + " value: say which\"; you may need to escape any $ with another $");
-    assertRefused(
+    assertRejected(
         "services: {a: {image: 'a${'}}",
         "invalid interpolation format for services.a.image: \"a${\"; you may need to escape any $"
             + " with another $");
@@ -140,20 +140,20 @@ final class ComposeLoaderTest {
   }
 
   @Test
-  void aFileThatIsNotThereIsMissed() {
-    ComposeException refused =
+  void missingFileIsAnError() {
+    ComposeException error =
         assertThrows(
             ComposeException.class,
             () ->
                 new ComposeLoader(Files.of(Map.of()), name -> Optional.empty(), warning -> {})
                     .load(List.of("/no/such/file.yml")));
 
-    assertEquals("open /no/such/file.yml: no such file or directory", refused.getMessage());
+    assertEquals("open /no/such/file.yml: no such file or directory", error.getMessage());
   }
 
-  private static void assertRefused(String text, String message) {
-    ComposeException refused = assertThrows(ComposeException.class, () -> Files.load(text));
+  private static void assertRejected(String text, String message) {
+    ComposeException error = assertThrows(ComposeException.class, () -> Files.load(text));
 
-    assertEquals(message, refused.getMessage());
+    assertEquals(message, error.getMessage());
   }
 }

@@ -108,7 +108,7 @@ class ComposeRulesTest {
   }
 
   @Test
-  void theVersionDeterminesTheAllowedKeys() throws ComposeException {
+  void versionDeterminesTheAllowedKeys() throws ComposeException {
     assertRejected(
         "Additional property init is not allowed", "version: '3.6'\n" + service("init: true"));
     assertTrue(spec("version: '3.7'\n" + service("init: true")).getTask().getContainer().getInit());
@@ -116,7 +116,7 @@ class ComposeRulesTest {
   }
 
   @Test
-  void anExternalVolumeHasNoDriver() {
+  void externalVolumeHasNoDriver() {
     assertRejected("conflicting parameters", "volumes: {data: {external: true, driver: nfs}}");
   }
 
@@ -131,7 +131,7 @@ class ComposeRulesTest {
   }
 
   @Test
-  void anOverrideReplacesPortsAndCountsButNotTrue() throws ComposeException {
+  void overrideReplacesPortsAndCountsButNotTrue() throws ComposeException {
     ServiceSpec merged =
         spec(
             service("tty: true, ports: ['81:80'], deploy: {replicas: 2}"),

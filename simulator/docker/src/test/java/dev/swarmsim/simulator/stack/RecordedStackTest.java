@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Compose files give what the real command sent to the real Engine (recordings, case 21). */
 final class RecordedStackTest {
   @Test
-  void theVotingAppGivesTheRecordedNetworksAndServices() throws ComposeException {
+  void votingAppGivesTheRecordedNetworksAndServices() throws ComposeException {
     StackConverter converter = converter("vote", "compose/vote.yml");
 
     assertEquals(
@@ -27,14 +27,14 @@ final class RecordedStackTest {
   }
 
   @Test
-  void theChangedVotingAppGivesTheRecordedUpdates() throws ComposeException {
+  void changedVotingAppGivesTheRecordedUpdates() throws ComposeException {
     StackConverter converter = converter("vote", "compose/vote2.yml");
 
     assertServices("vote2.services", converter.services(Map.of(), Map.of()));
   }
 
   @Test
-  void aSecondFileIsLaidOverTheFirst() throws ComposeException {
+  void secondFileOverridesTheFirst() throws ComposeException {
     StackConverter converter = converter("vote", "compose/vote.yml", "compose/over.yml");
 
     assertServices("vote-over.services", converter.services(Map.of(), Map.of()));

@@ -35,7 +35,7 @@ final class StackConverterTest {
   }
 
   @Test
-  void severalPortsMayLeadToOne() throws ComposeException {
+  void severalPortsMayShareATarget() throws ComposeException {
     ServiceSpec spec = service("image: i\nports: ['8080-8081:80']");
 
     assertEquals(
@@ -80,7 +80,7 @@ final class StackConverterTest {
   }
 
   @Test
-  void deployDecidesModeUpdatesRestartsAndPlaces() throws ComposeException {
+  void deploySetsModeUpdatesRestartsAndPlacement() throws ComposeException {
     ServiceSpec spec =
         service(
             """
@@ -110,7 +110,7 @@ final class StackConverterTest {
   }
 
   @Test
-  void containersAreWhatTheFileSays() throws ComposeException {
+  void containerSettingsComeFromTheFile() throws ComposeException {
     ContainerSpec container =
         service(
                 """
@@ -147,17 +147,17 @@ final class StackConverterTest {
   }
 
   @Test
-  void whatIsNowhereDefinedIsRefused() {
-    assertRefused("image: i\nnetworks: [nosuch]", "service a: undefined network \"nosuch\"");
-    assertRefused("image: i\nvolumes: ['nosuch:/x']", "service a: undefined volume \"nosuch\"");
-    assertRefused("image: i\nsecrets: [nosuch]", "service a: undefined secret \"nosuch\"");
-    assertRefused(
+  void undefinedReferenceIsRejected() {
+    assertRejected("image: i\nnetworks: [nosuch]", "service a: undefined network \"nosuch\"");
+    assertRejected("image: i\nvolumes: ['nosuch:/x']", "service a: undefined volume \"nosuch\"");
+    assertRejected("image: i\nsecrets: [nosuch]", "service a: undefined secret \"nosuch\"");
+    assertRejected(
         "image: i\ndeploy: {mode: global, replicas: 2}",
         "service a: replicas can only be used with replicated or replicated-job mode");
   }
 
   @Test
-  void externalNetworksAreNotMade() throws ComposeException {
+  void externalNetworksAreNotCreated() throws ComposeException {
     Compose compose =
         Files.load(
             """
@@ -172,10 +172,10 @@ final class StackConverterTest {
         "10.9.0.0/24", converter.networks().getFirst().getIpam().getConfigs(0).getSubnet());
   }
 
-  private static void assertRefused(String service, String message) {
-    ComposeException refused = assertThrows(ComposeException.class, () -> service(service));
+  private static void assertRejected(String service, String message) {
+    ComposeException error = assertThrows(ComposeException.class, () -> service(service));
 
-    assertEquals(message, refused.getMessage());
+    assertEquals(message, error.getMessage());
   }
 
   private static ServiceSpec service(String service, String... sections) throws ComposeException {

@@ -33,7 +33,7 @@ class PublicImageTest {
     "nginx:1.27-alpine, 63000000",
     "docker.io/library/registry:2.7, 24100000"
   })
-  void aTagGetsTheSizeOfTheMostSimilarVariant(String name, long bytes) {
+  void tagGetsTheSizeOfTheMostSimilarVariant(String name, long bytes) {
     assertEquals(bytes, image(name).sizeBytes());
   }
 

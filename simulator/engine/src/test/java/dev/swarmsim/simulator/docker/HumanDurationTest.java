@@ -27,7 +27,7 @@ class HumanDurationTest {
     "5184000, 2 months",
     "63072000, 2 years",
   })
-  void agesAreToldInDockersWords(long seconds, String words) {
+  void agesAreFormattedLikeDockers(long seconds, String words) {
     assertEquals(words, HumanDuration.of(seconds * 1_000_000_000L));
   }
 }

@@ -33,7 +33,7 @@ class JsonFieldsTest {
   }
 
   @Test
-  void namesOfFieldsAreReadWhateverTheirCase() {
+  void fieldNamesAreMatchedIgnoringCase() {
     assertEquals(
         "web", ServiceJson.readSpec(Json.parse("{\"name\":\"web\"}")).getAnnotations().getName());
   }

@@ -26,7 +26,7 @@ class RecordedObjectsTest {
           "swarm", json -> ClusterJson.of(ClusterJson.read(json), Optional.empty()));
 
   @Test
-  void whatTheEngineAnsweredIsReadAndWrittenTheSame() throws IOException {
+  void recordedResponsesRoundTrip() throws IOException {
     List<String> different = new ArrayList<>();
     int compared = 0;
     for (Map<?, ?> line : lines()) {
@@ -45,7 +45,7 @@ class RecordedObjectsTest {
   }
 
   @Test
-  void whatClientsSentIsTakenAndWouldBeSentTheSameAgain() throws IOException {
+  void recordedRequestsRoundTrip() throws IOException {
     for (Map<?, ?> line : lines()) {
       Object body = line.get("body");
       switch ((String) line.get("kind")) {

@@ -21,8 +21,9 @@ class RoundTripProperties {
   private static final int DEPTH = 6;
 
   @Property(tries = 300, seed = "20261124")
-  void serviceSpecsComeBackAsTheyWere(@ForAll long seed) {
-    var spec = ((ServiceSpec) random(ServiceSpec.newBuilder(), new Dice(seed), DEPTH)).toBuilder();
+  void serviceSpecsRoundTrip(@ForAll long seed) {
+    var spec =
+        ((ServiceSpec) random(ServiceSpec.newBuilder(), new RandomValues(seed), DEPTH)).toBuilder();
     if (spec.getModeCase() == ServiceSpec.ModeCase.MODE_NOT_SET) {
       spec.getReplicatedBuilder().setReplicas(1);
     }
@@ -38,10 +39,10 @@ class RoundTripProperties {
   }
 
   @Property(tries = 100, seed = "20261124")
-  void nodeSpecsComeBackAsTheyWere(@ForAll long seed) {
+  void nodeSpecsRoundTrip(@ForAll long seed) {
     // The API's spec has no membership.
     NodeSpec spec =
-        ((NodeSpec) random(NodeSpec.newBuilder(), new Dice(seed), DEPTH))
+        ((NodeSpec) random(NodeSpec.newBuilder(), new RandomValues(seed), DEPTH))
             .toBuilder().clearMembershipPending().build();
 
     Object json = Json.parse(Json.compact(NodeJson.spec(spec)));
@@ -50,8 +51,8 @@ class RoundTripProperties {
   }
 
   @Property(tries = 100, seed = "20261124")
-  void secretsComeBackAsTheyWere(@ForAll long seed) {
-    var spec = (SecretSpec) random(SecretSpec.newBuilder(), new Dice(seed), DEPTH);
+  void secretsRoundTrip(@ForAll long seed) {
+    var spec = (SecretSpec) random(SecretSpec.newBuilder(), new RandomValues(seed), DEPTH);
     var secret = dev.swarmsim.scheduler.model.Secret.newBuilder().setId("x").setSpec(spec);
     secret.getMetaBuilder().setVersion(7).setCreatedAt(1_500_000_000L).setUpdatedAt(1);
 
@@ -60,8 +61,8 @@ class RoundTripProperties {
     assertEquals(secret.build(), SecretJson.read(json));
   }
 
-  private record Dice(SplittableRandom random) {
-    Dice(long seed) {
+  private record RandomValues(SplittableRandom random) {
+    RandomValues(long seed) {
       this(new SplittableRandom(seed));
     }
 
@@ -71,14 +72,14 @@ class RoundTripProperties {
   }
 
   /** A message with about half of its fields set, none of them to what Docker takes for unset. */
-  private static Message random(Message.Builder message, Dice dice, int depth) {
+  private static Message random(Message.Builder message, RandomValues rng, int depth) {
     for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
       boolean kept = !field.getName().equals("addresses") && !field.getName().equals("isolation");
-      if (dice.coin() && kept && depth > 0) {
+      if (rng.coin() && kept && depth > 0) {
         if (field.isRepeated()) {
-          message.addRepeatedField(field, value(message, field, dice, depth));
+          message.addRepeatedField(field, value(message, field, rng, depth));
         } else {
-          message.setField(field, value(message, field, dice, depth));
+          message.setField(field, value(message, field, rng, depth));
         }
       }
     }
@@ -124,32 +125,32 @@ class RoundTripProperties {
   }
 
   private static Object value(
-      Message.Builder message, FieldDescriptor field, Dice dice, int depth) {
+      Message.Builder message, FieldDescriptor field, RandomValues rng, int depth) {
     return switch (field.getJavaType()) {
-      case INT -> 1 + dice.random().nextInt(1000);
-      case LONG -> 1 + dice.random().nextLong(Long.MAX_VALUE - 1);
-      case FLOAT -> dice.random().nextInt(1, 100) / 100f;
+      case INT -> 1 + rng.random().nextInt(1000);
+      case LONG -> 1 + rng.random().nextLong(Long.MAX_VALUE - 1);
+      case FLOAT -> rng.random().nextInt(1, 100) / 100f;
       case DOUBLE -> 0.5;
       case BOOLEAN -> true;
-      case STRING -> "t" + dice.random().nextInt(1000);
-      case BYTE_STRING -> com.google.protobuf.ByteString.copyFromUtf8("data" + dice.coin());
+      case STRING -> "t" + rng.random().nextInt(1000);
+      case BYTE_STRING -> com.google.protobuf.ByteString.copyFromUtf8("data" + rng.coin());
       case ENUM ->
           field
               .getEnumType()
               .getValues()
-              .get(dice.random().nextInt(field.getEnumType().getValues().size()));
-      case MESSAGE -> entryOrMessage(message.newBuilderForField(field), field, dice, depth);
+              .get(rng.random().nextInt(field.getEnumType().getValues().size()));
+      case MESSAGE -> entryOrMessage(message.newBuilderForField(field), field, rng, depth);
     };
   }
 
   private static Message entryOrMessage(
-      Message.Builder inner, FieldDescriptor field, Dice dice, int depth) {
+      Message.Builder inner, FieldDescriptor field, RandomValues rng, int depth) {
     if (!field.isMapField()) {
-      return random(inner, dice, depth - 1);
+      return random(inner, rng, depth - 1);
     }
     var type = inner.getDescriptorForType();
     return inner
-        .setField(type.findFieldByName("key"), "k" + dice.random().nextInt(9))
+        .setField(type.findFieldByName("key"), "k" + rng.random().nextInt(9))
         .setField(type.findFieldByName("value"), "v")
         .build();
   }

@@ -51,14 +51,14 @@ class RegistryServerTest {
   }
 
   @Test
-  void aBlobWithAnotherDigestIsNotStored() {
+  void blobWithAnotherDigestIsNotStored() {
     assertError(
         "DIGEST_INVALID", send("PUT", begin("app") + "&digest=" + FileContent.digest("a"), "b"));
     assertEquals(Map.of(), files);
   }
 
   @Test
-  void aManifestNeedsItsBlobs() {
+  void manifestNeedsItsBlobs() {
     assertError(
         "MANIFEST_BLOB_UNKNOWN",
         send("PUT", "/v2/app/manifests/1", ImageManifest.write(Scratch.IMAGE)));
@@ -67,7 +67,7 @@ class RegistryServerTest {
   }
 
   @Test
-  void theCatalogHasPages() {
+  void catalogHasPages() {
     push("b");
     push("a");
     assertEquals(
@@ -97,7 +97,7 @@ class RegistryServerTest {
   }
 
   @Test
-  void theCatalogIgnoresACountThatIsNone() {
+  void catalogIgnoresAnInvalidCount() {
     push("a");
 
     assertEquals(send("GET", "/v2/_catalog", ""), send("GET", "/v2/_catalog?n=abc", ""));

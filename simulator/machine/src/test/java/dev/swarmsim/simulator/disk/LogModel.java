@@ -43,37 +43,37 @@ final class LogModel {
   }
 
   /** A random write that fits the state. */
-  static Effect.Persist write(DurableState before, RandomGenerator dice) {
+  static Effect.Persist write(DurableState before, RandomGenerator random) {
     long start = before.snapshot().map(each -> each.last().index()).orElse(0L);
     int held = before.entries().size();
-    long term = before.hardState().term() + dice.nextInt(2);
-    return switch (dice.nextInt(8)) {
-      case 0 -> write(Optional.of(state(term + 1, dice)), Optional.empty(), List.of());
+    long term = before.hardState().term() + random.nextInt(2);
+    return switch (random.nextInt(8)) {
+      case 0 -> write(Optional.of(state(term + 1, random)), Optional.empty(), List.of());
       case 1 -> {
         // A cut: begins somewhere inside.
-        long first = start + 1 + dice.nextInt(held + 1);
-        yield write(Optional.empty(), Optional.empty(), entries(first, term + 1, dice));
+        long first = start + 1 + random.nextInt(held + 1);
+        yield write(Optional.empty(), Optional.empty(), entries(first, term + 1, random));
       }
       case 2 -> {
         if (held == 0) {
           yield write(Optional.empty(), Optional.of(snapshot(start + 5, term + 1)), List.of());
         }
-        Entry last = before.entries().get(dice.nextInt(held));
+        Entry last = before.entries().get(random.nextInt(held));
         yield write(Optional.empty(), Optional.of(snapshot(last.index(), last.term())), List.of());
       }
       case 3 -> {
         // From a leader of another history, far ahead, with entries behind it.
-        long index = start + held + 1 + dice.nextInt(5);
+        long index = start + held + 1 + random.nextInt(5);
         yield write(
-            Optional.of(state(term + 1, dice)),
+            Optional.of(state(term + 1, random)),
             Optional.of(snapshot(index, term + 1)),
-            entries(index + 1, term + 1, dice));
+            entries(index + 1, term + 1, random));
       }
       default ->
           write(
-              dice.nextBoolean() ? Optional.of(state(term, dice)) : Optional.empty(),
+              random.nextBoolean() ? Optional.of(state(term, random)) : Optional.empty(),
               Optional.empty(),
-              entries(start + held + 1, Math.max(1, term), dice));
+              entries(start + held + 1, Math.max(1, term), random));
     };
   }
 
@@ -82,8 +82,8 @@ final class LogModel {
     return new Effect.Persist(1, state, snapshot, entries, true);
   }
 
-  private static HardState state(long term, RandomGenerator dice) {
-    return new HardState(term, Optional.of(new MemberId(1 + dice.nextInt(5))), dice.nextInt(9));
+  private static HardState state(long term, RandomGenerator random) {
+    return new HardState(term, Optional.of(new MemberId(1 + random.nextInt(5))), random.nextInt(9));
   }
 
   private static Snapshot snapshot(long index, long term) {
@@ -91,12 +91,12 @@ final class LogModel {
         new LogPosition(index, term), MEMBERS, ByteString.copyFromUtf8("at " + index));
   }
 
-  private static List<Entry> entries(long first, long term, RandomGenerator dice) {
+  private static List<Entry> entries(long first, long term, RandomGenerator random) {
     var entries = new ArrayList<Entry>();
-    int count = 1 + dice.nextInt(3);
+    int count = 1 + random.nextInt(3);
     for (int i = 0; i < count; i++) {
-      byte[] command = new byte[dice.nextInt(20)];
-      dice.nextBytes(command);
+      byte[] command = new byte[random.nextInt(20)];
+      random.nextBytes(command);
       entries.add(new Entry(first + i, term, new Entry.Command(ByteString.copyFrom(command))));
     }
     return entries;

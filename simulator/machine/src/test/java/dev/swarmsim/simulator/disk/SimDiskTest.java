@@ -19,8 +19,8 @@ class SimDiskTest {
   private static final byte[] OLD = {1, 2, 3, 4};
   private static final byte[] NEW = {5, 6, 7, 8};
 
-  private final RandomGenerator dice = new RandomStreams(11).stream("test");
-  private final SimDisk disk = new SimDisk(Latency.DEFAULT, dice);
+  private final RandomGenerator random = new RandomStreams(11).stream("test");
+  private final SimDisk disk = new SimDisk(Latency.DEFAULT, random);
 
   @BeforeEach
   void makeAFile() {
@@ -33,28 +33,28 @@ class SimDiskTest {
   }
 
   @Test
-  void unsyncedBytesAreReadUntilACrashTakesThem() {
+  void unsyncedBytesAreReadableUntilACrash() {
     disk.open("d/a").write(2, NEW);
     assertArrayEquals(new byte[] {1, 2, 5, 6, 7, 8}, disk.read("d/a"));
 
-    CrashReport report = disk.crash(dice);
+    CrashReport report = disk.crash(random);
 
     assertEquals(new CrashReport(1, 4, 0), report);
     assertArrayEquals(OLD, disk.read("d/a"));
   }
 
   @Test
-  void anUnsyncedCutIsUndone() {
+  void unsyncedTruncationIsUndone() {
     disk.open("d/a").truncate(1);
     assertEquals(1, disk.length("d/a"));
 
-    disk.crash(dice);
+    disk.crash(random);
 
     assertArrayEquals(OLD, disk.read("d/a"));
   }
 
   @Test
-  void aCutFileGrowsAgainWithZeros() {
+  void truncatedFileGrowsWithZeros() {
     try (DiskFile file = disk.open("d/a")) {
       file.truncate(1);
       file.write(3, new byte[] {9});
@@ -64,35 +64,35 @@ class SimDiskTest {
   }
 
   @Test
-  void aNewNameIsLostWithoutASyncOfItsDirectoryEvenIfTheFileWasSynced() {
+  void newNameIsLostWithoutASyncOfItsDirectoryEvenIfTheFileWasSynced() {
     try (DiskFile file = disk.open("d/b")) {
       file.write(0, NEW);
       file.sync();
     }
 
-    CrashReport report = disk.crash(dice);
+    CrashReport report = disk.crash(random);
 
     assertEquals(new CrashReport(0, 0, 1), report);
     assertEquals(List.of("a"), disk.list("d"));
   }
 
   @Test
-  void aDeletedFileComesBackWithoutASyncOfItsDirectory() {
+  void deletedFileComesBackWithoutASyncOfItsDirectory() {
     disk.delete("d/a");
     assertEquals(List.of(), disk.list("d"));
 
-    disk.crash(dice);
+    disk.crash(random);
 
     assertArrayEquals(OLD, disk.read("d/a"));
   }
 
   @Test
-  void aRenameHappensWhollyOrNotAtAll() {
+  void renameIsAtomic() {
     int survived = 0;
     for (int i = 0; i < 20; i++) {
       String before = disk.list("d").getFirst();
       disk.rename("d/" + before, "d/n" + i);
-      disk.crash(CrashMode.TEAR, dice);
+      disk.crash(CrashMode.TEAR, random);
 
       List<String> left = disk.list("d");
       assertTrue(left.equals(List.of(before)) || left.equals(List.of("n" + i)), left.toString());
@@ -103,7 +103,7 @@ class SimDiskTest {
   }
 
   @Test
-  void aTornWriteKeepsAPrefixOfAnyLength() {
+  void tornWriteKeepsAPrefixOfAnyLength() {
     var lengths = new TreeSet<Integer>();
     for (int i = 0; i < 200; i++) {
       try (DiskFile file = disk.open("d/a")) {
@@ -113,7 +113,7 @@ class SimDiskTest {
         file.write(4, NEW);
         file.write(8, NEW);
       }
-      CrashReport report = disk.crash(CrashMode.TEAR, dice);
+      CrashReport report = disk.crash(CrashMode.TEAR, random);
 
       byte[] left = disk.read("d/a");
       byte[] all = {1, 2, 3, 4, 5, 6, 7, 8, 5, 6, 7, 8};
@@ -127,17 +127,17 @@ class SimDiskTest {
   }
 
   @Test
-  void aFileOpenedBeforeACrashIsDead() {
+  void fileOpenedBeforeACrashIsInvalid() {
     DiskFile file = disk.open("d/a");
 
-    disk.crash(dice);
+    disk.crash(random);
 
-    var refusal = assertThrows(DiskException.class, file::sync);
-    assertEquals("disk: sync d/a: the machine crashed since it was opened", refusal.getMessage());
+    var error = assertThrows(DiskException.class, file::sync);
+    assertEquals("disk: sync d/a: the machine crashed since it was opened", error.getMessage());
   }
 
   @Test
-  void aWipedDiskIsANewOne() {
+  void wipedDiskIsEmpty() {
     disk.capacity(1);
     disk.wipe();
 
@@ -148,18 +148,18 @@ class SimDiskTest {
   }
 
   @Test
-  void aFullDiskTakesWhatFitsAndSaysSo() {
+  void fullDiskWritesWhatFitsAndFails() {
     disk.capacity(6);
 
-    var refusal = assertThrows(DiskException.class, () -> disk.open("d/a").write(4, NEW));
+    var error = assertThrows(DiskException.class, () -> disk.open("d/a").write(4, NEW));
 
-    assertEquals("disk: write d/a: no space left (2 of 4 bytes too many)", refusal.getMessage());
+    assertEquals("disk: write d/a: no space left (2 of 4 bytes too many)", error.getMessage());
     assertArrayEquals(new byte[] {1, 2, 3, 4, 5, 6}, disk.read("d/a"));
     disk.open("d/a").write(0, NEW);
   }
 
   @Test
-  void whatAFailedSyncDroppedNoLaterSyncSaves() {
+  void laterSyncDoesNotSaveWhatAFailedSyncDropped() {
     try (DiskFile file = disk.open("d/a")) {
       file.write(0, NEW);
       disk.failNextSync();
@@ -167,16 +167,16 @@ class SimDiskTest {
       file.sync();
     }
 
-    disk.crash(dice);
+    disk.crash(random);
 
     assertArrayEquals(OLD, disk.read("d/a"));
   }
 
   @Test
-  void rotChangesOneBitForGood() {
+  void corruptionFlipsOneBitPermanently() {
     disk.flipBit("d/a", 1, 7);
 
-    disk.crash(dice);
+    disk.crash(random);
 
     assertArrayEquals(new byte[] {1, (byte) 0x82, 3, 4}, disk.read("d/a"));
     assertThrows(IllegalArgumentException.class, () -> disk.flipBit("d/a", 4, 0));
@@ -188,14 +188,14 @@ class SimDiskTest {
     disk.open("d/a").write(0, NEW);
 
     assertThrows(DiskException.class, () -> disk.open("d/a").sync());
-    disk.crash(dice);
+    disk.crash(random);
 
     assertArrayEquals(OLD, disk.read("d/a"));
     disk.open("d/a").sync();
   }
 
   @Test
-  void whatWaitedForADiskThatIsCuredFindsNoFaultAnyMore() {
+  void queuedOperationsSucceedAfterTheDiskRecovers() {
     DiskFile file = disk.open("d/a");
     disk.faults().stall();
     disk.faults().failCalls(1);
@@ -207,7 +207,7 @@ class SimDiskTest {
   }
 
   @Test
-  void syncsTakeTheirLeastTimeAndTheirMeanOnTop() {
+  void syncLatencyIsTheMinimumPlusTheMean() {
     double sum = 0;
     for (int i = 0; i < 2_000; i++) {
       long nanos = disk.syncNanos();

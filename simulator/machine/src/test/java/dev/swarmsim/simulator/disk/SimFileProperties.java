@@ -12,7 +12,7 @@ class SimFileProperties {
   private static final int STEPS = 60;
 
   @Property(tries = 2_000, seed = "20260101")
-  void aFileThatUndoesIsTheSameAsOneThatKeepsTwoCopies(@ForAll long seed) {
+  void undoLogFileEqualsATwoCopyModel(@ForAll long seed) {
     var random = new SplittableRandom(seed);
     var file = new SimFile();
     var plain = new TwoCopiesFile();

@@ -59,16 +59,16 @@ final class TwoCopiesFile {
     settle(changed(durable, unsynced.size()));
   }
 
-  void tear(RandomGenerator dice) {
+  void tear(RandomGenerator random) {
     if (unsynced.isEmpty()) {
       settle(durable);
       return;
     }
-    int kept = dice.nextInt(unsynced.size() + 1);
+    int kept = random.nextInt(unsynced.size() + 1);
     byte[] left = changed(durable, kept);
     if (kept < unsynced.size() && unsynced.get(kept).bytes() != null) {
       Change torn = unsynced.get(kept);
-      int survived = dice.nextInt(torn.bytes().length + 1);
+      int survived = random.nextInt(torn.bytes().length + 1);
       if (survived > 0) {
         left = new Change(torn.offset(), Arrays.copyOf(torn.bytes(), survived)).on(left);
       }

@@ -22,7 +22,7 @@ class WriteAheadLogCrashTest {
   private static final String FIRST_SEGMENT = "raft/log-00000000000000000001.wal";
 
   @Test
-  void noOperationIsABadMomentForAPowerCut() {
+  void logRecoversFromPowerLossAtEveryOperation() {
     long operations = run(disk(), Long.MAX_VALUE);
     assertTrue(operations > 200, "the workload is too small to prove anything: " + operations);
 
@@ -34,7 +34,7 @@ class WriteAheadLogCrashTest {
   }
 
   @Test
-  void onlyWhatWasSyncedSurvivesACrashThatTakesTheRest() {
+  void onlySyncedDataSurvivesACrash() {
     SimDisk disk = disk();
     WriteAheadLog log = open(disk).log();
     log.write(vote(1));
@@ -43,7 +43,7 @@ class WriteAheadLogCrashTest {
     log.write(vote(3));
     log.flush();
 
-    CrashReport report = disk.crash(dice("crash"));
+    CrashReport report = disk.crash(random("crash"));
 
     assertEquals(1, report.lostWrites());
     assertEquals(2, open(disk).state().hardState().term());
@@ -61,12 +61,12 @@ class WriteAheadLogCrashTest {
     log.sync();
 
     assertEquals(1, disk.syncs() - before);
-    assertTrue(disk.crash(dice("crash")).harmless());
+    assertTrue(disk.crash(random("crash")).harmless());
     assertEquals(50, open(disk).state().hardState().term());
   }
 
   @Test
-  void whatARecoveryReadFromTheCacheIsDurableBeforeTheMemberActsOnIt() {
+  void recoveredDataIsDurableBeforeTheMemberUsesIt() {
     SimDisk disk = disk();
     WriteAheadLog log = open(disk).log();
     log.write(vote(4));
@@ -74,12 +74,12 @@ class WriteAheadLogCrashTest {
 
     assertEquals(4, open(disk).state().hardState().term());
 
-    disk.crash(dice("crash"));
+    disk.crash(random("crash"));
     assertEquals(4, open(disk).state().hardState().term());
   }
 
   @Test
-  void aFullDiskStopsTheLogAndLosesNothingThatWasSynced() {
+  void fullDiskStopsTheLogAndLosesNothingThatWasSynced() {
     SimDisk disk = disk();
     WriteAheadLog log = open(disk).log();
     log.write(vote(1));
@@ -99,22 +99,22 @@ class WriteAheadLogCrashTest {
   }
 
   @Test
-  void aFailedSyncIsNeverRetried() {
+  void failedSyncIsNeverRetried() {
     SimDisk disk = disk();
     WriteAheadLog log = open(disk).log();
     log.write(vote(1));
     disk.failNextSync();
 
     assertThrows(DiskException.class, log::sync);
-    var refusal = assertThrows(IllegalStateException.class, log::sync);
+    var error = assertThrows(IllegalStateException.class, log::sync);
 
     assertTrue(
-        refusal.getMessage().contains("sync " + FIRST_SEGMENT + ": input/output error"),
-        refusal.getMessage());
+        error.getMessage().contains("sync " + FIRST_SEGMENT + ": input/output error"),
+        error.getMessage());
   }
 
   @Test
-  void aFailedWriteStopsTheLog() {
+  void failedWriteStopsTheLog() {
     SimDisk disk = disk();
     WriteAheadLog log = open(disk).log();
     disk.failNextWrite();
@@ -125,7 +125,7 @@ class WriteAheadLogCrashTest {
   }
 
   @Test
-  void rotInTheMiddleIsRefusedWithFileAndOffset() {
+  void corruptionInTheMiddleIsRejectedWithFileAndOffset() {
     SimDisk disk = disk();
     WriteAheadLog log = open(disk).log();
     long first = 16;
@@ -135,10 +135,10 @@ class WriteAheadLogCrashTest {
     log.sync();
     disk.flipBit(FIRST_SEGMENT, first + 17, 3);
 
-    var refusal = assertThrows(CorruptLogException.class, () -> open(disk));
+    var error = assertThrows(CorruptLogException.class, () -> open(disk));
 
-    assertEquals(FIRST_SEGMENT, refusal.path());
-    assertEquals(first, refusal.offset());
+    assertEquals(FIRST_SEGMENT, error.path());
+    assertEquals(first, error.offset());
   }
 
   private static void crashAndRecover(long operation, CrashMode mode, long seed) {
@@ -170,10 +170,10 @@ class WriteAheadLogCrashTest {
 
   /** The same for every call: votes, entries, cuts, segments, snapshots, now and then a sync. */
   private static void work(LoggedMember member) {
-    RandomGenerator dice = dice("work");
+    RandomGenerator random = random("work");
     member.open();
     for (int i = 0; i < 80; i++) {
-      member.write(LogModel.write(member.latest(), dice));
+      member.write(LogModel.write(member.latest(), random));
       if (i % 3 == 2) {
         member.sync();
       }
@@ -196,10 +196,10 @@ class WriteAheadLogCrashTest {
   }
 
   private static SimDisk disk() {
-    return new SimDisk(Latency.DEFAULT, dice("latency"));
+    return new SimDisk(Latency.DEFAULT, random("latency"));
   }
 
-  private static RandomGenerator dice(String purpose) {
+  private static RandomGenerator random(String purpose) {
     return new RandomStreams(SEED).stream(purpose);
   }
 }

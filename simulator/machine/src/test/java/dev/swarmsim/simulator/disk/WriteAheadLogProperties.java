@@ -12,21 +12,21 @@ class WriteAheadLogProperties {
    * there, and nothing is that was not written.
    */
   @Property(tries = 500, seed = "20260101")
-  void noCrashTakesWhatWasSyncedOrInventsAnything(@ForAll long seed) {
-    RandomGenerator dice = new RandomStreams(seed).stream("test");
-    var disk = new SimDisk(Latency.DEFAULT, dice);
-    var member = new LoggedMember(disk, 1 + dice.nextInt(400));
+  void crashNeitherLosesSyncedDataNorInventsAny(@ForAll long seed) {
+    RandomGenerator random = new RandomStreams(seed).stream("test");
+    var disk = new SimDisk(Latency.DEFAULT, random);
+    var member = new LoggedMember(disk, 1 + random.nextInt(400));
 
-    for (int life = 0; life < 8; life++) {
-      disk.powerOffAfter(dice.nextInt(60));
+    for (int incarnation = 0; incarnation < 8; incarnation++) {
+      disk.powerOffAfter(random.nextInt(60));
       try {
         member.open();
-        live(member, dice);
+        live(member, random);
       } catch (DiskException e) {
         // The power failed; what may be left is for the next life to find.
       }
-      if (dice.nextInt(4) > 0) {
-        disk.crash(dice.nextBoolean() ? CrashMode.TEAR : CrashMode.LOSE_UNSYNCED, dice);
+      if (random.nextInt(4) > 0) {
+        disk.crash(random.nextBoolean() ? CrashMode.TEAR : CrashMode.LOSE_UNSYNCED, random);
       } else {
         // The process alone died: the cache is still there.
         disk.powerOffAfter(Long.MAX_VALUE);
@@ -35,11 +35,11 @@ class WriteAheadLogProperties {
     member.open();
   }
 
-  private static void live(LoggedMember member, RandomGenerator dice) {
-    int writes = dice.nextInt(40);
+  private static void live(LoggedMember member, RandomGenerator random) {
+    int writes = random.nextInt(40);
     for (int i = 0; i < writes; i++) {
-      member.write(LogModel.write(member.latest(), dice));
-      if (dice.nextInt(3) == 0) {
+      member.write(LogModel.write(member.latest(), random));
+      if (random.nextInt(3) == 0) {
         member.sync();
       }
     }

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
-/** A Raft group and its client, on whatever {@link Ground}. */
+/** A Raft group and its client, on whatever {@link ClusterPlatform}. */
 final class RaftCluster implements AutoCloseable {
   /** Ticks of 20 ms, and pieces of snapshots so small that there are several. */
   private static final RaftConfig CONFIG =
@@ -29,35 +29,35 @@ final class RaftCluster implements AutoCloseable {
   private static final int LOOKS_BEFORE_REPEAT = 20;
 
   private final TreeMap<MemberId, RaftMember> running = new TreeMap<>();
-  private final TreeMap<MemberId, Ground.Place> places = new TreeMap<>();
-  private final Ground ground;
+  private final TreeMap<MemberId, ClusterPlatform.Place> places = new TreeMap<>();
+  private final ClusterPlatform platform;
   private final Configuration founders;
 
   /** Starts so many members. */
-  RaftCluster(Ground ground, int members) {
-    this.ground = ground;
-    var founding = new ArrayList<Member>();
+  RaftCluster(ClusterPlatform platform, int members) {
+    this.platform = platform;
+    var initialMembers = new ArrayList<Member>();
     for (int id = 1; id <= members; id++) {
       var member = new MemberId(id);
-      founding.add(new Member(member, ground.address(member), ""));
+      initialMembers.add(new Member(member, platform.address(member), ""));
     }
-    founders = Configuration.of(founding);
-    founding.forEach(member -> start(member.id()));
+    founders = Configuration.of(initialMembers);
+    initialMembers.forEach(member -> start(member.id()));
   }
 
   /** Starts a member with what is on its disk. */
   void start(MemberId id) {
-    Ground.Place place = ground.start(id);
+    ClusterPlatform.Place place = platform.start(id);
     places.put(id, place);
     running.put(id, ask(id, () -> new RaftMember(id, CONFIG, founders, place)));
-    tell(id, running.get(id)::start);
+    log(id, running.get(id)::start);
   }
 
   void crash(MemberId id) {
-    tell(id, running.get(id)::stop);
+    log(id, running.get(id)::stop);
     running.remove(id);
     places.remove(id);
-    ground.crash(id);
+    platform.crash(id);
   }
 
   /** Those who run. */
@@ -86,7 +86,7 @@ final class RaftCluster implements AutoCloseable {
               .filter(running::containsKey)
               .orElse(contact);
       RaftMember member = running.get(asked);
-      tell(asked, () -> member.propose(text));
+      log(asked, () -> member.propose(text));
       for (int look = 0; look < LOOKS_BEFORE_REPEAT; look++) {
         if (soon(asked, () -> member.history().contains(text))) {
           return;
@@ -113,22 +113,22 @@ final class RaftCluster implements AutoCloseable {
   }
 
   private <T> T ask(MemberId id, Callable<T> question) {
-    return ground.await(places.get(id).wiring().loop().submit(question));
+    return platform.await(places.get(id).wiring().loop().submit(question));
   }
 
-  private void tell(MemberId id, Runnable order) {
-    ground.await(places.get(id).wiring().loop().submit(order));
+  private void log(MemberId id, Runnable order) {
+    platform.await(places.get(id).wiring().loop().submit(order));
   }
 
   /** Asks a little later: on each ground that is how time is left to the members. */
   private boolean soon(MemberId id, Callable<Boolean> question) {
-    return ground.await(
+    return platform.await(
         places.get(id).wiring().loop().schedule(question, 10, TimeUnit.MILLISECONDS));
   }
 
   @Override
   public void close() {
     running().forEach(this::crash);
-    ground.close();
+    platform.close();
   }
 }

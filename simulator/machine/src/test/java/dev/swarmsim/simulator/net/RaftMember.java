@@ -27,14 +27,14 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A host of a {@link RaftNode} whose application is a list of texts, each of them once. It knows
- * nothing of the ground it stands on but its {@link Ground.Place}. All of it happens on the place's
- * event loop.
+ * nothing of the ground it stands on but its {@link ClusterPlatform.Place}. All of it happens on
+ * the place's event loop.
  */
 final class RaftMember implements Transport.Listener<RaftEnvelope>, EffectPump.Hands {
   /** After how many entries the log is replaced with a snapshot. */
   static final int SNAPSHOT_EVERY = 10;
 
-  private final Ground.Place place;
+  private final ClusterPlatform.Place place;
   private final EventLoop loop;
   private final WriteAheadLog log;
   private final RaftNode raft;
@@ -47,7 +47,7 @@ final class RaftMember implements Transport.Listener<RaftEnvelope>, EffectPump.H
   private boolean stopped;
 
   /** Recovers a member from its disk, or founds it if the disk is empty. */
-  RaftMember(MemberId id, RaftConfig config, Configuration founders, Ground.Place place) {
+  RaftMember(MemberId id, RaftConfig config, Configuration founders, ClusterPlatform.Place place) {
     this.place = place;
     this.loop = place.wiring().loop();
     WriteAheadLog.Opened opened =
@@ -62,8 +62,8 @@ final class RaftMember implements Transport.Listener<RaftEnvelope>, EffectPump.H
       log.sync();
     }
     this.snapshotIndex = state.snapshot().map(snapshot -> snapshot.last().index()).orElse(0L);
-    var dice = new RandomStreams(id.value()).stream("raft", id.toString());
-    this.raft = new RaftNode(id, config, state, dice, nowNanos());
+    var random = new RandomStreams(id.value()).stream("raft", id.toString());
+    this.raft = new RaftNode(id, config, state, random, nowNanos());
     this.pump = new EffectPump(raft, this);
     this.transport =
         new NettyTransport<>(
@@ -189,7 +189,7 @@ final class RaftMember implements Transport.Listener<RaftEnvelope>, EffectPump.H
         snapshotIndex = snapshot.last().index();
       }
       case Effect.Accepted accepted -> ignore();
-      case Effect.Refused refused -> ignore();
+      case Effect.Refused rejected -> ignore();
       case Effect.ReadReady ready -> ignore();
       case Effect.TransferEnded ended -> ignore();
       case Effect.RoleChanged changed -> ignore();

@@ -46,7 +46,7 @@ class SimChannelTest {
   }
 
   @Test
-  void anIdleHourEndsAtTheExactVirtualTime() {
+  void idleHourEndsAtTheExactVirtualTime() {
     long hour = TimeUnit.HOURS.toNanos(1);
     var patient = new NettyWires(network, new LinkConfig(2 * hour, hour, hour, hour, 1));
     patient.start("a");
@@ -72,7 +72,7 @@ class SimChannelTest {
   @Test
   void noThreadIsStarted() {
     Set<Thread> before = Thread.getAllStackTraces().keySet();
-    var world = new World(1, World::netty);
+    var world = new TestHosts(1, TestHosts::netty);
     world.start("a", "b");
     for (int i = 0; i < 100; i++) {
       world.send("a", "b", i);
@@ -90,7 +90,7 @@ class SimChannelTest {
   }
 
   @Test
-  void anExceptionInAListenerStopsTheRun() {
+  void exceptionInAListenerStopsTheRun() {
     wires.start("a");
     wires.start("b");
     var sender = wires.open("a", 1, "c", new NumberCodec(), new Silence());
@@ -103,7 +103,7 @@ class SimChannelTest {
   }
 
   @Test
-  void aPortThatIsTakenStopsTheRun() {
+  void portThatIsTakenStopsTheRun() {
     wires.start("a");
     wires.open("a", 1, "c", new NumberCodec(), new Silence());
     wires.open("a", 1, "c", new NumberCodec(), new Silence());

@@ -10,19 +10,19 @@ import org.junit.jupiter.api.Test;
 
 /** What holds on every kind of wires. */
 abstract class WiresContract {
-  private World world;
+  private TestHosts world;
 
   abstract Wires wires(SimNetwork network);
 
   @BeforeEach
   void begin() {
-    world = new World(1, this::wires);
+    world = new TestHosts(1, this::wires);
     world.start("a", "b");
     world.runTo(0);
   }
 
   @Test
-  void messagesArriveInOrderAndAnswersComeBackOnTheSameConnection() {
+  void messagesArriveInOrderAndRepliesUseTheSameConnection() {
     for (long number = 1; number <= 9; number += 2) {
       world.send("a", "b", number);
     }
@@ -40,11 +40,11 @@ abstract class WiresContract {
             "b <- a:2377 9",
             "b <- a:2377 10",
             "a <- b:2377 11"),
-        world.told());
+        world.log());
   }
 
   @Test
-  void theDelayOfALinkIsTheDelayOfItsMessages() {
+  void delayOfALinkIsTheDelayOfItsMessages() {
     introduce();
     world.network.delay("a", "b", new Delay(70_000_000, 0));
     world.network.slow("a", "b", 2);
@@ -56,13 +56,13 @@ abstract class WiresContract {
   }
 
   @Test
-  void aBlockedLinkStallsWhatIsSentAndHealingDeliversIt() {
+  void blockedLinkStallsWhatIsSentAndHealingDeliversIt() {
     introduce();
     world.network.block("a", "b");
     world.send("a", "b", 1);
     world.send("a", "b", 3);
     world.runTo(1000);
-    List<String> during = world.told();
+    List<String> during = world.log();
     NetCounters counters = world.network.counters("a", "b");
 
     world.network.unblock("a", "b");
@@ -70,50 +70,50 @@ abstract class WiresContract {
 
     assertEquals(List.of(), during);
     assertEquals(2, counters.stalled());
-    assertEquals(List.of("b <- a:2377 1", "b <- a:2377 3"), world.told());
+    assertEquals(List.of("b <- a:2377 1", "b <- a:2377 3"), world.log());
   }
 
   @Test
-  void aRequestThatCannotArriveMakesItsPeerUnreachableAfterTwoSeconds() {
+  void requestThatCannotArriveMakesItsPeerUnreachableAfterTwoSeconds() {
     introduce();
     world.network.block("a", "b");
 
     world.send("a", "b", 2);
     world.runTo(2049);
-    List<String> before = world.told();
+    List<String> before = world.log();
     world.runTo(2050);
 
     assertEquals(List.of(), before);
-    assertEquals(List.of("a lost b:2377"), world.told());
+    assertEquals(List.of("a lost b:2377"), world.log());
   }
 
   @Test
-  void aOneWayBlockLetsRequestsThroughButNotTheirAnswers() {
+  void oneWayBlockPassesRequestsButNotReplies() {
     introduce();
     world.network.block("b", "a");
 
     world.send("a", "b", 2);
     world.runTo(2060);
 
-    assertEquals(List.of("b <- a:2377 2", "a lost b:2377", "b lost a:2377"), world.told());
+    assertEquals(List.of("b <- a:2377 2", "a lost b:2377", "b lost a:2377"), world.log());
   }
 
   @Test
-  void dialingIntoABlockedLinkGetsNoAnswer() {
+  void connectOverABlockedLinkGetsNoResponse() {
     world.network.block("b", "a");
 
     world.send("a", "b", 1);
     world.runTo(1999);
-    List<String> before = world.told();
+    List<String> before = world.log();
     world.runTo(2000);
 
     assertEquals(List.of(), before);
-    assertEquals(List.of("a lost b:2377"), world.told());
+    assertEquals(List.of("a lost b:2377"), world.log());
     assertEquals(1, world.network.counters("b", "a").silent());
   }
 
   @Test
-  void aResetIsSeenByBothSidesAndLosesWhatIsOnItsWay() {
+  void resetReachesBothSidesAndDropsDataInFlight() {
     introduce();
     world.network.delay("a", "b", new Delay(10_000_000, 0));
     world.send("a", "b", 1);
@@ -121,32 +121,32 @@ abstract class WiresContract {
     world.network.reset("b", "a");
     world.runTo(1000);
 
-    assertEquals(List.of("a lost b:2377", "b lost a:2377"), world.told());
+    assertEquals(List.of("a lost b:2377", "b lost a:2377"), world.log());
     assertEquals(1, world.network.counters("a", "b").lost());
     world.send("a", "b", 3);
     world.runTo(2000);
-    assertTrue(world.told().contains("b <- a:2377 3"));
+    assertTrue(world.log().contains("b <- a:2377 3"));
   }
 
   @Test
-  void aHostWithoutTheListenerRefuses() {
+  void hostWithoutAListenerRefusesConnections() {
     world.close("b");
     world.runTo(1);
 
     world.send("a", "b", 1);
     world.runTo(50);
 
-    assertEquals(List.of("a lost b:2377"), world.told());
+    assertEquals(List.of("a lost b:2377"), world.log());
     assertEquals(1, world.network.counters("a", "b").rejected());
   }
 
   @Test
-  void aKilledNodeIsNoticedAtOnceAndRefuses() {
+  void killedNodeIsNoticedImmediatelyAndRefusesConnections() {
     introduce();
 
     world.wires.kill("b");
     world.runTo(60);
-    List<String> atOnce = world.told();
+    List<String> atOnce = world.log();
     world.runTo(200);
     world.send("a", "b", 1);
     world.runTo(250);
@@ -156,38 +156,38 @@ abstract class WiresContract {
   }
 
   @Test
-  void aCrashedMachineIsSilentUntilItIsBackAndThenKnowsNothing() {
+  void crashedMachineIsSilentAndThenResetsOldConnections() {
     introduce();
     world.wires.crash("b");
     world.send("a", "b", 1);
     world.runTo(1000);
-    List<String> silence = world.told();
+    List<String> silence = world.log();
 
     world.start("b");
     world.runTo(1300);
 
     assertEquals(List.of(), silence);
-    assertEquals(List.of("a lost b:2377"), world.told());
+    assertEquals(List.of("a lost b:2377"), world.log());
     world.send("a", "b", 3);
     world.runTo(2000);
-    assertEquals(List.of("b reaches a:2377", "a reaches b:2377", "b <- a:2377 3"), world.told());
+    assertEquals(List.of("b reaches a:2377", "a reaches b:2377", "b <- a:2377 3"), world.log());
   }
 
   @Test
-  void aPausedNodeNoticesNothingAndCatchesUpInOrder() {
+  void pausedNodeNoticesNothingAndCatchesUpInOrder() {
     introduce();
     world.wires.pause("b");
     world.send("a", "b", 1);
     world.send("a", "b", 3);
     world.gate("b").execute(() -> world.trace.add("0 task"));
     world.runTo(500);
-    List<String> standingStill = world.told();
+    List<String> standingStill = world.log();
 
     world.wires.resume("b");
     world.runTo(500);
 
     assertEquals(List.of(), standingStill);
-    assertEquals(List.of("task", "b <- a:2377 1", "b <- a:2377 3"), world.told());
+    assertEquals(List.of("task", "b <- a:2377 1", "b <- a:2377 3"), world.log());
   }
 
   @Test
@@ -201,7 +201,7 @@ abstract class WiresContract {
     world.runTo(100);
 
     assertTrue(gate.crashed());
-    assertEquals(List.of(), world.told());
+    assertEquals(List.of(), world.log());
   }
 
   @Test
@@ -213,7 +213,7 @@ abstract class WiresContract {
   }
 
   private List<String> chatter(long seed) {
-    var other = new World(seed, this::wires);
+    var other = new TestHosts(seed, this::wires);
     other.start("a", "b", "c");
     for (int i = 0; i < 100; i++) {
       other.send("a", "b", i);
@@ -229,6 +229,6 @@ abstract class WiresContract {
   private void introduce() {
     world.send("a", "b", 1);
     world.runTo(50);
-    world.told();
+    world.log();
   }
 }

@@ -41,7 +41,7 @@ class ForecastTest {
     return plan(swarm, "stack deploy -c - s <<< '" + stack + "'");
   }
 
-  private static void assertSays(String text, Advice advice) {
+  private static void assertMentions(String text, Advice advice) {
     String all = advice.verdict() + advice.blocks() + advice.data();
     assertTrue(all.contains(text), all);
   }
@@ -54,7 +54,7 @@ class ForecastTest {
             "services: {db: {image: postgres, healthcheck: {test: pg_isready}},"
                 + " web: {image: nginx, healthcheck: {test: nslookup db}}}");
 
-    assertSays("assumed: its health check passes; it needs the program pg_isready", advice);
+    assertMentions("assumed: its health check passes; it needs the program pg_isready", advice);
     assertEquals(2, advice.blocks().toString().split("its health check", -1).length);
   }
 
@@ -69,7 +69,7 @@ class ForecastTest {
 
     Advice advice = deploy(swarm, stack.formatted("\"81:80\"", "y"));
 
-    assertSays(
+    assertMentions(
         "any of these may have changed by then: s_b. Interrupted: s_b (in 5 of 10 runs)", advice);
     assertEquals(false, advice.data().get("exact"));
   }
@@ -87,8 +87,8 @@ class ForecastTest {
             TestSwarms.after("managers: 1", "node ls"),
             "services: {a: {image: nginx, deploy: {%s}}, b: {image: nginx}}".formatted(setting));
 
-    assertSays("failed to create service s_a: Error response from daemon: ", advice);
-    assertSays("may have changed by then: s_b.", advice);
+    assertMentions("failed to create service s_a: Error response from daemon: ", advice);
+    assertMentions("may have changed by then: s_b.", advice);
   }
 
   @Test
@@ -99,7 +99,7 @@ class ForecastTest {
     Advice advice =
         deploy(deployed("managers: 1", stack.formatted(port, "")), stack.formatted("", port));
 
-    assertSays("would fail in 5 of 10 runs", advice);
+    assertMentions("would fail in 5 of 10 runs", advice);
     assertEquals(true, advice.data().get("blocked"));
   }
 
@@ -110,7 +110,7 @@ class ForecastTest {
             "managers: 1, workers: 1",
             "service create -d --name db --mount src=data,dst=/data postgres");
 
-    assertSays("in 5 of 10 runs: db moves", plan(swarm, "service update --force db"));
+    assertMentions("in 5 of 10 runs: db moves", plan(swarm, "service update --force db"));
   }
 
   @Test
@@ -122,15 +122,15 @@ class ForecastTest {
             TestSwarms.after("managers: 1", "node ls"),
             "services: {a: %s, b: %1$s}".formatted(service));
 
-    assertSays("s_a: 1 task would stay pending (in ", advice);
-    assertSays("s_b: 1 task would stay pending (in ", advice);
+    assertMentions("s_a: 1 task would stay pending (in ", advice);
+    assertMentions("s_b: 1 task would stay pending (in ", advice);
   }
 
   @Test
   void serviceWithAGeneratedNameIsOneChange() {
     Advice advice = plan(TestSwarms.after("managers: 1", "node ls"), "service create nginx");
 
-    assertSays("1 to add", advice);
+    assertMentions("1 to add", advice);
     assertEquals(true, advice.data().get("exact"));
   }
 
@@ -157,7 +157,7 @@ class ForecastTest {
 
   @Test
   void hostNetworkWithAnIngressPortIsRejected() {
-    assertSays(
+    assertMentions(
         "tasks would keep failing: container cannot be disconnected from host network",
         plan(
             TestSwarms.after("managers: 1", "node ls"),
@@ -176,7 +176,7 @@ class ForecastTest {
             new TreeMap<>(),
             path -> Optional.of(stack.replace("nginx", "redis")));
 
-    assertSays(
+    assertMentions(
         "assumed: the data of secret s_key is unchanged",
         PlanAdvice.of(
             "plan", Forecast.of(TestSwarms.imported(live), command, false, OptionalInt.of(1))));
@@ -187,7 +187,7 @@ class ForecastTest {
   void emptySettingThatDockerKeepsIsAnotherSpec(String ofService, String ofVolume) {
     String stack = "{services: {a: {image: nginx, volumes: [data:/d], %s}}, volumes: {data: {%s}}}";
 
-    assertSays(
+    assertMentions(
         "1 task replaced",
         deploy(
             deployed("managers: 1", stack.formatted("", "")),
@@ -203,8 +203,8 @@ class ForecastTest {
     Advice advice =
         deploy(deployed("managers: 1", stack.formatted("sleep 9999")), stack.formatted("exit 3"));
 
-    assertSays("stopped=[0, 1]", advice);
-    assertSays("Interrupted: s_a (in ", advice);
+    assertMentions("stopped=[0, 1]", advice);
+    assertMentions("Interrupted: s_a (in ", advice);
   }
 
   @Test
@@ -222,8 +222,8 @@ class ForecastTest {
 
     Advice untried = plan(swarm.fresh(), "service update --image nginx:3 web");
 
-    assertSays("Assumed to exist and start: nginx:3.", untried);
-    assertSays(
+    assertMentions("Assumed to exist and start: nginx:3.", untried);
+    assertMentions(
         "if the image cannot be pulled, the update would pause, with 0 of 1 running", untried);
     assertEquals(
         "0 to add, 1 to change, 0 to remove. Interrupted: web.",
@@ -236,7 +236,7 @@ class ForecastTest {
         "{services: {a: {image: nginx, volumes: [data:/d]}}, volumes: {data: {driver_opts: {type:"
             + " tmpfs, device: tmpfs, o: size=%sm}}}}";
 
-    assertSays(
+    assertMentions(
         "the new driver options of volume s_data have no effect on m1, where it exists",
         deploy(deployed("managers: 1", stack.formatted(1)), stack.formatted(2)));
   }
@@ -256,7 +256,7 @@ class ForecastTest {
   void networkMadeByHandIsNotJoinedByAStack() {
     Rehearsal swarm = TestSwarms.after("managers: 1", "network create -d overlay s_default");
 
-    assertSays(
+    assertMentions(
         "network with name s_default already exists",
         deploy(swarm, "services: {a: {image: nginx}}"));
   }
@@ -269,7 +269,7 @@ class ForecastTest {
             + " {config: [{subnet: 10.9.0.0/29}]}}}}";
     Rehearsal swarm = TestSwarms.after("managers: 1, workers: 3", "node ls");
 
-    assertSays("ip addresses may be exhausted", deploy(swarm.fresh(), stack.formatted(4)));
+    assertMentions("ip addresses may be exhausted", deploy(swarm.fresh(), stack.formatted(4)));
     assertEquals(false, deploy(swarm, stack.formatted(2)).data().get("blocked"));
   }
 
@@ -287,7 +287,7 @@ class ForecastTest {
 
     Advice advice = deploy(TestSwarms.imported(live), stack);
 
-    assertSays(
+    assertMentions(
         "runningBefore=" + running + ", fewestRunning=" + running + ", runningAfter=2, stopped=0",
         advice);
   }

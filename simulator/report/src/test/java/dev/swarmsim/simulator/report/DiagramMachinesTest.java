@@ -25,7 +25,7 @@ class DiagramMachinesTest {
   @ParameterizedTest
   @ValueSource(ints = {3, 520})
   void faultsAndTheirEndsAreDrawn(int workers) {
-    Scenario scenario = Filmed.scenario("managers: 3, workers: " + workers, FAULTS);
+    Scenario scenario = RecordedTimeline.scenario("managers: 3, workers: " + workers, FAULTS);
     var stage = new DiagramRecorder(0, Long.MAX_VALUE / 4, false);
 
     var unused = ScenarioRunner.run(scenario, RunOptions.DEFAULT.watchedBy(stage), line -> {});

@@ -15,8 +15,8 @@ class ReportPageTest {
   private static final String HOSTILE = "</script><img src=x onerror=alert(1)>{{film}}";
 
   @Test
-  void theVerdictTheChecksAndTheCommandAreThereWithoutAScript() {
-    String page = Filmed.of("managers: 3", "  - {at: 30s, crash: m1, for: 20s}\n").page();
+  void verdictChecksAndCommandAreShownWithoutAScript() {
+    String page = RecordedTimeline.of("managers: 3", "  - {at: 30s, crash: m1, for: 20s}\n").page();
 
     String plain = page.substring(0, page.indexOf("<script"));
     assertTrue(plain.contains("<span class=\"verdict held\">held</span>"), plain);
@@ -27,8 +27,8 @@ class ReportPageTest {
   }
 
   @Test
-  void thePageLoadsNothing() {
-    String page = Filmed.of("managers: 3, workers: 1", "").page();
+  void pageLoadsNothing() {
+    String page = RecordedTimeline.of("managers: 3, workers: 1", "").page();
 
     String own = page.replace("http://www.w3.org/2000/svg", "");
     for (String load :
@@ -40,8 +40,9 @@ class ReportPageTest {
   }
 
   @Test
-  void theFilmInThePageIsWellFormed() {
-    Map<?, ?> data = Filmed.data(Filmed.of("managers: 3, workers: 2", "").page());
+  void recordingInThePageIsWellFormed() {
+    Map<?, ?> data =
+        RecordedTimeline.data(RecordedTimeline.of("managers: 3, workers: 2", "").page());
 
     assertEquals(5, ((List<?>) data.get("nodes")).size());
     assertTrue(((List<?>) data.get("letters")).size() % 8 == 0);
@@ -50,9 +51,9 @@ class ReportPageTest {
   }
 
   @Test
-  void aHostileNameStaysText() {
+  void hostileNameStaysText() {
     Scenario scenario =
-        Filmed.scenario(
+        RecordedTimeline.scenario(
                 "managers: 1",
                 """
                   - {at: 20s, on: m1, docker: "service create --name web --label 'x=</script><script>1' nginx"}
@@ -63,13 +64,13 @@ class ReportPageTest {
             .about(HOSTILE)
             .build();
 
-    String page = Filmed.run(scenario).page(HOSTILE);
+    String page = RecordedTimeline.run(scenario).page(HOSTILE);
 
     assertEquals(2, count(page, "<script"), "script elements");
     assertEquals(2, count(page, "</script"), "ends of script elements");
     assertEquals(0, count(page, "<img"));
     assertEquals(0, count(page, "<blink"));
-    assertTrue(Filmed.data(page).get("texts").toString().contains("</script>"));
+    assertTrue(RecordedTimeline.data(page).get("texts").toString().contains("</script>"));
   }
 
   private static int count(String text, String part) {
@@ -77,22 +78,22 @@ class ReportPageTest {
   }
 
   @Test
-  void theCursorStandsAtTheFirstFailure() {
+  void cursorStartsAtTheFirstFailure() {
     String page =
-        Filmed.of(
+        RecordedTimeline.of(
                 "managers: 3",
                 "  - {at: 30s, on: m1, docker: service ls, shows: [nothing-of-that-name]}\n")
             .page();
 
-    Map<?, ?> data = Filmed.data(page);
+    Map<?, ?> data = RecordedTimeline.data(page);
     assertEquals(data.get("failure"), data.get("cursor"));
     assertEquals(30L, (Long) data.get("cursor") / 1_000_000);
     assertTrue(page.contains("<span class=\"verdict broken\">broken</span>"));
   }
 
   @Test
-  void aFilmOfNothingIsAPageToo() {
-    Filmed filmed = Filmed.of("managers: 1", "");
+  void emptyRecordingGivesAPage() {
+    RecordedTimeline recorded = RecordedTimeline.of("managers: 1", "");
     var empty =
         new RunTimeline(
             0,
@@ -114,8 +115,8 @@ class ReportPageTest {
             new DiagramRecorder(0).json(),
             new KubernetesRecorder().comparison());
 
-    String page = new Filmed(filmed.scenario(), filmed.result(), empty).page();
+    String page = new RecordedTimeline(recorded.scenario(), recorded.result(), empty).page();
 
-    assertTrue(Filmed.data(page).get("nodes").equals(List.of()));
+    assertTrue(RecordedTimeline.data(page).get("nodes").equals(List.of()));
   }
 }

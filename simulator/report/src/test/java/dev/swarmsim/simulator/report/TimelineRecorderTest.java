@@ -17,9 +17,9 @@ class TimelineRecorderTest {
   private static final String THREE_AND_TWO = "managers: 3, workers: 2";
 
   @Test
-  void aRunLeavesTheSameTraceWithAndWithoutACamera() {
+  void recordingDoesNotChangeTheTrace() {
     Scenario scenario =
-        Filmed.scenario(
+        RecordedTimeline.scenario(
             THREE_AND_TWO,
             """
               - {at: 20s, on: m1, docker: service create --name web --replicas 3 nginx}
@@ -28,22 +28,22 @@ class TimelineRecorderTest {
 
     String without = ScenarioRunner.run(scenario, RunOptions.DEFAULT, line -> {}).traceHash();
 
-    assertEquals(without, Filmed.run(scenario).result().traceHash());
+    assertEquals(without, RecordedTimeline.run(scenario).result().traceHash());
   }
 
   @Test
-  void aCrashLastsUntilItsMachinesAreUpAgain() {
-    RunTimeline film =
-        Filmed.of(
+  void crashLastsUntilItsMachinesAreUpAgain() {
+    RunTimeline recorded =
+        RecordedTimeline.of(
                 THREE_AND_TWO,
                 """
                   - {at: 30s, crash: [m2, w1]}
                   - {at: 40s, restart: m2}
                   - {at: 50s, restart: w1}
                 """)
-            .film();
+            .timeline();
 
-    RunTimeline.Band crash = film.bands().getFirst();
+    RunTimeline.Band crash = recorded.bands().getFirst();
     assertEquals(List.of("m2", "w1"), crash.nodes());
     assertEquals(seconds(30), crash.fromNanos());
     assertEquals(OptionalLong.of(seconds(50)), crash.toNanos());
@@ -51,53 +51,55 @@ class TimelineRecorderTest {
   }
 
   @Test
-  void aCutThatNobodyEndsLastsUntilItIsHealed() {
-    RunTimeline film =
-        Filmed.of(
+  void cutWithoutADurationLastsUntilItIsHealed() {
+    RunTimeline recorded =
+        RecordedTimeline.of(
                 THREE_AND_TWO,
                 """
                   - {at: 30s, isolate: m2, id: cut}
                   - {at: 45s, heal: cut}
                 """)
-            .film();
+            .timeline();
 
-    assertEquals(OptionalLong.of(seconds(45)), film.bands().getFirst().toNanos());
+    assertEquals(OptionalLong.of(seconds(45)), recorded.bands().getFirst().toNanos());
   }
 
   @Test
-  void aFaultWithALengthEndsByItself() {
-    RunTimeline film = Filmed.of(THREE_AND_TWO, "  - {at: 30s, pause: m2, for: 7s}\n").film();
+  void faultWithADurationEndsByItself() {
+    RunTimeline recorded =
+        RecordedTimeline.of(THREE_AND_TWO, "  - {at: 30s, pause: m2, for: 7s}\n").timeline();
 
-    assertEquals(OptionalLong.of(seconds(37)), film.bands().getFirst().toNanos());
+    assertEquals(OptionalLong.of(seconds(37)), recorded.bands().getFirst().toNanos());
   }
 
   @Test
-  void whatIsSentToADeadManagerNeverArrives() {
-    RunTimeline film = Filmed.of(THREE_AND_TWO, "  - {at: 30s, crash: m3}\n").film();
+  void messagesToADeadManagerNeverArrive() {
+    RunTimeline recorded =
+        RecordedTimeline.of(THREE_AND_TWO, "  - {at: 30s, crash: m3}\n").timeline();
 
     List<RunTimeline.SentMessage> late =
-        film.messages().stream()
-            .filter(letter -> letter.to().equals("m3") && letter.sentNanos() > seconds(31))
+        recorded.messages().stream()
+            .filter(message -> message.to().equals("m3") && message.sentNanos() > seconds(31))
             .toList();
     assertFalse(late.isEmpty());
-    assertTrue(late.stream().allMatch(letter -> letter.arrivedNanos().isEmpty()));
+    assertTrue(late.stream().allMatch(message -> message.arrivedNanos().isEmpty()));
   }
 
   @Test
-  void allElseArrivesAfterItWasSent() {
-    RunTimeline film = Filmed.of(THREE_AND_TWO, "").film();
+  void otherMessagesArriveAfterTheyAreSent() {
+    RunTimeline recorded = RecordedTimeline.of(THREE_AND_TWO, "").timeline();
 
-    assertTrue(film.messages().size() > 200);
-    for (RunTimeline.SentMessage letter : film.messages()) {
-      if (letter.sentNanos() < seconds(119)) {
-        assertTrue(letter.arrivedNanos().orElseThrow() > letter.sentNanos(), letter.toString());
+    assertTrue(recorded.messages().size() > 200);
+    for (RunTimeline.SentMessage message : recorded.messages()) {
+      if (message.sentNanos() < seconds(119)) {
+        assertTrue(message.arrivedNanos().orElseThrow() > message.sentNanos(), message.toString());
       }
     }
   }
 
   @Test
   void frameUsesTheQuorumRuleOfTheScenario() {
-    RunTimeline timeline = Filmed.of("managers: 2, quorum-rule: half", "").film();
+    RunTimeline timeline = RecordedTimeline.of("managers: 2, quorum-rule: half", "").timeline();
 
     TimelineFrame.Quorum quorum = new TimelineFrame(timeline, seconds(10)).quorum().orElseThrow();
     assertEquals(2, quorum.voters().size());
@@ -105,60 +107,61 @@ class TimelineRecorderTest {
   }
 
   @Test
-  void theVotersAreSeenToJoinOneByOne() {
-    RunTimeline film = Filmed.of(THREE_AND_TWO, "").film();
+  void votersAreSeenToJoinOneByOne() {
+    RunTimeline recorded = RecordedTimeline.of(THREE_AND_TWO, "").timeline();
 
-    assertEquals(List.of("m1"), film.memberships().getFirst().voters());
-    assertEquals(3, film.memberships().getLast().voters().size());
+    assertEquals(List.of("m1"), recorded.memberships().getFirst().voters());
+    assertEquals(3, recorded.memberships().getLast().voters().size());
   }
 
   @Test
   void rolesFollowTheElection() {
-    RunTimeline film = Filmed.of(THREE_AND_TWO, "  - {at: 30s, crash: m1}\n").film();
+    RunTimeline recorded =
+        RecordedTimeline.of(THREE_AND_TWO, "  - {at: 30s, crash: m1}\n").timeline();
 
     RunTimeline.RoleChange next =
-        film.roles().stream()
+        recorded.roles().stream()
             .filter(part -> part.role() == Effect.Role.LEADER)
             .filter(part -> part.timeNanos() > seconds(30))
             .findFirst()
             .orElseThrow();
     assertFalse(next.node().equals("m1"));
     assertTrue(next.term() > 2);
-    assertTrue(film.elections().stream().anyMatch(one -> one.term() == next.term()));
+    assertTrue(recorded.elections().stream().anyMatch(one -> one.term() == next.term()));
   }
 
   @Test
-  void aTaskKnowsItsStatesItsNodesAndWhyItIsThere() {
-    RunTimeline film =
-        Filmed.of(
+  void taskKnowsItsStatesItsNodesAndWhyItIsThere() {
+    RunTimeline recorded =
+        RecordedTimeline.of(
                 THREE_AND_TWO,
                 "  - {at: 20s, on: m1, docker: service create --name web --constraint"
                     + " node.hostname==w2 nginx}\n")
-            .film();
+            .timeline();
 
-    RunTimeline.TaskStrip task = film.tasks().getFirst();
+    RunTimeline.TaskStrip task = recorded.tasks().getFirst();
     assertEquals("web.1", task.name());
     assertEquals("w2", task.states().getLast().node());
     assertTrue(
         task.events().stream()
-            .anyMatch(moment -> moment.what().equals("assigned to w2") && !moment.why().isEmpty()),
+            .anyMatch(at -> at.what().equals("assigned to w2") && !at.why().isEmpty()),
         task.events().toString());
     assertEquals(
-        List.of("web"), film.services().stream().map(RunTimeline.ServiceStrip::name).toList());
+        List.of("web"), recorded.services().stream().map(RunTimeline.ServiceStrip::name).toList());
   }
 
   @Test
-  void aCommandIsKeptWithItsExitCodeAndItsOutput() {
-    RunTimeline film =
-        Filmed.of(
+  void commandIsKeptWithItsExitCodeAndItsOutput() {
+    RunTimeline recorded =
+        RecordedTimeline.of(
                 THREE_AND_TWO,
                 "  - {at: 20s, on: m2, docker: service rm nothing, refused: nothing}\n")
-            .film();
+            .timeline();
 
-    var refused = film.commands().getFirst();
-    assertEquals("m2", refused.node());
-    assertEquals(1, refused.exitCode());
-    assertTrue(refused.output().contains("nothing"), refused.output());
+    var rejected = recorded.commands().getFirst();
+    assertEquals("m2", rejected.node());
+    assertEquals(1, rejected.exitCode());
+    assertTrue(rejected.output().contains("nothing"), rejected.output());
   }
 
   private static long seconds(long seconds) {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CampaignTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   /** Quick to run; holds, or breaks with every seed. */
   private static Scenario scenario(boolean holds) throws ScenarioException {
@@ -81,8 +81,7 @@ class CampaignTest {
   }
 
   @Test
-  void theNumberOfThreadsAndMachinesChangesNoResult()
-      throws ScenarioException, InterruptedException {
+  void numberOfThreadsAndMachinesChangesNoResult() throws ScenarioException, InterruptedException {
     Scenario scenario = scenario(true);
 
     List<RunRecord> alone = run(campaign(scenario, 6, Shard.WHOLE, StopRules.NONE), 1);
@@ -98,8 +97,7 @@ class CampaignTest {
   }
 
   @Test
-  void eachScenarioHasSeedsOfItsOwnAndTheirTurnsAlternate()
-      throws ScenarioException, InterruptedException {
+  void scenariosHaveTheirOwnSeedsAndAlternate() throws ScenarioException, InterruptedException {
     Scenario few = scenario(true);
     Scenario many = few.but().name("many").build();
     var shard = new Shard(1, 2);
@@ -135,8 +133,7 @@ class CampaignTest {
   }
 
   @Test
-  void theFormingOfTheSwarmIsNoChangeOfItsMembership()
-      throws ScenarioException, InterruptedException {
+  void bootstrapIsNotCountedAsAMembershipChange() throws ScenarioException, InterruptedException {
     String text =
         """
         scenario: 1
@@ -159,12 +156,12 @@ class CampaignTest {
   }
 
   @Test
-  void aRunThatCannotBeRepeatedNamesTheFirstEventThatDiffers()
+  void runThatCannotBeRepeatedNamesTheFirstEventThatDiffers()
       throws ScenarioException, InterruptedException {
     var made = new AtomicInteger();
     RunOptions unsteady =
         RunOptions.DEFAULT.withMembers(
-            (id, config, durable, dice, now) ->
+            (id, config, durable, random, now) ->
                 new RaftNode(
                     id, config, durable, new SplittableRandom(made.incrementAndGet()), now));
     Scenario elects =
@@ -199,11 +196,10 @@ class CampaignTest {
   }
 
   @Test
-  void aRunThatNeedsMoreMemoryThanThereIsIsAnErrorOfItsSeed()
-      throws ScenarioException, InterruptedException {
+  void outOfMemoryIsAnErrorOfThatSeed() throws ScenarioException, InterruptedException {
     RunOptions hungry =
         RunOptions.DEFAULT.withMembers(
-            (id, config, durable, dice, now) -> {
+            (id, config, durable, random, now) -> {
               throw new OutOfMemoryError("Java heap space");
             });
     var seeds = new SeededScenario(scenario(true), new SeedRange(0, 1));
@@ -233,10 +229,10 @@ class CampaignTest {
   }
 
   @Test
-  void aCampaignThatWasKilledGoesOnWhereItsLinesEnd()
+  void killedCampaignResumesAfterItsLastResult()
       throws ScenarioException, InterruptedException, IOException {
     Scenario scenario = scenario(true);
-    Path file = folder.resolve("results.jsonl");
+    Path file = directory.resolve("results.jsonl");
     try (ResultLog log = ResultLog.create(file, header(scenario, "1.0"))) {
       for (RunRecord run : run(campaign(scenario, 2, Shard.WHOLE, StopRules.NONE), 1)) {
         log.add(run);
@@ -261,21 +257,21 @@ class CampaignTest {
   }
 
   @Test
-  void aCampaignDoesNotResumeWithResultsOfAChangedScenario() throws ScenarioException, IOException {
-    Path file = folder.resolve("results.jsonl");
+  void campaignDoesNotResumeWithResultsOfAChangedScenario() throws ScenarioException, IOException {
+    Path file = directory.resolve("results.jsonl");
     ResultLog.create(file, header(scenario(true), "1.0")).close();
 
     assertEquals(
         "its results belong to different scenarios: \"quick\" has changed; choose another"
             + " directory",
-        refusal(file, header(scenario(false), "1.1")));
+        rejection(file, header(scenario(false), "1.1")));
   }
 
   @Test
-  void aCampaignThatWasKilledWhileItWroteItsHeaderBegins()
+  void campaignKilledDuringItsHeaderStartsAgain()
       throws ScenarioException, InterruptedException, IOException {
     Scenario scenario = scenario(true);
-    Path file = folder.resolve("results.jsonl");
+    Path file = directory.resolve("results.jsonl");
     List<RunRecord> runs = run(campaign(scenario, 1, Shard.WHOLE, StopRules.NONE), 1);
     for (String begun : List.of("", "{\"schemaVersion\":2,\"swarm")) {
       Files.writeString(file, begun);
@@ -294,7 +290,7 @@ class CampaignTest {
   void anotherBuildWritesAHeaderAboveItsRuns()
       throws ScenarioException, InterruptedException, IOException {
     Scenario scenario = scenario(true);
-    Path file = folder.resolve("results.jsonl");
+    Path file = directory.resolve("results.jsonl");
     List<RunRecord> runs = run(campaign(scenario, 3, Shard.WHOLE, StopRules.NONE), 1);
     try (ResultLog log = ResultLog.create(file, header(scenario, "1.0"))) {
       log.add(runs.get(0));
@@ -314,12 +310,13 @@ class CampaignTest {
   }
 
   @Test
-  void aScenarioThatAnotherBuildWroteInOtherWordsIsTheSame() throws ScenarioException, IOException {
+  void scenarioSerializedDifferentlyByAnotherBuildIsTheSame()
+      throws ScenarioException, IOException {
     Scenario scenario = scenario(true);
     String text = "# in another form\n" + ScenarioWriter.write(scenario);
     var source = new LogHeader.Source("quick.yaml", "0", List.of(), Optional.of(text));
     var header = new LogHeader(new Build("0.9", "", "25"), new TreeMap<>(Map.of("quick", source)));
-    Path file = folder.resolve("results.jsonl");
+    Path file = directory.resolve("results.jsonl");
     ResultLog.create(file, header).close();
 
     ResultLog.resume(file, header(scenario, "1.0"), false, (run, build) -> {}).close();
@@ -333,7 +330,7 @@ class CampaignTest {
         new TreeMap<>(Map.of("quick", LogHeader.Source.of("quick.yaml", scenario))));
   }
 
-  private static String refusal(Path file, LogHeader header) {
+  private static String rejection(Path file, LogHeader header) {
     return assertThrows(
             IOException.class, () -> ResultLog.resume(file, header, false, (run, build) -> {}))
         .getMessage();
@@ -351,7 +348,7 @@ class CampaignTest {
   }
 
   @Test
-  void aCampaignSaysWhatEndedIt() throws ScenarioException, InterruptedException {
+  void campaignSaysWhatEndedIt() throws ScenarioException, InterruptedException {
     Scenario breaks = scenario(false);
 
     assertEquals(
@@ -370,7 +367,7 @@ class CampaignTest {
   }
 
   @Test
-  void aSetOfRunsKnowsWhatWasAddedAndNothingElse() {
+  void runSetContainsExactlyTheAddedRuns() {
     var set = new RunSet();
 
     assertTrue(set.add("a", -1));
@@ -383,7 +380,7 @@ class CampaignTest {
   }
 
   @Test
-  void aRecordIsReadAsItWasWritten() {
+  void recordRoundTrips() {
     var run =
         new RunRecord(
             "a",
@@ -403,7 +400,7 @@ class CampaignTest {
   }
 
   @Test
-  void theQuickestOfAGroupIsTheOneWithTheFewestEvents() {
+  void quickestOfAGroupIsTheOneWithTheFewestEvents() {
     var tally = new CampaignTotals();
     for (long events : List.of(9L, 4L, 6L)) {
       tally.add(

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.run.Failure;
-import dev.swarmsim.simulator.shrink.Inline;
+import dev.swarmsim.simulator.shrink.DirectExecutor;
 import dev.swarmsim.simulator.shrink.OrderedExecutor;
 import dev.swarmsim.simulator.shrink.ShrinkDeadline;
 import java.util.Optional;
@@ -18,9 +18,9 @@ class CauseSearchTest {
   private static final Failure FAILURE = Failure.of("always log-matching", 100 * SECOND, "m1: 3");
 
   /** Until that moment every other roll is lucky. */
-  private static ReseededRun luckyUntil(long moment) {
+  private static ReseededRun luckyUntil(long timeNanos) {
     return reroll ->
-        reroll.atNanos() < moment && reroll.salt() % 2 == 0
+        reroll.atNanos() < timeNanos && reroll.salt() % 2 == 0
             ? Optional.empty()
             : Optional.of(Failure.of("always log-matching", 101 * SECOND, "m2: 7"));
   }
@@ -30,20 +30,20 @@ class CauseSearchTest {
   }
 
   @Test
-  void theMomentIsFoundToAThousandthOfTheRun() {
-    long moment = 61_234_567_890L;
+  void decisiveTimeIsFoundToAThousandthOfTheRun() {
+    long timeNanos = 61_234_567_890L;
 
-    Cause cause = causes(luckyUntil(moment), Inline.workers()).find();
+    Cause cause = causes(luckyUntil(timeNanos), DirectExecutor.workers()).find();
 
-    assertTrue(cause.inevitableNanos() >= moment);
-    assertTrue(cause.inevitableNanos() <= moment + SECOND / 10);
-    assertTrue(cause.lastAvoidableNanos().getAsLong() < moment);
+    assertTrue(cause.inevitableNanos() >= timeNanos);
+    assertTrue(cause.inevitableNanos() <= timeNanos + SECOND / 10);
+    assertTrue(cause.lastAvoidableNanos().getAsLong() < timeNanos);
     assertTrue(cause.finished());
   }
 
   @Test
-  void theChartShowsHowOftenItComesBeforeAndAfter() {
-    Cause cause = causes(luckyUntil(60 * SECOND), Inline.workers()).find();
+  void chartShowsTheFailureRateBeforeAndAfter() {
+    Cause cause = causes(luckyUntil(60 * SECOND), DirectExecutor.workers()).find();
 
     assertTrue(cause.points().size() >= 20, () -> cause.points().size() + " points");
     for (CauseSample point : cause.points()) {
@@ -54,8 +54,8 @@ class CauseSearchTest {
   }
 
   @Test
-  void whatComesWhateverTheDiceDoWasInevitableFromTheStart() {
-    Cause cause = causes(luckyUntil(0), Inline.workers()).find();
+  void failureUnderAllSeedsIsInevitableFromTheStart() {
+    Cause cause = causes(luckyUntil(0), DirectExecutor.workers()).find();
 
     assertEquals(0, cause.inevitableNanos());
     assertEquals(OptionalLong.empty(), cause.lastAvoidableNanos());
@@ -69,14 +69,14 @@ class CauseSearchTest {
                 ? Optional.of(Failure.of("always one-leader-per-term", 5, ""))
                 : Optional.of(FAILURE);
 
-    CauseSample first = causes(other, Inline.workers()).find().points().getFirst();
+    CauseSample first = causes(other, DirectExecutor.workers()).find().points().getFirst();
 
     assertEquals(new CauseSample(0, 10, 9, 1), first);
     assertFalse(first.inevitable());
   }
 
   @Test
-  void aLuckyMomentAfterTheOneFoundIsNotOverlooked() {
+  void laterPassingTimeIsNotOverlooked() {
     ReseededRun twice =
         reroll ->
             (reroll.atNanos() < 20 * SECOND
@@ -85,16 +85,16 @@ class CauseSearchTest {
                 ? Optional.empty()
                 : Optional.of(FAILURE);
 
-    Cause cause = causes(twice, Inline.workers()).find();
+    Cause cause = causes(twice, DirectExecutor.workers()).find();
 
     assertTrue(cause.inevitableNanos() >= 80 * SECOND, () -> cause.inevitableNanos() + " ns");
     assertTrue(cause.inevitableNanos() <= 81 * SECOND, () -> cause.inevitableNanos() + " ns");
   }
 
   @Test
-  void whatTooFewRunsHaveSeenIsNotCalledInevitable() {
+  void tooFewRunsDoNotProveInevitability() {
     var workers =
-        new OrderedExecutor(new Inline(), 1, ShrinkDeadline.after(() -> 1, 0, () -> false));
+        new OrderedExecutor(new DirectExecutor(), 1, ShrinkDeadline.after(() -> 1, 0, () -> false));
 
     Cause cause = causes(luckyUntil(0), workers).find();
 
@@ -104,10 +104,11 @@ class CauseSearchTest {
   }
 
   @Test
-  void whenTimeIsUpItSaysWhatIsKnown() {
+  void timeoutReportsThePartialResult() {
     var now = new AtomicLong();
     var workers =
-        new OrderedExecutor(new Inline(), 1, ShrinkDeadline.after(now::get, 30, () -> false));
+        new OrderedExecutor(
+            new DirectExecutor(), 1, ShrinkDeadline.after(now::get, 30, () -> false));
     ReseededRun slow =
         reroll -> {
           now.incrementAndGet();

@@ -23,7 +23,7 @@ class ExplainRecorderTest {
   private final ExplainRecorder recorder = new ExplainRecorder();
 
   @Test
-  void aCandidateStandsBecauseItHeardNothingFromTheLeader() {
+  void electionIsExplainedByMissingHeartbeats() {
     run(THREE_AND_THREE, "  - {at: 30s, crash: m1}\n");
 
     ElectionHistory second = wonBy(election -> election.term() > 2);
@@ -44,7 +44,7 @@ class ExplainRecorderTest {
   }
 
   @Test
-  void electionsOfSeveralSwarmsAreToldInTheOrderOfTheirTimes() {
+  void electionsOfSeveralSwarmsAreListedByTime() {
     run(
         "managers: 3, spare: 1",
         """
@@ -58,7 +58,7 @@ class ExplainRecorderTest {
   }
 
   @Test
-  void aVoteIsRefusedBecauseTheVotersLogHasMore() {
+  void rejectedVoteIsExplainedByTheVotersNewerLog() {
     // m3 misses an entry and stands first when the leader is gone: it alone hears nobody.
     run(
         THREE_AND_THREE,
@@ -69,20 +69,20 @@ class ExplainRecorderTest {
           - {at: 40s, heal: cut}
         """);
 
-    List<String> refusals =
+    List<String> rejections =
         recorder.elections().stream()
             .flatMap(election -> election.votes().stream())
             .filter(vote -> !vote.granted())
             .map(ElectionHistory.Vote::reason)
             .toList();
     assertTrue(
-        refusals.stream()
+        rejections.stream()
             .anyMatch(reason -> reason.startsWith("its log is more up to date (entry ")),
-        refusals.toString());
+        rejections.toString());
   }
 
   @Test
-  void aRejectedTaskThatIsNotToBeRestartedSaysThatNothingTakesItsPlace() {
+  void rejectedTaskWithoutRestartReportsNoReplacement() {
     run(
         "managers: 1, workers: 1",
         """
@@ -99,7 +99,7 @@ class ExplainRecorderTest {
   }
 
   @Test
-  void aRollbackThatFindsNoTaskToReplaceSaysWhyItIsNeverCompleted() {
+  void rollbackWithoutTasksExplainsWhyItNeverCompletes() {
     run(
         "managers: 1, workers: 1",
         """
@@ -117,7 +117,7 @@ class ExplainRecorderTest {
   }
 
   @Test
-  void theOnlyManagerStandsBecauseItIsTheOnlyOne() {
+  void electionOfASoleManagerIsExplained() {
     run("managers: 1", "");
 
     ElectionHistory first = recorder.elections().getFirst();
@@ -126,7 +126,7 @@ class ExplainRecorderTest {
   }
 
   @Test
-  void aLeaderThatIsDemotedHandsItsOfficeOver() {
+  void demotedLeaderTransfersLeadership() {
     run(THREE_AND_THREE, "  - {at: 30s, on: m1, docker: node demote m1}\n");
 
     assertEquals(
@@ -134,7 +134,7 @@ class ExplainRecorderTest {
   }
 
   @Test
-  void aTaskMovesBecauseItsNodeIsDown() {
+  void taskMovesBecauseItsNodeIsDown() {
     run(
         THREE_AND_THREE,
         """
@@ -142,22 +142,22 @@ class ExplainRecorderTest {
           - {at: 40s, crash: worker-of web.1}
         """);
 
-    List<TaskHistory> lives = recorder.tasks("web.1");
-    assertEquals(2, lives.size());
-    assertTrue(says(lives.get(0), "is marked for shutdown", "node w"), lives.toString());
+    List<TaskHistory> tasks = recorder.tasks("web.1");
+    assertEquals(2, tasks.size());
+    assertTrue(mentions(tasks.get(0), "is marked for shutdown", "node w"), tasks.toString());
     assertTrue(
-        says(lives.get(0), "is marked for shutdown", "is down: heartbeat failure"),
-        lives.toString());
+        mentions(tasks.get(0), "is marked for shutdown", "is down: heartbeat failure"),
+        tasks.toString());
     assertTrue(
-        says(
-            lives.get(1),
+        mentions(
+            tasks.get(1),
             "created with a delayed start",
-            "replaces task " + lives.get(0).id().substring(0, 12)),
-        lives.toString());
+            "replaces task " + tasks.get(0).id().substring(0, 12)),
+        tasks.toString());
   }
 
   @Test
-  void aTaskIsRemovedBecauseTheServiceWantsFewer() {
+  void taskRemovalIsExplainedByScaleDown() {
     run(
         THREE_AND_THREE,
         """
@@ -167,13 +167,13 @@ class ExplainRecorderTest {
 
     TaskHistory removed = recorder.tasks("web.2").getFirst();
     assertTrue(
-        says(removed, "is marked for removal", "the service specifies a single replica"),
+        mentions(removed, "is marked for removal", "the service specifies a single replica"),
         removed + "");
     assertTrue(removed.deleted());
   }
 
   @Test
-  void aPausedUpdateNamesTheTaskThatStoppedIt() {
+  void pausedUpdateNamesTheTaskThatStoppedIt() {
     run(
         THREE_AND_THREE,
         """
@@ -183,7 +183,7 @@ class ExplainRecorderTest {
 
     HistoryEvent paused =
         recorder.service("web").stream()
-            .filter(moment -> moment.what().startsWith("update paused due to failure"))
+            .filter(event -> event.what().startsWith("update paused due to failure"))
             .findFirst()
             .orElseThrow();
     assertTrue(
@@ -194,7 +194,7 @@ class ExplainRecorderTest {
   }
 
   @Test
-  void whatWasNeverThereIsRefusedWithTheNearestName() {
+  void unknownSubjectGetsASuggestion() {
     run(
         THREE_AND_THREE,
         "  - {at: 20s, on: m1, docker: service create -d --name web --replicas 2 nginx}\n");
@@ -206,7 +206,7 @@ class ExplainRecorderTest {
   }
 
   @Test
-  void keepingAChronicleLeavesTheSameTrace() {
+  void recordingExplanationsDoesNotChangeTheTrace() {
     String steps =
         """
           - {at: 20s, on: m1, docker: service create -d --name web --replicas 3 nginx}
@@ -224,7 +224,7 @@ class ExplainRecorderTest {
   }
 
   @Test
-  void aRunThatIsStoppedEarlyKnowsNothingOfWhatCameLater() {
+  void runStoppedEarlyHasNoLaterEvents() {
     ScenarioRunner.run(
         read(THREE_AND_THREE, "  - {at: 30s, crash: m1}\n"),
         RunOptions.DEFAULT
@@ -251,9 +251,9 @@ class ExplainRecorderTest {
         .orElseThrow();
   }
 
-  private static boolean says(TaskHistory life, String what, String why) {
-    return life.events().stream()
-        .anyMatch(moment -> moment.what().equals(what) && moment.why().contains(why));
+  private static boolean mentions(TaskHistory history, String what, String why) {
+    return history.events().stream()
+        .anyMatch(event -> event.what().equals(what) && event.why().contains(why));
   }
 
   private static Scenario read(String cluster, String steps) {
@@ -262,8 +262,8 @@ class ExplainRecorderTest {
             .formatted(cluster, steps);
     try {
       return new ScenarioReader(Checks.names(), line -> Optional.empty()).read("why", text);
-    } catch (ScenarioException mistake) {
-      throw new IllegalArgumentException(mistake.getMessage(), mistake);
+    } catch (ScenarioException error) {
+      throw new IllegalArgumentException(error.getMessage(), error);
     }
   }
 }

@@ -33,7 +33,7 @@ class ScenarioGeneratorTest {
   }
 
   @Test
-  void aSeedDrawsTheSameEachTimeAndAnotherSeedSomethingElse() {
+  void equalSeedsGenerateEqualStepsAndOtherSeedsDiffer() {
     Scenario campaign = DefaultCampaign.scenario();
 
     assertEquals(ScenarioGenerator.concrete(campaign, 7), ScenarioGenerator.concrete(campaign, 7));
@@ -43,7 +43,7 @@ class ScenarioGeneratorTest {
   }
 
   @Test
-  void whatIsConcreteStaysAsItIs() throws ScenarioException {
+  void concreteStepsAreUnchanged() throws ScenarioException {
     Scenario plain =
         ScenarioRunner.reader().read("t", "scenario: 1\nname: t\ncluster: {managers: 1}\n");
 
@@ -53,7 +53,7 @@ class ScenarioGeneratorTest {
   }
 
   @Test
-  void everythingDrawnIsOverWhenTheSpanEnds() throws ScenarioException {
+  void generatedFaultsEndWithinTheSpan() throws ScenarioException {
     Scenario scenario =
         read("{pick: 3..9, from: [crash, pause, delay, partition], during: 10s..60s, for: 1s..5m}");
 
@@ -67,7 +67,7 @@ class ScenarioGeneratorTest {
   }
 
   @Test
-  void aSeriesFollowsOnItsFirstFaultWithValuesOfItsOwn() throws ScenarioException {
+  void seriesFollowsItsFirstFaultWithItsOwnValues() throws ScenarioException {
     Scenario scenario =
         read(
             "{from: [{again: {crash: leader, for: 1s..9s}, times: 4, every: 2s..3s}],"
@@ -92,7 +92,7 @@ class ScenarioGeneratorTest {
   }
 
   @Test
-  void oneCommandMoreDoesNotShiftTheFaults() throws ScenarioException {
+  void extraCommandDoesNotShiftTheFaults() throws ScenarioException {
     String rest = ", from: [crash, pause, slow], during: 10s..60s, commands: [scale, create]}";
 
     List<Step> few = faults(ScenarioGenerator.concrete(read("{pick: 4, operations: 1" + rest), 5));
@@ -103,7 +103,7 @@ class ScenarioGeneratorTest {
   }
 
   @Test
-  void underTheBudgetOfAQuorumNoMomentLosesMoreThanAMinority() throws ScenarioException {
+  void quorumBudgetNeverTakesMoreThanAMinority() throws ScenarioException {
     Scenario scenario =
         read(
             "{pick: 9, from: [{crash: a-live-manager}, {pause: minority}, {kill: majority}],"
@@ -131,7 +131,7 @@ class ScenarioGeneratorTest {
   }
 
   @Test
-  void whatIsDrawnIsAFileThatReadsBackEqual() throws ScenarioException {
+  void generatedScenarioRoundTrips() throws ScenarioException {
     for (long seed = 0; seed < 20; seed++) {
       Scenario drawn = ScenarioGenerator.concrete(DefaultCampaign.scenario(), seed);
 
@@ -145,7 +145,7 @@ class ScenarioGeneratorTest {
   }
 
   @Test
-  void whatIsDrawnReadsBackThoughItSpeaksOfAServiceThatOtherSeedsCreate() throws ScenarioException {
+  void generatedScenarioRoundTripsWithAServiceOfOtherSeeds() throws ScenarioException {
     Scenario scenario =
         read(
             "{from: [pause], during: 10s..20s}\nsteps: [{at: 25s, hang: s3, for: 2s}]\n"
@@ -159,7 +159,7 @@ class ScenarioGeneratorTest {
   }
 
   @Test
-  void aPlanIsWrittenAsItIsRead() throws ScenarioException {
+  void planRoundTrips() throws ScenarioException {
     Scenario campaign = DefaultCampaign.scenario();
     String text = ScenarioWriter.write(campaign);
 
@@ -173,34 +173,34 @@ class ScenarioGeneratorTest {
   }
 
   @Test
-  void mistakesInASwarmSectionAreNamed() {
-    assertEquals("unknown kind of fault \"crsh\"", mistake("{from: [crsh], during: 1s..2s}"));
-    assertEquals("swarm has no \"during\"", mistake("{from: [crash]}"));
+  void errorsInASwarmSectionAreReported() {
+    assertEquals("unknown kind of fault \"crsh\"", error("{from: [crsh], during: 1s..2s}"));
+    assertEquals("swarm has no \"during\"", error("{from: [crash]}"));
     assertEquals(
         "\"9..1\": a range must start with the lower value",
-        mistake("{from: [crash], during: 1s..2s, pick: 9..1}"));
+        error("{from: [crash], during: 1s..2s, pick: 9..1}"));
     assertEquals(
         "during must be a range of durations, as in 30s..3m",
-        mistake("{from: [crash], during: 1..2}"));
+        error("{from: [crash], during: 1..2}"));
     assertEquals(
         "during must end later than it begins, as in 30s..3m",
-        mistake("{from: [crash], during: 30s..30s}"));
+        error("{from: [crash], during: 30s..30s}"));
     assertEquals(
         "pick must be at most 10000",
-        mistake("{from: [crash], during: 1s..2s, pick: 1..999999999999}"));
+        error("{from: [crash], during: 1s..2s, pick: 1..999999999999}"));
     assertTrue(
-        mistake("{from: [{clog: m1, spells: 0s, every: 0s}], during: 1s..2s}")
+        error("{from: [{clog: m1, spells: 0s, every: 0s}], during: 1s..2s}")
             .contains("spells or every must be longer than 0s"));
     assertEquals(
         "again has no \"every\"",
-        mistake("{from: [{again: {crash: leader}, times: 3}], during: 1s..2s}"));
-    assertTrue(mistake("{from: [{crash: m9}], during: 1s..2s}").contains("unknown node \"m9\""));
+        error("{from: [{again: {crash: leader}, times: 3}], during: 1s..2s}"));
+    assertTrue(error("{from: [{crash: m9}], during: 1s..2s}").contains("unknown node \"m9\""));
     assertTrue(
-        mistake("{from: [crash], during: 1s..2s, commands: [service scal web=1]}")
+        error("{from: [crash], during: 1s..2s, commands: [service scal web=1]}")
             .startsWith("docker service scal web=1: "));
   }
 
-  private static String mistake(String swarm) {
+  private static String error(String swarm) {
     return assertThrows(ScenarioException.class, () -> read(swarm)).problems().getFirst().message();
   }
 }

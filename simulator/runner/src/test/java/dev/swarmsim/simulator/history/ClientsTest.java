@@ -107,7 +107,7 @@ class ClientsTest {
   }
 
   @Test
-  void whatNobodyAnsweredIsUnknown() {
+  void requestWithoutAResponseIsUnknown() {
     var log = new ArrayList<ClientOperation>();
 
     run(CRASHES.replace("crash: leader", "pause: leader"), 1, log);
@@ -118,7 +118,7 @@ class ClientsTest {
   }
 
   @Test
-  void twoHalvesThatBothWriteAreNoLinearizableStore() {
+  void splitBrainIsNotLinearizable() {
     RunResult result = run(TWO_SWARMS, 1, new ArrayList<>());
 
     assertEquals(CheckResult.Outcome.BROKEN, history(result).outcome());
@@ -128,7 +128,7 @@ class ClientsTest {
   }
 
   @Test
-  void twoHalvesThatBothWriteAreNoLinearizableStoreForDockerCommandsEither() {
+  void splitBrainIsNotLinearizableForDockerCommands() {
     RunResult result =
         run(
             TWO_SWARMS.replace("linearizable: writes", "linearizable: control"),
@@ -141,7 +141,7 @@ class ClientsTest {
   }
 
   @Test
-  void aSearchThatGivesUpSaysSoAndDecidesNothing() {
+  void exhaustedSearchIsReportedAsUndecided() {
     RunResult result =
         run(
             CRASHES.replace("linearizable: writes", "linearizable: writes, budget: 3"),
@@ -153,14 +153,14 @@ class ClientsTest {
   }
 
   @Test
-  void clientsRepeatToTheLastEvent() {
+  void clientRunsAreDeterministic() {
     assertEquals(
         run(CRASHES, 7, new ArrayList<>()).traceHash(),
         run(CRASHES, 7, new ArrayList<>()).traceHash());
   }
 
   @Test
-  void aPageShowsWhereItBreaks() {
+  void pageShowsTheFirstViolation() {
     var log = new ArrayList<ClientOperation>();
     run(TWO_SWARMS, 1, log);
 

@@ -30,11 +30,11 @@ class DeterminismTest {
       ends: 60s
       """;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
-  void aRunIsTheSameTwice() {
-    Scenario scenario = Samples.read(folder, Samples.LEADER_CRASH);
+  void twoRunsGiveTheSameTrace() {
+    Scenario scenario = Samples.read(directory, Samples.LEADER_CRASH);
 
     var proof = Determinism.prove(scenario, RunOptions.DEFAULT);
 
@@ -43,9 +43,9 @@ class DeterminismTest {
   }
 
   @Test
-  void aFileThatChangesBetweenTwoRunsIsNamedAtTheVeryEventThatShowsIt() throws IOException {
-    Files.writeString(folder.resolve("greeting.txt"), "hello");
-    Scenario scenario = Samples.read(folder, READS_A_FILE);
+  void changedFileIsReportedAtTheFirstAffectedEvent() throws IOException {
+    Files.writeString(directory.resolve("greeting.txt"), "hello");
+    Scenario scenario = Samples.read(directory, READS_A_FILE);
 
     Difference found =
         Determinism.check(scenario, RunOptions.DEFAULT.watchedBy(new Rewriter())).orElseThrow();
@@ -63,8 +63,8 @@ class DeterminismTest {
   }
 
   @Test
-  void aMemberThatDrawsOnceMoreThanBeforeIsNamed() {
-    Scenario scenario = Samples.read(folder, Samples.LEADER_CRASH);
+  void extraRandomDrawIsReported() {
+    Scenario scenario = Samples.read(directory, Samples.LEADER_CRASH);
 
     Difference found =
         Determinism.check(scenario, RunOptions.DEFAULT.withMembers(drawsMoreAt(6))).orElseThrow();
@@ -79,7 +79,7 @@ class DeterminismTest {
     @Override
     public void fileRead(String path, String text) {
       try {
-        Files.writeString(folder.resolve("greeting.txt"), text + " again");
+        Files.writeString(directory.resolve("greeting.txt"), text + " again");
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
@@ -89,12 +89,12 @@ class DeterminismTest {
   /** The members are the usual ones, but for one of the second run. */
   private static MemberFactory drawsMoreAt(int number) {
     int[] made = {0};
-    return (id, config, durable, dice, nowNanos) -> {
+    return (id, config, durable, random, nowNanos) -> {
       made[0]++;
       if (made[0] == number) {
-        dice.nextLong();
+        random.nextLong();
       }
-      return new RaftNode(id, config, durable, dice, nowNanos);
+      return new RaftNode(id, config, durable, random, nowNanos);
     };
   }
 }

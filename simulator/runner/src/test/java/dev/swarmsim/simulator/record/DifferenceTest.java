@@ -15,7 +15,7 @@ class DifferenceTest {
   }
 
   @Test
-  void theFirstDifferingEventIsFoundWhereverItIs() {
+  void firstDifferingEventIsFoundWhereverItIs() {
     TraceBuffer usual = whole(5_000, -1);
 
     for (int odd : List.of(1, 2, 1023, 1024, 1025, 2048, 4_096, 4_097, 4_999, 5_000)) {
@@ -29,7 +29,7 @@ class DifferenceTest {
   }
 
   @Test
-  void aTraceThatGoesOnDiffersByItsFirstEventMore() {
+  void longerTraceDiffersAtItsFirstExtraEvent() {
     for (int longer : List.of(2_001, 2_049, 5_000)) {
       Difference found = between(whole(2_000, -1), whole(longer, -1)).orElseThrow();
 
@@ -40,7 +40,7 @@ class DifferenceTest {
   }
 
   @Test
-  void whatARingHasForgottenIsNamedAsAStretch() {
+  void eventsDroppedFromARingAreReportedAsARange() {
     TraceBuffer ring = TraceBufferTest.filled(TraceBuffer.lastOf(4_096), 50_000, -1);
 
     Difference found = between(ring, whole(50_000, 10_000)).orElseThrow();
@@ -56,7 +56,7 @@ class DifferenceTest {
   }
 
   @Test
-  void aDifferenceAtTheFirstEventOfARingMayBeAnEarlierOne() {
+  void differenceAtTheFirstEventOfARingMayBeAnEarlierOne() {
     TraceBuffer ring = TraceBufferTest.filled(TraceBuffer.lastOf(4_096), 50_000, -1);
     int first = (int) ring.firstKept();
 
@@ -67,7 +67,7 @@ class DifferenceTest {
   }
 
   @Test
-  void bothSidesAreTold() {
+  void bothEventsAreShown() {
     Difference found = between(whole(2_000, -1), whole(2_000, 1_500)).orElseThrow();
 
     assertEquals(

@@ -21,10 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LockTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
-  void targetsAreTheMachinesThatWereMeant() {
+  void targetsAreResolvedToMachines() {
     Recording recording = recorded(Samples.LEADER_CRASH, RunOptions.DEFAULT);
 
     String lock = ScenarioWriter.write(recording.lock());
@@ -36,12 +36,12 @@ class LockTest {
   }
 
   @Test
-  void theLockRepeatsARunOfAnotherSeedAndWire() {
+  void lockRepeatsARunOfAnotherSeedAndWire() {
     RunOptions options =
         RunOptions.DEFAULT.withSeed(4711).withWire(NetworkModel.Wire.NETTY).until(70_000_000_000L);
     Recording recording = recorded(Samples.LEADER_CRASH, options);
 
-    Scenario again = Samples.read(folder, ScenarioWriter.write(recording.lock()));
+    Scenario again = Samples.read(directory, ScenarioWriter.write(recording.lock()));
 
     assertEquals(
         recording.result().traceHash(),
@@ -51,11 +51,11 @@ class LockTest {
   }
 
   @Test
-  void theLockBringsEmptyAndLargeFilesToo() throws IOException {
-    Files.writeString(folder.resolve("web.env"), "");
-    Files.writeString(folder.resolve("big.txt"), "0123456789abcdef\n".repeat(40_000));
+  void lockIncludesEmptyAndLargeFiles() throws IOException {
+    Files.writeString(directory.resolve("web.env"), "");
+    Files.writeString(directory.resolve("big.txt"), "0123456789abcdef\n".repeat(40_000));
     Files.writeString(
-        folder.resolve("stack.yml"),
+        directory.resolve("stack.yml"),
         """
         services: {web: {image: nginx, env_file: [web.env], configs: [a, b]}}
         configs: {a: {file: ./big.txt}, b: {file: ./big.txt}}
@@ -71,8 +71,8 @@ class LockTest {
 
     Recording recording =
         RunRecorder.record(
-            Samples.read(folder, text), RunOptions.DEFAULT, TraceLevel.LAST, line -> {});
-    Scenario again = Samples.read(folder, ScenarioWriter.write(recording.lock()));
+            Samples.read(directory, text), RunOptions.DEFAULT, TraceLevel.LAST, line -> {});
+    Scenario again = Samples.read(directory, ScenarioWriter.write(recording.lock()));
 
     assertEquals(Optional.of(""), again.files().read("web.env"));
     assertEquals(
@@ -81,8 +81,8 @@ class LockTest {
   }
 
   @Test
-  void theLockBringsTheFilesThatWereRead() throws IOException {
-    Files.writeString(folder.resolve("greeting.txt"), "hello");
+  void lockIncludesTheFilesThatWereRead() throws IOException {
+    Files.writeString(directory.resolve("greeting.txt"), "hello");
     String text =
         """
         scenario: 1
@@ -92,9 +92,9 @@ class LockTest {
           - {at: 10s, on: m1, docker: config create greeting ./greeting.txt}
         """;
     Recording recording = recorded(text, RunOptions.DEFAULT);
-    Files.delete(folder.resolve("greeting.txt"));
+    Files.delete(directory.resolve("greeting.txt"));
 
-    Scenario again = Samples.read(folder, ScenarioWriter.write(recording.lock()));
+    Scenario again = Samples.read(directory, ScenarioWriter.write(recording.lock()));
 
     assertEquals(Optional.of("hello"), again.files().read("./greeting.txt"));
     assertEquals(
@@ -103,14 +103,14 @@ class LockTest {
   }
 
   @Test
-  void whatNeverCameIsLeftAsItWas() {
+  void stepsThatNeverRanAreUnchanged() {
     Recording recording = recorded(Samples.LEADER_CRASH, RunOptions.DEFAULT.until(15_000_000_000L));
 
     assertTrue(ScenarioWriter.write(recording.lock()).contains("crash: leader"));
   }
 
   @Test
-  void theHeaderIsReadBack() {
+  void headerIsReadBack() {
     var header =
         new LockHeader(
             "0123456789abcdef",
@@ -118,14 +118,14 @@ class LockTest {
             new Build("1.2", "1a2b3c4", "25 (x)"),
             OptionalLong.of(70_500_000_000L));
 
-    String text = header.over(Samples.read(folder, Samples.LEADER_CRASH));
+    String text = header.over(Samples.read(directory, Samples.LEADER_CRASH));
 
     assertEquals(Optional.of(header), LockHeader.of(text));
-    assertEquals("sample", Samples.read(folder, text).name());
+    assertEquals("sample", Samples.read(directory, text).name());
   }
 
   @Test
-  void aScenarioIsNoLock() {
+  void plainScenarioIsNotALock() {
     String remarked = "# commit:   the second\n" + Samples.LEADER_CRASH;
 
     assertEquals(Optional.empty(), LockHeader.of(Samples.LEADER_CRASH));
@@ -133,6 +133,6 @@ class LockTest {
   }
 
   private Recording recorded(String text, RunOptions options) {
-    return RunRecorder.record(Samples.read(folder, text), options, TraceLevel.OFF, line -> {});
+    return RunRecorder.record(Samples.read(directory, text), options, TraceLevel.OFF, line -> {});
   }
 }

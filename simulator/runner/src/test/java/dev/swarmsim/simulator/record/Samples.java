@@ -26,8 +26,8 @@ final class Samples {
 
   private Samples() {}
 
-  static Scenario read(Path folder, String text) {
-    Path file = folder.resolve("sample.yaml");
+  static Scenario read(Path directory, String text) {
+    Path file = directory.resolve("sample.yaml");
     try {
       Files.writeString(file, text);
       return ScenarioRunner.reader().read(file);

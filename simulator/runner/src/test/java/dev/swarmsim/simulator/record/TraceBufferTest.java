@@ -9,20 +9,20 @@ import org.junit.jupiter.api.Test;
 
 class TraceBufferTest {
   @Test
-  void aWholeTapeGivesBackEveryRecord() {
-    TraceBuffer tape = filled(TraceBuffer.whole(), 10_000, -1);
+  void unboundedBufferReturnsEveryRecord() {
+    TraceBuffer buffer = filled(TraceBuffer.whole(), 10_000, -1);
 
-    assertEquals(10_000, tape.length());
-    assertEquals(1, tape.firstKept());
-    assertEquals("m1", tape.at(7_777).orElseThrow().node());
-    assertEquals(7_777, tape.at(7_777).orElseThrow().detail());
-    assertEquals(9, tape.checkpoints());
-    assertEquals(tape.at(1024).orElseThrow().hash(), tape.checkpoint(0));
-    assertEquals(tape.at(10_000).orElseThrow().hash(), tape.hash());
+    assertEquals(10_000, buffer.length());
+    assertEquals(1, buffer.firstKept());
+    assertEquals("m1", buffer.at(7_777).orElseThrow().node());
+    assertEquals(7_777, buffer.at(7_777).orElseThrow().detail());
+    assertEquals(9, buffer.checkpoints());
+    assertEquals(buffer.at(1024).orElseThrow().hash(), buffer.checkpoint(0));
+    assertEquals(buffer.at(10_000).orElseThrow().hash(), buffer.hash());
   }
 
   @Test
-  void aRingKeepsTheLastRecordsAndEveryCheckpoint() {
+  void ringKeepsTheLastRecordsAndEveryCheckpoint() {
     TraceBuffer whole = filled(TraceBuffer.whole(), 50_000, -1);
 
     TraceBuffer ring = filled(TraceBuffer.lastOf(5_000), 50_000, -1);
@@ -37,12 +37,12 @@ class TraceBufferTest {
   }
 
   @Test
-  void aTapeOfCheckpointsAloneKeepsNoRecord() {
-    TraceBuffer tape = filled(TraceBuffer.lastOf(0), 3_000, -1);
+  void checkpointOnlyBufferKeepsNoRecord() {
+    TraceBuffer buffer = filled(TraceBuffer.lastOf(0), 3_000, -1);
 
-    assertEquals(Optional.empty(), tape.at(3_000));
-    assertEquals(2, tape.checkpoints());
-    assertEquals(3_001, tape.firstKept());
+    assertEquals(Optional.empty(), buffer.at(3_000));
+    assertEquals(2, buffer.checkpoints());
+    assertEquals(3_001, buffer.firstKept());
   }
 
   /**
@@ -50,12 +50,12 @@ class TraceBufferTest {
    *
    * @param odd the number of the event that is another one than usual; -1 for none
    */
-  static TraceBuffer filled(TraceBuffer tape, int events, int odd) {
+  static TraceBuffer filled(TraceBuffer buffer, int events, int odd) {
     var trace = new Trace();
-    trace.listen(tape::recorded);
+    trace.listen(buffer::recorded);
     for (int i = 1; i <= events; i++) {
       trace.record(i * 1_000_000L, "m" + i % 2, i == odd ? "odd" : "Woken", i);
     }
-    return tape;
+    return buffer;
   }
 }

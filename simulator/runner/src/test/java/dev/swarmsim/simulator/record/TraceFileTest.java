@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TraceFileTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
-  void whatIsWrittenIsReadBackOnEveryLevel() throws TraceException {
+  void traceRoundTripsAtEveryLevel() throws TraceException {
     for (TraceLevel level : TraceLevel.values()) {
       Recording recording = recorded(level);
 
@@ -33,7 +33,7 @@ class TraceFileTest {
   }
 
   @Test
-  void aRingIsReadBackFromWhereItBegins() throws TraceException {
+  void ringIsReadBackFromWhereItBegins() throws TraceException {
     TraceBuffer ring = TraceBufferTest.filled(TraceBuffer.lastOf(4_096), 50_000, -1);
     Recording recording = recorded(TraceLevel.LAST);
 
@@ -45,7 +45,7 @@ class TraceFileTest {
   }
 
   @Test
-  void theLevelFullTellsInWordsWhatHappensBetweenTheEvents() {
+  void fullLevelIncludesDescriptionsBetweenEvents() {
     List<String> lines = lines(recorded(TraceLevel.FULL));
 
     assertTrue(lines.contains("* 20.000000000 crash begins: crash m1"), String.join("\n", lines));
@@ -55,7 +55,7 @@ class TraceFileTest {
   }
 
   @Test
-  void aFileThatWasChangedIsFoundOut() {
+  void changedFileIsDetected() {
     List<String> lines = new ArrayList<>(lines(recorded(TraceLevel.EVENTS)));
     int changed = 50;
     lines.set(changed, lines.get(changed).replaceFirst("[0-9]+$", "4711"));
@@ -66,7 +66,7 @@ class TraceFileTest {
   }
 
   @Test
-  void aFileThatIsCutOffIsFoundOut() {
+  void truncatedFileIsDetected() {
     List<String> lines = lines(recorded(TraceLevel.EVENTS));
 
     var thrown =
@@ -77,7 +77,7 @@ class TraceFileTest {
   }
 
   @Test
-  void anotherFileIsNoTrace() {
+  void otherFileIsNotATrace() {
     var thrown =
         assertThrows(TraceException.class, () -> TraceFile.read(List.of("scenario: 1").stream()));
 
@@ -88,14 +88,14 @@ class TraceFileTest {
 
   private Recording recorded(TraceLevel level) {
     return RunRecorder.record(
-        Samples.read(folder, Samples.LEADER_CRASH), RunOptions.DEFAULT, level, line -> {});
+        Samples.read(directory, Samples.LEADER_CRASH), RunOptions.DEFAULT, level, line -> {});
   }
 
-  private static Recording with(Recording recording, TraceBuffer tape) {
+  private static Recording with(Recording recording, TraceBuffer buffer) {
     return new Recording(
         recording.result(),
         recording.level(),
-        tape,
+        buffer,
         List.of(),
         recording.counters(),
         recording.lock(),

@@ -20,7 +20,7 @@ class CampaignAlarmTest {
           16_035_198L);
 
   @Test
-  void aSeedThatAlarmedOnceHoldsNow() {
+  void seedOfAFormerFalseAlarmPasses() {
     var trial = new CampaignTrial();
 
     List<Long> alarming = ALARMED.stream().filter(seed -> !trial.apply(seed).isEmpty()).toList();

@@ -72,9 +72,14 @@ record CampaignBug(
             "R10",
             "the membership is changed while the last change is not committed",
             BrokenMembers.changingHastily()),
-        raft("R11", "a leader without a quorum does not step down", BrokenMembers.keepingOffice()),
         raft(
-            "R12", "an entry is committed when one member has it", BrokenMembers.committingAlone()),
+            "R11",
+            "a leader without a quorum does not step down",
+            BrokenMembers.neverSteppingDown()),
+        raft(
+            "R12",
+            "an entry is committed when one member has it",
+            BrokenMembers.committingWithoutQuorum()),
         halfRule(),
         swarm("S01", "a task that is to be restarted is forgotten", SwarmBugs.lostRestart()),
         swarm("S02", "a restart does not end the old task", SwarmBugs.restartWithoutEnd()),

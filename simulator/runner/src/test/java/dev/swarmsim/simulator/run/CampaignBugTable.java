@@ -68,13 +68,13 @@ final class CampaignBugTable {
     table.control(TimeUnit.SECONDS.toNanos(Long.parseLong(arguments[3])));
   }
 
-  private void hunt(List<CampaignBug> bugs, long patienceNanos)
+  private void hunt(List<CampaignBug> bugs, long timeoutNanos)
       throws IOException, InterruptedException, ExecutionException {
     ExecutorService threads =
         Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
     try {
-      var done = new ExecutorCompletionService<BugHunt>(threads);
-      bugs.forEach(bug -> done.submit(() -> new BugHunt(bug).run(patienceNanos)));
+      var done = new ExecutorCompletionService<CampaignBugSearch>(threads);
+      bugs.forEach(bug -> done.submit(() -> new CampaignBugSearch(bug).run(timeoutNanos)));
       for (int i = 0; i < bugs.size(); i++) {
         add(done.take().get());
       }
@@ -83,13 +83,13 @@ final class CampaignBugTable {
     }
   }
 
-  private void add(BugHunt hunt) throws IOException {
+  private void add(CampaignBugSearch hunt) throws IOException {
     String id = hunt.bug().id();
     out.println(hunt.row());
     rows.put(id, hunt.row());
     known.remove(id);
     if (!hunt.found().isEmpty()) {
-      BugHunt.Found first = hunt.found().getFirst();
+      CampaignBugSearch.Found first = hunt.found().getFirst();
       known.put(id, "%s %d %s".formatted(id, first.seed(), first.check()));
     }
     // Whoever stops the search keeps what it has found.
@@ -121,8 +121,8 @@ final class CampaignBugTable {
       | --- | --- | --- | --- | --- | --- | --- |
       """;
 
-  private void control(long patienceNanos) throws IOException {
-    if (patienceNanos == 0) {
+  private void control(long timeoutNanos) throws IOException {
+    if (timeoutNanos == 0) {
       return;
     }
     var none = new CampaignTrial();
@@ -130,7 +130,7 @@ final class CampaignBugTable {
     int runs = 0;
     var alarms = new StringBuilder();
     int count = 0;
-    while (System.nanoTime() - start < patienceNanos) {
+    while (System.nanoTime() - start < timeoutNanos) {
       String check = none.apply(runs);
       if (!check.isEmpty()) {
         count++;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class CampaignBugTest {
   @Test
-  void aSeedThatFoundABugFindsItAgain() throws IOException {
+  void seedThatFoundABugFindsItAgain() throws IOException {
     List<String> known = known();
 
     assertFalse(known.isEmpty());

@@ -39,10 +39,10 @@ public final class CampaignShrinker implements BiFunction<Long, Long, List<Strin
   }
 
   @Override
-  public List<String> apply(Long seed, Long patienceNanos) {
+  public List<String> apply(Long seed, Long timeoutNanos) {
     ExecutorService pool = Executors.newFixedThreadPool(JOBS);
     long began = ProcessorTime.nanos();
-    ShrinkResult shrunk = shrunk(ScenarioGenerator.concrete(scenario, seed), patienceNanos, pool);
+    ShrinkResult shrunk = shrunk(ScenarioGenerator.concrete(scenario, seed), timeoutNanos, pool);
     double seconds = (ProcessorTime.nanos() - began) / NANOS;
     pool.shutdownNow();
     String row =
@@ -63,8 +63,8 @@ public final class CampaignShrinker implements BiFunction<Long, Long, List<Strin
     return size.toString().replaceFirst(", [^,]*$", "");
   }
 
-  private ShrinkResult shrunk(Scenario failing, long patienceNanos, ExecutorService pool) {
-    var limit = ShrinkDeadline.after(ProcessorTime::nanos, patienceNanos * JOBS, () -> false);
+  private ShrinkResult shrunk(Scenario failing, long timeoutNanos, ExecutorService pool) {
+    var limit = ShrinkDeadline.after(ProcessorTime::nanos, timeoutNanos * JOBS, () -> false);
     return new Shrinker(
             new WorldTrial(ScenarioRunner::run, options),
             from -> ResolvedScenarios.of(from, ScenarioRunner::run, options),

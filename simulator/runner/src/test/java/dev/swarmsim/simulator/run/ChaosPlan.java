@@ -84,15 +84,15 @@ record ChaosPlan(
 
   /** Draws the plan of a seed for so many managers, who decide by that rule. */
   static ChaosPlan draw(long seed, int managers, QuorumRule rule) {
-    RandomGenerator dice = new RandomStreams(seed).stream("chaos");
-    Profile profile = dice.nextInt(3) == 0 ? Profile.QUICK : Profile.DOCKER;
-    int workers = dice.nextInt(3);
-    var steps = new ChaosSteps(dice, profile.tickNanos(), managers);
+    RandomGenerator random = new RandomStreams(seed).stream("chaos");
+    Profile profile = random.nextInt(3) == 0 ? Profile.QUICK : Profile.DOCKER;
+    int workers = random.nextInt(3);
+    var steps = new ChaosSteps(random, profile.tickNanos(), managers);
     return new ChaosPlan(
         seed,
         profile,
         seed % NETTY_EVERY == 0 ? NetworkModel.Wire.NETTY : NetworkModel.Wire.DIRECT,
-        new Distribution.Exponential(200_000, dice.nextBoolean() ? 300_000 : 5_000_000),
+        new Distribution.Exponential(200_000, random.nextBoolean() ? 300_000 : 5_000_000),
         new ClusterPlan(NodeGroup.of(managers), NodeGroup.of(workers), NodeGroup.of(0)),
         rule,
         steps.draw(),

@@ -133,8 +133,8 @@ final class ChaosRun {
                     DockerCommandLine.parse(
                         "service create --detach --name last%d --replicas 0 nginx"
                             .formatted(attempt)));
-        long patience = world.nowNanos() + 20 * tick;
-        while (!result.isDone() && world.nowNanos() < patience) {
+        long timeoutNanos = world.nowNanos() + 20 * tick;
+        while (!result.isDone() && world.nowNanos() < timeoutNanos) {
           runTo(world.nowNanos() + tick);
         }
         if (result.isDone() && result.join().exitCode() == 0) {

@@ -24,19 +24,19 @@ final class ChaosSteps {
 
   private static final int SERVICES = 3;
 
-  private final RandomGenerator dice;
+  private final RandomGenerator random;
   private final long tickNanos;
   private final List<String> managers;
   private final List<Step> steps = new ArrayList<>();
   private final int faults;
   private final long lengthTicks;
 
-  ChaosSteps(RandomGenerator dice, long tickNanos, int managers) {
-    this.dice = dice;
+  ChaosSteps(RandomGenerator random, long tickNanos, int managers) {
+    this.random = random;
     this.tickNanos = tickNanos;
     this.managers = IntStream.rangeClosed(1, managers).mapToObj(i -> "m" + i).toList();
-    this.faults = dice.nextInt(3, 16);
-    this.lengthTicks = faults * dice.nextLong(8, 25);
+    this.faults = random.nextInt(3, 16);
+    this.lengthTicks = faults * random.nextLong(8, 25);
   }
 
   /** When the last fault ends. */
@@ -51,11 +51,11 @@ final class ChaosSteps {
     }
     for (int i = 0; i < faults; i++) {
       Action fault = fault();
-      long length = fault.endsByItself() ? dice.nextLong(1, 60 * tickNanos) : 0;
-      step(moment(), fault, length);
+      long length = fault.endsByItself() ? random.nextLong(1, 60 * tickNanos) : 0;
+      step(timeNanos(), fault, length);
     }
     for (long i = 0; i < lengthTicks / 4; i++) {
-      step(moment(), write(), 0);
+      step(timeNanos(), write(), 0);
     }
     steps.sort(Comparator.comparingLong(Step::atNanos));
     return List.copyOf(steps);
@@ -71,15 +71,15 @@ final class ChaosSteps {
             0));
   }
 
-  private long moment() {
-    return BEGIN_NANOS + dice.nextLong(lengthTicks * tickNanos);
+  private long timeNanos() {
+    return BEGIN_NANOS + random.nextLong(lengthTicks * tickNanos);
   }
 
   private Action write() {
-    int service = dice.nextInt(SERVICES);
-    return dice.nextInt(4) == 0
-        ? write("service create --detach --name s%d --replicas 0 nginx", dice.nextInt(3, 1000))
-        : write("service scale --detach s%d=" + dice.nextInt(4), service);
+    int service = random.nextInt(SERVICES);
+    return random.nextInt(4) == 0
+        ? write("service create --detach --name s%d --replicas 0 nginx", random.nextInt(3, 1000))
+        : write("service scale --detach s%d=" + random.nextInt(4), service);
   }
 
   private static Action write(String command, int service) {
@@ -94,35 +94,35 @@ final class ChaosSteps {
   }
 
   private Action fault() {
-    return switch (dice.nextInt(12)) {
+    return switch (random.nextInt(12)) {
       case 0, 1, 2 -> new NodeFault.Crash(target());
       case 3 -> new NodeFault.Kill(target());
       case 4, 5 -> new NodeFault.Pause(target());
       case 6, 7 -> partition();
       case 8 -> new LinkFault.Isolate(target(), direction());
       case 9 -> new LinkFault.Delay(target(), Optional.empty(), extraDelay(), direction());
-      case 10 -> new NodeFault.Slow(target(), dice.nextInt(2, 200));
+      case 10 -> new NodeFault.Slow(target(), random.nextInt(2, 200));
       default -> new LinkFault.Reset(target(), Optional.empty());
     };
   }
 
   private Target target() {
-    return switch (dice.nextInt(10)) {
+    return switch (random.nextInt(10)) {
       case 0, 1, 2, 3 -> Target.Group.LEADER;
       case 4, 5 -> Target.Group.A_LIVE_MANAGER;
       case 6 -> Target.Group.MINORITY;
       case 7 -> Target.Group.MAJORITY;
       case 8 -> Target.Group.MANAGERS;
-      default -> new Target.Node(managers.get(dice.nextInt(managers.size())));
+      default -> new Target.Node(managers.get(random.nextInt(managers.size())));
     };
   }
 
   private Action.Direction direction() {
-    return DIRECTIONS.get(dice.nextInt(DIRECTIONS.size()));
+    return DIRECTIONS.get(random.nextInt(DIRECTIONS.size()));
   }
 
   private Distribution extraDelay() {
-    return new Distribution.Uniform(0, dice.nextLong(1, 2 * tickNanos));
+    return new Distribution.Uniform(0, random.nextLong(1, 2 * tickNanos));
   }
 
   /** Every manager falls on a side of its own choice, or on none and keeps all its links. */
@@ -130,7 +130,7 @@ final class ChaosSteps {
     var left = new ArrayList<Target>();
     var right = new ArrayList<Target>();
     for (String manager : managers) {
-      switch (dice.nextInt(5)) {
+      switch (random.nextInt(5)) {
         case 0, 1 -> left.add(new Target.Node(manager));
         case 2, 3 -> right.add(new Target.Node(manager));
         default -> {

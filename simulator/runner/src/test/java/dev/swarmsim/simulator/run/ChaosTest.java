@@ -17,10 +17,10 @@ import org.junit.jupiter.api.TestReporter;
 class ChaosTest {
   private static final int SEEDS = Integer.getInteger("swarmsim.seeds", 200);
   private static final long FIRST_SEED = Long.getLong("swarmsim.first-seed", 1);
-  private static final int FAILURES_TOLD = 20;
+  private static final int MAX_REPORTED_FAILURES = 20;
 
   @Test
-  void underAnyFaultsAllChecksHoldAndPeaceBringsTheSwarmBack(TestReporter reporter) {
+  void checksHoldUnderAnyFaultsAndTheSwarmRecovers(TestReporter reporter) {
     var failures = new ArrayList<String>();
     long events = 0;
     long started = System.nanoTime();
@@ -29,9 +29,9 @@ class ChaosTest {
       try {
         events += ChaosRun.play(plan, RaftNode::new).events();
       } catch (RuntimeException failure) {
-        failures.add(told(plan, failure));
+        failures.add(describe(plan, failure));
       }
-      if (failures.size() == FAILURES_TOLD) {
+      if (failures.size() == MAX_REPORTED_FAILURES) {
         break;
       }
     }
@@ -45,7 +45,7 @@ class ChaosTest {
   }
 
   @Test
-  void aSeedRepeatsToTheLastEvent() {
+  void seedGivesTheSameTraceAgain() {
     for (long seed : List.of(10L, 11L)) {
       ChaosRun.Outcome first = ChaosRun.play(ChaosPlan.draw(seed), RaftNode::new);
       ChaosRun.Outcome second = ChaosRun.play(ChaosPlan.draw(seed), RaftNode::new);
@@ -55,7 +55,7 @@ class ChaosTest {
     }
   }
 
-  private static String told(ChaosPlan plan, RuntimeException failure) {
+  private static String describe(ChaosPlan plan, RuntimeException failure) {
     Throwable cause = failure.getCause() == null ? failure : failure.getCause();
     StackTraceElement[] stack = cause.getStackTrace();
     return "%s%n  caused by %s%n  at %s%n%s%n  repeat with: mvn -pl simulator/runner -am test -Dtest=ChaosTest -Dsurefire.failIfNoSpecifiedTests=false -Dswarmsim.seeds=1 -Dswarmsim.first-seed=%d"

@@ -12,10 +12,10 @@ final class ClockAndDatagramFaultTest {
       "network: {model: datagram, loss: 0.02, duplicate: 0.02}\n";
 
   @Test
-  void clocksThatAreWrongChangeARunAndRightOnesDoNot() {
-    var right = Told.of("{at: 30s, crash: leader}");
-    var exact = Told.with("clocks: {drift: 0ppm}\n", "{at: 30s, crash: leader}");
-    var wrong = Told.with("clocks: {drift: 100..300ppm}\n", "{at: 30s, crash: leader}");
+  void onlySkewedClocksChangeARun() {
+    var right = FaultRun.of("{at: 30s, crash: leader}");
+    var exact = FaultRun.with("clocks: {drift: 0ppm}\n", "{at: 30s, crash: leader}");
+    var wrong = FaultRun.with("clocks: {drift: 100..300ppm}\n", "{at: 30s, crash: leader}");
 
     assertEquals(right.result().traceHash(), exact.result().traceHash());
     assertNotEquals(right.result().traceHash(), wrong.result().traceHash());
@@ -23,71 +23,71 @@ final class ClockAndDatagramFaultTest {
   }
 
   @Test
-  void aClockThatRunsATenthFastStillFollowsSafely() {
-    var told =
-        Told.of(
+  void clockThatRunsATenthFastStillFollowsSafely() {
+    var run =
+        FaultRun.of(
             "{at: 20s, id: fast, clock: m2, drift: 100000ppm, for: 60s}",
             "{at: 30s, crash: leader, for: 20s}",
             "{at: 100s, on: a-live-manager, docker: node ls, lacks: Down}");
 
-    assertTrue(told.effect("fast").contains("the clock of m2 went 6s ahead"), told.toString());
-    assertTrue(told.result().held(), told.toString());
+    assertTrue(run.effect("fast").contains("the clock of m2 went 6s ahead"), run.toString());
+    assertTrue(run.result().held(), run.toString());
   }
 
   @Test
-  void aLeaderWhoseClockIsSetForwardOrBackKeepsWorking() {
+  void leaderWhoseClockIsSetForwardOrBackKeepsWorking() {
     for (String by : new String[] {"30s", "-30s"}) {
-      var told =
-          Told.of(
+      var run =
+          FaultRun.of(
               "{at: 20s, id: jump, clock: leader, jump: " + by + ", for: 40s}",
               "{at: 55s, on: a-live-manager, docker: service create -d --name web nginx}",
               "{at: 100s, on: a-live-manager, docker: node ls, lacks: Down}");
 
-      assertTrue(told.effect("jump").contains("30s"), told.toString());
-      assertTrue(told.result().held(), told.toString());
+      assertTrue(run.effect("jump").contains("30s"), run.toString());
+      assertTrue(run.result().held(), run.toString());
     }
   }
 
   @Test
-  void ofSeveralClockFaultsEachIsToldByWhatItDidItself() {
-    var told =
-        Told.of(
+  void eachClockFaultReportsItsOwnEffect() {
+    var run =
+        FaultRun.of(
             "{at: 20s, id: fast, clock: m2, drift: 100000ppm, for: 40s}",
             "{at: 25s, id: back, clock: m2, jump: -3s, for: 30s}",
             "{at: 30s, id: slow, clock: m2, drift: -100000ppm, for: 10s}");
 
     // For ten seconds the clock ran too slow.
-    assertEquals("the clock of m2 went 3s ahead", told.effect("fast"), told.toString());
-    assertEquals("the clock of m2 went 3s behind", told.effect("back"), told.toString());
-    assertEquals("the clock of m2 went 1s behind", told.effect("slow"), told.toString());
+    assertEquals("the clock of m2 went 3s ahead", run.effect("fast"), run.toString());
+    assertEquals("the clock of m2 went 3s behind", run.effect("back"), run.toString());
+    assertEquals("the clock of m2 went 1s behind", run.effect("slow"), run.toString());
   }
 
   @Test
-  void aClockThatWasSetForwardMeanwhileHadBeenSetBackAllTheSame() {
-    var told =
-        Told.of(
+  void backwardJumpIsReportedDespiteALaterForwardJump() {
+    var run =
+        FaultRun.of(
             "{at: 20s, id: back, clock: m2, jump: -30s, for: 60s}",
             "{at: 30s, id: ahead, clock: m2, jump: 30s}");
 
-    assertEquals("the clock of m2 went 30s behind", told.effect("back"), told.toString());
-    assertEquals("the clock of m2 went 30s ahead", told.effect("ahead"), told.toString());
+    assertEquals("the clock of m2 went 30s behind", run.effect("back"), run.toString());
+    assertEquals("the clock of m2 went 30s ahead", run.effect("ahead"), run.toString());
   }
 
   @Test
   void overlappingJumpsEachCountInFull() {
-    var told =
-        Told.of(
+    var run =
+        FaultRun.of(
             "{at: 20s, id: first, clock: m2, jump: -30s, for: 20s}",
             "{at: 25s, id: second, clock: m2, jump: -30s, for: 10s}");
 
-    assertEquals("the clock of m2 went 30s behind", told.effect("first"), told.toString());
-    assertEquals("the clock of m2 went 30s behind", told.effect("second"), told.toString());
+    assertEquals("the clock of m2 went 30s behind", run.effect("first"), run.toString());
+    assertEquals("the clock of m2 went 30s behind", run.effect("second"), run.toString());
   }
 
   @Test
-  void aLeaderWhoseClockIsSetBackStillTrimsTheHistory() {
-    var told =
-        Told.of(
+  void leaderWhoseClockIsSetBackStillTrimsTheHistory() {
+    var run =
+        FaultRun.of(
             "{at: 5s, on: m1, docker: swarm update --task-history-limit 1}",
             "{at: 6s, on: m1, docker: service create -d --name web --restart-delay 100ms"
                 + " --constraint node.role==worker nginx}",
@@ -98,13 +98,13 @@ final class ClockAndDatagramFaultTest {
             "{at: 40.6s, on: m1, docker: service create -d --name other nginx}",
             "{at: 44s, on: m1, docker: service create -d --name another nginx}");
 
-    assertTrue(told.result().held(), told.toString());
+    assertTrue(run.result().held(), run.toString());
   }
 
   @Test
-  void raftStandsDatagramsThatAreLostDoubledAndOvertaken() {
-    var told =
-        Told.with(
+  void raftToleratesLostDuplicatedAndReorderedDatagrams() {
+    var run =
+        FaultRun.with(
             DATAGRAMS,
             "{at: 20s, id: storm, lose: managers, chance: 0.3, for: 20s}",
             "{at: 20s, id: echo, duplicate: m1, to: m2, chance: 0.5, for: 20s}",
@@ -112,16 +112,16 @@ final class ClockAndDatagramFaultTest {
             "{at: 60s, on: a-live-manager, docker: service create -d --name web nginx}",
             "{at: 80s, on: a-live-manager, docker: service ls, shows: 1/1}");
 
-    assertTrue(told.effect("storm").endsWith(" lost"), told.toString());
-    assertTrue(told.effect("echo").endsWith(" duplicated"), told.toString());
-    assertTrue(told.effect("mess").endsWith(" held back"), told.toString());
-    assertTrue(told.result().held(), told.toString());
+    assertTrue(run.effect("storm").endsWith(" lost"), run.toString());
+    assertTrue(run.effect("echo").endsWith(" duplicated"), run.toString());
+    assertTrue(run.effect("mess").endsWith(" held back"), run.toString());
+    assertTrue(run.result().held(), run.toString());
   }
 
   @Test
-  void aRunOverDatagramsRepeats() {
-    var once = Told.with(DATAGRAMS, "{at: 30s, crash: leader}");
-    var again = Told.with(DATAGRAMS, "{at: 30s, crash: leader}");
+  void runOverDatagramsIsDeterministic() {
+    var once = FaultRun.with(DATAGRAMS, "{at: 30s, crash: leader}");
+    var again = FaultRun.with(DATAGRAMS, "{at: 30s, crash: leader}");
 
     assertEquals(once.result().traceHash(), again.result().traceHash());
   }

@@ -103,7 +103,7 @@ class ElectionTimesTest {
   }
 
   @Test
-  void theComparisonDistinguishesThePapersRulesFromEtcds() {
+  void comparisonDistinguishesThePapersRulesFromEtcds() {
     double[] model = model(RETURN_AND_CRASH);
 
     assertFalse(agree(RETURN_AND_CRASH, simulated(RETURN_AND_CRASH, "paper", 60), model));

@@ -70,7 +70,7 @@ final class EtcdElectionModel implements ElectingGroup {
     boolean stalled;
     boolean leads;
     boolean knowsLeader;
-    boolean heardQuorum;
+    boolean hasQuorumContact;
     double nextTick;
     long term;
     long votedInTerm;
@@ -102,10 +102,10 @@ final class EtcdElectionModel implements ElectingGroup {
       elapsed++;
       if (leads && elapsed >= ELECTION_TICKS) {
         elapsed = 0;
-        if (!heardQuorum) {
+        if (!hasQuorumContact) {
           reset(term);
         }
-        heardQuorum = false;
+        hasQuorumContact = false;
       }
       if (leads) {
         broadcast();
@@ -136,7 +136,7 @@ final class EtcdElectionModel implements ElectingGroup {
           peer.logLength = logLength;
         }
       }
-      heardQuorum |= reachable().size() + 1 > peers.size() / 2;
+      hasQuorumContact |= reachable().size() + 1 > peers.size() / 2;
       if (highest > term) {
         reset(highest);
       }

@@ -10,17 +10,17 @@ import org.junit.jupiter.api.Test;
 /** Each fault says what it did; one that did nothing is a finding and fails nothing. */
 final class FaultEffectTest {
   @Test
-  void aCutSaysHowManyMessagesItHeldUp() {
-    var told = Told.of("{at: 20s, id: cut, partition: [[m1], [m2, m3]], for: 5s}");
+  void cutReportsHowManyMessagesItDelayed() {
+    var run = FaultRun.of("{at: 20s, id: cut, partition: [[m1], [m2, m3]], for: 5s}");
 
-    assertTrue(told.effect("cut").contains("messages held up"), told.toString());
-    assertEquals(List.of(), told.result().findings());
+    assertTrue(run.effect("cut").contains("messages held up"), run.toString());
+    assertEquals(List.of(), run.result().findings());
   }
 
   @Test
-  void aFaultThatHitsNothingIsAFindingAndNoFailure() {
-    var told =
-        Told.of(
+  void faultThatHitsNothingIsAFindingAndNoFailure() {
+    var run =
+        FaultRun.of(
             "{at: 20s, id: ill, unhealthy: web.1, for: 5s}",
             "{at: 21s, id: off, kill: w1}",
             "{at: 22s, id: again, kill: w1}",
@@ -28,70 +28,70 @@ final class FaultEffectTest {
 
     assertEquals(
         List.of("ill (unhealthy web.1) had no effect", "again (kill w1) had no effect"),
-        told.result().findings());
-    assertTrue(told.result().held(), told.toString());
+        run.result().findings());
+    assertTrue(run.result().held(), run.toString());
   }
 
   @Test
-  void aFaultThatIsHealedByHandEndsThen() {
-    var told =
-        Told.of(
+  void manualHealEndsAFault() {
+    var run =
+        FaultRun.of(
             "{at: 20s, id: lag, slow: m2, factor: 20}",
             "{at: 21s, on: m1, docker: service create -d --name web nginx}",
             "{at: 25s, id: cut, isolate: m1}",
             "{at: 30s, heal: all}");
 
-    assertFalse(told.effect("cut").isEmpty(), told.toString());
-    assertTrue(told.effect("lag").contains("took longer"), told.toString());
-    assertTrue(told.says("m2 is back to normal speed"), told.toString());
+    assertFalse(run.effect("cut").isEmpty(), run.toString());
+    assertTrue(run.effect("lag").contains("took longer"), run.toString());
+    assertTrue(run.mentions("m2 is back to normal speed"), run.toString());
   }
 
   @Test
-  void powerThatIsLostTakesWritesAndContainers() {
-    var told =
-        Told.of(
+  void powerLossDropsWritesAndContainers() {
+    var run =
+        FaultRun.of(
             "{at: 20s, on: m1, docker: service create --name web --replicas 4 nginx}",
             "{at: 40s, id: loss, crash: w1}");
 
-    assertTrue(told.effect("loss").startsWith("w1 lost power, 0 writes and "), told.toString());
-    assertFalse(told.effect("loss").endsWith(" 0 containers"), told.toString());
+    assertTrue(run.effect("loss").startsWith("w1 lost power, 0 writes and "), run.toString());
+    assertFalse(run.effect("loss").endsWith(" 0 containers"), run.toString());
   }
 
   @Test
-  void aFrozenNodeSaysWhatWaitedForIt() {
-    var told = Told.of("{at: 20s, id: ice, pause: leader, for: 4s}");
+  void pausedNodeReportsItsQueuedEvents() {
+    var run = FaultRun.of("{at: 20s, id: ice, pause: leader, for: 4s}");
 
-    assertTrue(told.effect("ice").contains(" waited for m1"), told.toString());
+    assertTrue(run.effect("ice").contains(" waited for m1"), run.toString());
   }
 
   @Test
-  void aNodeThatWasThawedByHandStillSaysWhatWaitedForIt() {
-    var told =
-        Told.of(
+  void manuallyResumedNodeReportsItsQueuedEvents() {
+    var run =
+        FaultRun.of(
             "{at: 20s, id: ice, pause: leader}",
             "{at: 24s, resume: m1}",
             "{at: 40s, id: nap, pause: w1, for: 30s}",
             "{at: 50s, crash: w1}");
 
-    assertTrue(told.effect("ice").contains(" waited for m1"), told.toString());
-    assertTrue(told.effect("nap").contains(" waited for w1"), told.toString());
+    assertTrue(run.effect("ice").contains(" waited for m1"), run.toString());
+    assertTrue(run.effect("nap").contains(" waited for w1"), run.toString());
   }
 
   @Test
-  void aMachineIsOffUntilTheLastFaultThatTookItsPowerHasEnded() {
-    var told =
-        Told.with(
+  void machineStaysOffUntilItsLastPowerFaultEnds() {
+    var run =
+        FaultRun.with(
             "expect: {at: [{time: 50s, that: not up(w1)}, {time: 82s, that: up(w1)}]}\n",
             "{at: 20s, kill: w1, for: 10s}",
             "{at: 21s, crash: w1, for: 60s}");
 
-    assertTrue(told.result().held(), told.toString());
+    assertTrue(run.result().held(), run.toString());
   }
 
   @Test
-  void whereFaultsOverlapTheNewestThatGoesOnCounts() {
-    var told =
-        Told.of(
+  void newestActiveFaultWinsWhereFaultsOverlap() {
+    var run =
+        FaultRun.of(
             "{at: 20s, slow-disk: m2, factor: 20, for: 60s}",
             "{at: 30s, slow-disk: m2, factor: 5, for: 10s}",
             "{at: 31s, refuse: m2, for: 10s}",
@@ -103,17 +103,17 @@ final class FaultEffectTest {
             "the disk of m2 is 5.0 times slower",
             "the disk of m2 is 20.0 times slower",
             "the disk of m2 is back to normal speed"),
-        told.lines().stream().filter(line -> line.startsWith("the disk of m2 is")).toList());
+        run.lines().stream().filter(line -> line.startsWith("the disk of m2 is")).toList());
     assertEquals(
         List.of("new connections of m2 are accepted again"),
-        told.lines().stream().filter(line -> line.endsWith("accepted again")).toList());
+        run.lines().stream().filter(line -> line.endsWith("accepted again")).toList());
   }
 
   @Test
-  void whatIsDoneToAllLinksOfSeveralNodesIsDoneToThoseAmongThem() {
-    var late = Told.of("{at: 20s, id: lag, delay: managers, by: 100ms, for: 10s}");
-    var reset = Told.of("{at: 20s, id: cut, reset: all}");
-    var swizzled = Told.of("{at: 20s, id: out, swizzle: managers, for: 30s}");
+  void faultOnAllLinksOfSeveralNodesIncludesLinksAmongThem() {
+    var late = FaultRun.of("{at: 20s, id: lag, delay: managers, by: 100ms, for: 10s}");
+    var reset = FaultRun.of("{at: 20s, id: cut, reset: all}");
+    var swizzled = FaultRun.of("{at: 20s, id: out, swizzle: managers, for: 30s}");
 
     assertTrue(late.effect("lag").contains("messages late"), late.toString());
     assertTrue(reset.effect("cut").contains("reset"), reset.toString());
@@ -121,21 +121,21 @@ final class FaultEffectTest {
   }
 
   @Test
-  void theNetworkIsWholeAgainWhenTheLastFaultOfItsLinksHasEnded() {
-    var told =
-        Told.of(
+  void networkIsWholeAgainWhenTheLastFaultOfItsLinksHasEnded() {
+    var run =
+        FaultRun.of(
             "{at: 20s, partition: [[m1], [m2, m3]], for: 20s}",
             "{at: 25s, partition: [[m1], [m2, m3]], for: 5s}");
 
     assertEquals(
         List.of("0 links healed, 4 still cut or slow", "the network is healed (4 links)"),
-        told.lines().stream().filter(line -> line.contains("healed")).toList());
+        run.lines().stream().filter(line -> line.contains("healed")).toList());
   }
 
   @Test
-  void aSickContainerStaysSickWhenAnotherOfItsFaultsEnds() {
-    var told =
-        Told.with(
+  void containerStaysUnhealthyWhenAnotherFaultEnds() {
+    var run =
+        FaultRun.with(
             "expect: {eventually: [{after: 61s, within: 50s, that: running(web) == 0}]}\n",
             "{at: 20s, on: m1, docker: service create -d --name web --health-cmd true"
                 + " --health-interval 5s nginx}",
@@ -143,35 +143,35 @@ final class FaultEffectTest {
             "{at: 61s, hang: web.1, for: 1s}",
             "{at: 62s, unhealthy: web.1, for: 1s}");
 
-    assertTrue(told.result().held(), told.toString());
+    assertTrue(run.result().held(), run.toString());
   }
 
   @Test
-  void aMachineGetsBackWhatTheFaultThatEndsHadTaken() {
-    var told =
-        Told.of("{at: 20s, shrink: w1, memory: 2g}", "{at: 30s, shrink: w1, cpu: 1, for: 5s}");
+  void endingFaultRestoresOnlyWhatItTook() {
+    var run =
+        FaultRun.of("{at: 20s, shrink: w1, memory: 2g}", "{at: 30s, shrink: w1, cpu: 1, for: 5s}");
 
-    assertTrue(told.says("w1 has 4 processors and 2g of memory"), told.toString());
-    assertEquals("w1 has 4 processors and 2g of memory", told.lines().getLast(), told.toString());
+    assertTrue(run.mentions("w1 has 4 processors and 2g of memory"), run.toString());
+    assertEquals("w1 has 4 processors and 2g of memory", run.lines().getLast(), run.toString());
   }
 
   @Test
-  void aMachineThatWasStartedByHandIsNotHeldByOlderFaults() {
-    var told =
-        Told.with(
+  void manualStartOverridesOlderFaults() {
+    var run =
+        FaultRun.with(
             "expect: {at: [{time: 45s, that: up(w1)}]}\n",
             "{at: 20s, crash: w1, for: 100s}",
             "{at: 25s, restart: w1}",
             "{at: 30s, kill: w1, for: 10s}");
 
-    assertTrue(told.result().held(), told.toString());
+    assertTrue(run.result().held(), run.toString());
   }
 
   @Test
-  void aRingOfThreeCutsNothingAndOneOfFiveLeavesAllAMajority() {
-    var three = Told.of("{at: 20s, id: ring, ring: managers, for: 10s}");
+  void ringCutsNothingWithThreeAndLeavesMajoritiesWithFive() {
+    var three = FaultRun.of("{at: 20s, id: ring, ring: managers, for: 10s}");
     var five =
-        Told.with(
+        FaultRun.with(
             "settings: {check-quorum: false}\n",
             "{at: 20s, id: ring, ring: [m1, m2, m3, w1, w2], for: 10s}");
 
@@ -180,57 +180,58 @@ final class FaultEffectTest {
   }
 
   @Test
-  void refusedConnectionsLeaveThoseThatStand() {
-    var told = Told.of("{at: 20s, id: door, refuse: m2, for: 20s}", "{at: 21s, reset: m2, to: m1}");
+  void refusingConnectionsKeepsEstablishedOnes() {
+    var run =
+        FaultRun.of("{at: 20s, id: door, refuse: m2, for: 20s}", "{at: 21s, reset: m2, to: m1}");
 
-    assertTrue(told.effect("door").contains("attempts to connect refused"), told.toString());
-    assertTrue(told.result().held(), told.toString());
+    assertTrue(run.effect("door").contains("attempts to connect refused"), run.toString());
+    assertTrue(run.result().held(), run.toString());
   }
 
   @Test
   void refusalCoversLinksThatAreFirstUsedLater() {
-    var told =
-        Told.of(
+    var run =
+        FaultRun.of(
             "{at: 20s, id: unused, refuse: w1, to: [m2, m3], for: 80s}", "{at: 21s, crash: m1}");
 
-    assertTrue(told.effect("unused").contains("attempts to connect refused"), told.toString());
+    assertTrue(run.effect("unused").contains("attempts to connect refused"), run.toString());
   }
 
   @Test
-  void clogsAndSwizzlesHoldMessagesUpAndEnd() {
-    var told =
-        Told.of(
+  void clogsAndSwizzlesDelayMessagesAndEnd() {
+    var run =
+        FaultRun.of(
             "{at: 20s, id: clog, clog: m1, spells: {exp: 300ms}, every: {exp: 1s}, for: 10s}",
             "{at: 40s, id: swizzle, swizzle: managers, for: 12s}",
             "{at: 150s, on: m2, docker: node ls}");
 
-    assertTrue(told.effect("clog").contains("held up"), told.toString());
-    assertTrue(told.effect("swizzle").contains("held up"), told.toString());
-    assertTrue(told.result().held(), told.toString());
+    assertTrue(run.effect("clog").contains("held up"), run.toString());
+    assertTrue(run.effect("swizzle").contains("held up"), run.toString());
+    assertTrue(run.result().held(), run.toString());
   }
 
   @Test
-  void aRegistryThatIsDownFailsPulls() {
-    var told =
-        Told.of(
+  void registryThatIsDownFailsPulls() {
+    var run =
+        FaultRun.of(
             "{at: 20s, id: down, registry: down, on: workers, for: 20s}",
             "{at: 21s, on: m1, docker: \"service create -d --name web --replicas 2 --constraint"
                 + " node.role==worker nginx\"}",
             "{at: 30s, on: m1, docker: service ps --no-trunc web, shows: \"No such image\"}",
             "{at: 90s, on: m1, docker: service ls, shows: 2/2}");
 
-    assertTrue(told.effect("down").contains("failed on w"), told.toString());
-    assertTrue(told.result().held(), told.toString());
+    assertTrue(run.effect("down").contains("failed on w"), run.toString());
+    assertTrue(run.result().held(), run.toString());
   }
 
   @Test
-  void aSmallerMachineIsKnownToTheSwarm() {
-    var told =
-        Told.of(
+  void resizedMachineIsReportedToTheSwarm() {
+    var run =
+        FaultRun.of(
             "{at: 20s, id: small, shrink: w1, memory: 1g}",
             "{at: 40s, on: m1, docker: \"node inspect w1\", shows: \"1073741824\"}");
 
-    assertEquals("w1 has 4 processors and 1g of memory", told.effect("small"));
-    assertTrue(told.result().held(), told.toString());
+    assertEquals("w1 has 4 processors and 1g of memory", run.effect("small"));
+    assertTrue(run.result().held(), run.toString());
   }
 }

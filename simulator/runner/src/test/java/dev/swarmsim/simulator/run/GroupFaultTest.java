@@ -51,7 +51,7 @@ final class GroupFaultTest {
   }
 
   @Test
-  void aBridgeReachesBothHalvesWhichDoNotReachEachOther() throws ScenarioException {
+  void bridgeConnectsTwoSeparatedHalves() throws ScenarioException {
     var seen =
         Seen.of(
             "5",
@@ -65,14 +65,14 @@ final class GroupFaultTest {
   }
 
   @Test
-  void lessThanAThirdOfSevenAreTwo() throws ScenarioException {
+  void lessThanAThirdOfSevenIsTwo() throws ScenarioException {
     var seen = Seen.of("7", "{at: 20s, crash: minority-third}", "{time: 60s, that: leader exists}");
 
     assertTrue(seen.meant.getFirst().matches("crash \\[m[1-7], m[1-7]]"), seen.meant.toString());
   }
 
   @Test
-  void ofThreeNoneIsLessThanAThird() throws ScenarioException {
+  void lessThanAThirdOfThreeIsZero() throws ScenarioException {
     var seen = Seen.of("3", "{at: 20s, crash: minority-third, may-fail: true}");
 
     assertEquals(List.of(), seen.meant);
@@ -80,22 +80,21 @@ final class GroupFaultTest {
 
   @Test
   void powerIsLostBetweenTwoWritesOfOneBatch() {
-    var told =
-        Told.of(
+    var run =
+        FaultRun.of(
             "{at: 5s, id: trap, crash-at: m2, point: between-writes, losing: unsynced, for: 20s}",
             "{at: 6s, id: busy, pause: m2, for: 3s}",
             "{at: 6s, on: m1, docker: service create --detach --name a nginx}",
             "{at: 7s, on: m1, docker: service create --detach --name b nginx}",
             "{at: 60s, on: m1, docker: node ls, lacks: Down}");
 
-    assertTrue(told.says("m2 reaches between-writes, occurrence 1"), told.toString());
-    assertTrue(told.effect("trap").startsWith("m2 lost power, 1 write and "), told.toString());
-    assertTrue(told.result().held(), told.toString());
+    assertTrue(run.mentions("m2 reaches between-writes, occurrence 1"), run.toString());
+    assertTrue(run.effect("trap").startsWith("m2 lost power, 1 write and "), run.toString());
+    assertTrue(run.result().held(), run.toString());
   }
 
   @Test
-  void aLeaderThatIsHeardByNobodyIsReplacedAndOneThatHearsNobodyStepsDown()
-      throws ScenarioException {
+  void leaderThatCannotSendIsReplacedAndOneThatCannotReceiveStepsDown() throws ScenarioException {
     for (String way : List.of("out", "in")) {
       var seen =
           Seen.of(

@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 
 /** A scenario may say that its swarm does not come to life again. */
 final class LivenessVerdictTest {
-  private static Told breaking(String within) {
-    return Told.with(
+  private static FaultRun breaking(String within) {
+    return FaultRun.with(
         "liveness: {heal: 30s, converge-within: %s}\nverdict: {breaks: liveness}\n"
             .formatted(within),
         "{at: 20s, crash: leader}");
@@ -17,7 +17,7 @@ final class LivenessVerdictTest {
   @Test
   void managerWithANewAddressDoesNotExcuseTheOthers() {
     var late =
-        Told.with(
+        FaultRun.with(
             "liveness: {heal: 30s, core: all, converge-within: 1ms}\nverdict: {breaks: liveness}\n",
             "{at: 20s, readdress: leader, ip: 10.4.0.1}");
 
@@ -25,7 +25,7 @@ final class LivenessVerdictTest {
   }
 
   @Test
-  void aSwarmThatMustNotComeToLifeInTimeFailsIfItDoes() {
+  void swarmThatMissesTheLivenessDeadlineFails() {
     var late = breaking("1ms");
     var inTime = breaking("1m");
 

@@ -7,47 +7,47 @@ import org.junit.jupiter.api.Test;
 /** Managers save before they send and drop ticks while blocked, as SwarmKit's loop does. */
 class ManagerLoopTest {
   @Test
-  void aLeaderWhoseDiskHangsIsReplaced() {
-    var told =
-        Told.with(
+  void leaderWhoseDiskHangsIsReplaced() {
+    var run =
+        FaultRun.with(
             "expect: {eventually: [{after: 20s, within: 1m, that: 'leader == m2 or leader =="
                 + " m3'}]}\n",
             "{at: 15s, stall: m1}",
             "{at: 16s, on: m1, docker: node update --label-add a=b w1, may-fail: true}");
 
-    assertTrue(told.result().held(), told.toString());
+    assertTrue(run.result().held(), run.toString());
   }
 
   @Test
-  void aHungDiskIsHarmlessUntilSomethingIsWritten() {
-    var told =
-        Told.with(
+  void hungDiskIsHarmlessUntilSomethingIsWritten() {
+    var run =
+        FaultRun.with(
             "expect: {always: [{that: 'leader == m1', from: 10s, to: 90s}]}\n",
             "{at: 15s, stall: m1}");
 
-    assertTrue(told.result().held(), told.toString());
+    assertTrue(run.result().held(), run.toString());
   }
 
   @Test
   void followersWhoseDisksHangStopAnsweringHeartbeats() {
-    var told =
-        Told.with(
+    var run =
+        FaultRun.with(
             "expect: {eventually: [{after: 20s, within: 25s, that: 'leaders == 0'}]}\n",
             "{at: 15s, stall: [m2, m3], for: 10m}",
             "{at: 16s, on: m1, docker: node update --label-add a=b w1, may-fail: true}",
             "{at: 15m, on: m1, docker: node ls, shows: Leader}");
 
-    assertTrue(told.result().held(), told.toString());
+    assertTrue(run.result().held(), run.toString());
   }
 
   @Test
-  void aPausedFollowerDoesNotCountTheTicksThatItMissed() {
-    var told =
-        Told.with(
+  void pausedFollowerDoesNotCountTheTicksThatItMissed() {
+    var run =
+        FaultRun.with(
             "expect: {always: [{that: 'leader == m1', from: 10s, to: 90s}]}\n",
             "{at: 15s, isolate: m3, for: 40s}",
             "{at: 16s, pause: m3, for: 39s}");
 
-    assertTrue(told.result().held(), told.toString());
+    assertTrue(run.result().held(), run.toString());
   }
 }

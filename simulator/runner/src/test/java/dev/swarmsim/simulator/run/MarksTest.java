@@ -11,20 +11,21 @@ final class MarksTest {
   private static final String SHORT_LOG = "settings: {snapshot-every: 10, entries-kept: 0}\n";
 
   @Test
-  void aManagerThatMissedMoreThanTheLogKeepsIsSentASnapshot() {
-    var told =
-        Told.with(
+  void managerThatMissedMoreThanTheLogKeepsIsSentASnapshot() {
+    var run =
+        FaultRun.with(
             SHORT_LOG,
             "{at: 20s, crash: m3, for: 60s}",
             "{at: 30s, on: m1, docker: service create -d --name web --replicas 9 nginx}");
 
-    assertTrue(told.result().marks().containsKey("snapshot-installed"), told.toString());
+    assertTrue(run.result().marks().containsKey("snapshot-installed"), run.toString());
   }
 
   @Test
-  void aQuietSwarmReachesNothingButItsElection() {
-    var told = Told.with("settings: {snapshot-every: 10}\n", "{at: 60s, on: m1, docker: node ls}");
+  void quietSwarmReachesOnlyTheElectionMark() {
+    var run =
+        FaultRun.with("settings: {snapshot-every: 10}\n", "{at: 60s, on: m1, docker: node ls}");
 
-    assertEquals(new TreeSet<>(List.of("election")), told.result().marks().keySet());
+    assertEquals(new TreeSet<>(List.of("election")), run.result().marks().keySet());
   }
 }

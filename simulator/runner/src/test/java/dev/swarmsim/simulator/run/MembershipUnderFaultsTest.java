@@ -7,46 +7,47 @@ import org.junit.jupiter.api.Test;
 /** Managers come, go and change places while the swarm breaks. */
 final class MembershipUnderFaultsTest {
   @Test
-  void aSwarmFormsThoughItsFirstManagerLosesPowerMeanwhile() {
-    var told =
-        Told.of("{at: 80ms, crash: m1, for: 3s}", "{at: 60s, on: m1, docker: node ls, shows: m3}");
+  void swarmFormsThoughItsFirstManagerLosesPowerMeanwhile() {
+    var run =
+        FaultRun.of(
+            "{at: 80ms, crash: m1, for: 3s}", "{at: 60s, on: m1, docker: node ls, shows: m3}");
 
-    assertTrue(told.result().held(), told.toString());
+    assertTrue(run.result().held(), run.toString());
   }
 
   @Test
-  void aRemovalThatACrashTookFromTheLogIsForgotten() {
+  void removalThatACrashTookFromTheLogIsForgotten() {
     // The new leader writes down that m1 is removed; all who know of it lose power before they
     // sync.
-    var told =
-        Told.of(
+    var run =
+        FaultRun.of(
             "{at: 20s, crash-at: m2, point: before-sync, nth: 5, for: 2s}",
             "{at: 20s, crash-at: m3, point: before-sync, nth: 5}",
             "{at: 21s, on: m1, docker: node demote m1}",
             "{at: 90s, on: m2, docker: service create -d --name web nginx}");
 
-    assertTrue(told.result().held(), told.toString());
+    assertTrue(run.result().held(), run.toString());
   }
 
   @Test
-  void aManagerThatMissedItsDemotionAndPromotionJoinsTheGroupAnew() {
+  void managerThatMissedItsDemotionAndPromotionJoinsTheGroupAgain() {
     // When it is back it is a manager, as before, but under a Raft id that was removed.
-    var told =
-        Told.of(
+    var run =
+        FaultRun.of(
             "{at: 20s, isolate: m3, for: 30s}",
             "{at: 25s, on: m1, docker: node demote m3}",
             "{at: 30s, on: m1, docker: node promote m3}",
             "{at: 2m, on: m3, docker: node ls, shows: Leader, lacks: Unreachable}",
             "{at: 2m, on: m3, docker: info, shows: 'Managers: 3'}");
 
-    assertTrue(told.result().held(), told.toString());
+    assertTrue(run.result().held(), run.toString());
   }
 
   @Test
-  void aManagerThatWasRemovedFromTheSwarmWhileItWasDownIsToldNothing() {
+  void managerRemovedWhileDownIsNotNotified() {
     // Recorded of a real swarm: it takes itself for a manager whose swarm has no leader.
-    var told =
-        Told.of(
+    var run =
+        FaultRun.of(
             "{at: 20s, crash: m3}",
             "{at: 25s, on: m1, docker: node demote m3}",
             "{at: 60s, on: m1, docker: node rm m3}",
@@ -54,14 +55,14 @@ final class MembershipUnderFaultsTest {
             "{at: 2m, on: m3, docker: info,"
                 + " shows: ['Swarm: pending', 'Is Manager: true', 'does not have a leader']}");
 
-    assertTrue(told.result().held(), told.toString());
+    assertTrue(run.result().held(), run.toString());
   }
 
   @Test
-  void aLeaderThatHandsOverToASilentHeirOwesNobodyACleanHistory() {
+  void leaderTransferringToASilentTargetNeedNotTrimHistory() {
     // It may write nothing for ten ticks, and what it then writes first is not the reaper's.
-    var told =
-        Told.with(
+    var run =
+        FaultRun.with(
             "network: {model: datagram}\n",
             "{at: 5s, on: m1, docker: swarm update --task-history-limit 1}",
             "{at: 6s, on: m1, docker: service create -d --name web --restart-delay 100ms"
@@ -73,6 +74,6 @@ final class MembershipUnderFaultsTest {
             "{at: 40.35s, on: m1, docker: node demote m1}",
             "{at: 40.36s, on: m1, docker: service create -d --name other nginx}");
 
-    assertTrue(told.result().held(), told.toString());
+    assertTrue(run.result().held(), run.toString());
   }
 }

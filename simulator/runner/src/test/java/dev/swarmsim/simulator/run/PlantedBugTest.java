@@ -20,17 +20,17 @@ class PlantedBugTest {
   private static final long MAX_SEEDS = 200;
 
   @Test
-  void aMemberThatVotesTwiceInATermMakesTwoLeaders() {
+  void doubleVoteElectsTwoLeaders() {
     assertCaught(5, BrokenMembers.votingTwice(), "one-leader-per-term");
   }
 
   @Test
-  void aMemberThatVotesForAStaleLogMakesALeaderThatLacksWhatIsCommitted() {
+  void voteForAStaleLogElectsAnIncompleteLeader() {
     assertCaught(5, BrokenMembers.votingForStaleLogs(), "leader-completeness");
   }
 
   @Test
-  void aMemberThatTakesEntriesAnywhereLetsThemBeCommittedWithoutAMajority() {
+  void uncheckedAppendCommitsWithoutAMajority() {
     assertCaught(5, BrokenMembers.attachingAnywhere(), "committed-on-majority");
   }
 
@@ -45,7 +45,7 @@ class PlantedBugTest {
 
   /** The check that holds Engines to their word sees by itself what Raft's own checks see. */
   @Test
-  void lostWritesAreMissedByThoseWhoWereToldThatTheyAreDone() {
+  void lossOfAcknowledgedWritesIsDetected() {
     assertLost(BrokenMembers.votingForStaleLogs());
   }
 

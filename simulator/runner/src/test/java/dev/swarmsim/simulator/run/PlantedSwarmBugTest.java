@@ -66,21 +66,21 @@ class PlantedSwarmBugTest {
         trial.run(90);
       };
 
-  private static void assertCaught(String check, Consumer<SwarmTrial> story, SwarmBug bug) {
-    assertEquals(List.of(), SwarmTrial.broken(new SwarmBug(""), story));
+  private static void assertCaught(String check, Consumer<SwarmTrial> steps, SwarmBug bug) {
+    assertEquals(List.of(), SwarmTrial.broken(new SwarmBug(""), steps));
 
-    List<String> broken = SwarmTrial.broken(bug, story);
+    List<String> broken = SwarmTrial.broken(bug, steps);
 
     assertTrue(broken.contains(check), () -> "broken: " + broken);
   }
 
   @Test
-  void aLostRestartLeavesAServiceShortOfATask() {
+  void lostRestartLeavesAServiceShortOfATask() {
     assertCaught("services-are-whole", A_WORKER_IS_LOST, SwarmBugs.lostRestart());
   }
 
   @Test
-  void aLeaderWhoseClockDriftsHasNoExcuse() {
+  void clockDriftDoesNotExcuseTheLeader() {
     assertCaught(
         "services-are-whole",
         trial -> {
@@ -91,7 +91,7 @@ class PlantedSwarmBugTest {
   }
 
   @Test
-  void aRestartThatDoesNotEndTheOldTaskLeavesTwoInASlot() {
+  void restartThatDoesNotEndTheOldTaskLeavesTwoInASlot() {
     assertCaught("one-task-per-slot", A_WORKER_IS_LOST, SwarmBugs.restartWithoutEnd());
   }
 
@@ -101,67 +101,67 @@ class PlantedSwarmBugTest {
   }
 
   @Test
-  void aServiceThatDoesNotShrinkIsNoticed() {
+  void serviceThatDoesNotShrinkIsDetected() {
     assertCaught("services-are-whole", A_SERVICE_SHRINKS, SwarmBugs.noShrinking());
   }
 
   @Test
-  void aGlobalTaskOnADrainedNodeIsNoticed() {
+  void globalTaskOnADrainedNodeIsDetected() {
     assertCaught("services-are-whole", A_NODE_IS_DRAINED, SwarmBugs.globalOnDrained());
   }
 
   @Test
-  void aGlobalServiceThatForgetsANodeIsNoticed() {
+  void globalServiceThatForgetsANodeIsDetected() {
     assertCaught("services-are-whole", A_WORKER_IS_LOST, SwarmBugs.globalForgetsWorkers());
   }
 
   @Test
-  void aSchedulerThatForgetsReservationsOvercommitsANode() {
+  void schedulerThatForgetsReservationsOvercommitsANode() {
     assertCaught("no-overcommit", RESERVATIONS, SwarmBugs.allOnOneNode());
   }
 
   @Test
-  void aSchedulerThatForgetsHostPortsGivesOneTwice() {
+  void schedulerThatForgetsHostPortsGivesOneTwice() {
     assertCaught("unique-ports", PORTS, SwarmBugs.allOnOneNode());
   }
 
   @Test
-  void aSchedulerThatNamesNoNodeIsNoticed() {
+  void schedulerThatNamesNoNodeIsDetected() {
     assertCaught("task-transitions", RESERVATIONS, SwarmBugs.noNode());
   }
 
   @Test
-  void aSchedulerThatTakesBackWhatRunsIsNoticed() {
+  void schedulerThatUnassignsRunningTasksIsNoticed() {
     assertCaught("task-lifecycle", A_WORKER_IS_LOST, SwarmBugs.takingBack());
   }
 
   @Test
-  void anAllocatorThatGivesAPortTwiceIsNoticed() {
+  void allocatorThatGivesAPortTwiceIsDetected() {
     assertCaught("unique-ports", PORTS, SwarmBugs.portTwice());
   }
 
   @Test
-  void anAddressThatIsGivenTwiceIsNoticed() {
+  void addressThatIsGivenTwiceIsDetected() {
     assertCaught("unique-addresses", RESERVATIONS, SwarmBugs.addressTwice());
   }
 
   @Test
-  void aTaskThatSkipsTheAllocatorIsNoticed() {
+  void taskThatSkipsTheAllocatorIsDetected() {
     assertCaught("task-transitions", RESERVATIONS, SwarmBugs.skippingAllocator());
   }
 
   @Test
-  void aTaskForAServiceThatIsGoneIsNoticed() {
+  void taskForAServiceThatIsGoneIsDetected() {
     assertCaught("tasks-have-services", RESERVATIONS, SwarmBugs.serviceGone());
   }
 
   @Test
-  void aHistoryThatIsOneTooLongIsNoticed() {
+  void historyThatIsOneTooLongIsDetected() {
     assertCaught("history-limit", FAILURES, SwarmBugs.longHistory());
   }
 
   @Test
-  void aReaperThatDeletesNothingIsNoticed() {
+  void reaperThatDeletesNothingIsDetected() {
     assertCaught("history-limit", FAILURES, SwarmBugs.noReaping());
   }
 }

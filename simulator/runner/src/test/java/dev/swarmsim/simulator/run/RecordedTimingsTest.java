@@ -38,11 +38,11 @@ class RecordedTimingsTest {
    * Where the simulation is known to differ.
    *
    * @param least no simulated time is shorter than this
-   * @param most no simulated time is longer than this
+   * @param max no simulated time is longer than this
    * @param why what makes the difference
    */
   private record Different(
-      String trial, String what, double least, double most, String why, List<Double> seconds) {}
+      String trial, String what, double least, double max, String why, List<Double> seconds) {}
 
   private static final String LOOKS = "polled every 0.3 s";
   private static final String CERTIFICATES = "real certificates and processes take their time";
@@ -132,8 +132,8 @@ class RecordedTimingsTest {
   }
 
   private static Different different(
-      String trial, String what, double least, double most, String why, Double... seconds) {
-    return new Different(trial, what, least, most, why, Arrays.stream(seconds).sorted().toList());
+      String trial, String what, double least, double max, String why, Double... seconds) {
+    return new Different(trial, what, least, max, why, Arrays.stream(seconds).sorted().toList());
   }
 
   @Test
@@ -144,9 +144,9 @@ class RecordedTimingsTest {
     for (Recorded recorded : RECORDED) {
       List<Double> times = simulated.get(key(recorded.trial(), recorded.what()));
       double least = times.getFirst() - recorded.slack();
-      double most = times.getLast() + recorded.slack();
-      for (double seconds : SEEDS < MANY ? nearest(recorded, least, most) : recorded.seconds()) {
-        if (seconds < least || seconds > most) {
+      double max = times.getLast() + recorded.slack();
+      for (double seconds : SEEDS < MANY ? nearest(recorded, least, max) : recorded.seconds()) {
+        if (seconds < least || seconds > max) {
           outside.add(
               String.format(
                   Locale.ROOT,
@@ -155,13 +155,13 @@ class RecordedTimingsTest {
                   recorded.what(),
                   seconds,
                   least,
-                  most));
+                  max));
         }
       }
     }
     for (Different known : DIFFERENT) {
       for (double seconds : simulated.get(key(known.trial(), known.what()))) {
-        if (seconds < known.least() || seconds > known.most()) {
+        if (seconds < known.least() || seconds > known.max()) {
           outside.add(
               String.format(
                   Locale.ROOT,
@@ -170,7 +170,7 @@ class RecordedTimingsTest {
                   known.what(),
                   seconds,
                   known.least(),
-                  known.most()));
+                  known.max()));
         }
       }
     }
@@ -181,8 +181,8 @@ class RecordedTimingsTest {
   }
 
   /** Of few seeds one can only ask that they meet the recorded times anywhere. */
-  private static List<Double> nearest(Recorded recorded, double least, double most) {
-    double middle = (least + most) / 2;
+  private static List<Double> nearest(Recorded recorded, double least, double max) {
+    double middle = (least + max) / 2;
     return List.of(Math.clamp(middle, recorded.seconds().getFirst(), recorded.seconds().getLast()));
   }
 
@@ -280,7 +280,7 @@ class RecordedTimingsTest {
               percentile(times, 50),
               times.getLast(),
               known.least(),
-              known.most(),
+              known.max(),
               known.why()));
     }
     return page.toString();

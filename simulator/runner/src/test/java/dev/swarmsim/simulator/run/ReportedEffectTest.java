@@ -14,50 +14,50 @@ final class ReportedEffectTest {
   private static final String CUT = "{at: 20s, id: it, partition: [[w1], [w2]], for: 20s}";
 
   @Test
-  void aCutCountsTheRequestsThatItDrops() {
-    var told = Told.of(WEB, CUT, "{at: 21s, on: w1, request: 80, times: 5, shows: no answer}");
+  void cutCountsTheRequestsThatItDrops() {
+    var run = FaultRun.of(WEB, CUT, "{at: 21s, on: w1, request: 80, times: 5, shows: no answer}");
 
-    assertEquals("1 attempt to connect unanswered", told.effect("it"));
+    assertEquals("1 attempt to connect unanswered", run.effect("it"));
   }
 
   @Test
-  void aCutThroughAnOverlayHasAnEffectWithoutRequests() {
-    assertEquals("containers were cut off from other nodes", Told.of(WEB, CUT).effect("it"));
+  void cutThroughAnOverlayHasAnEffectWithoutRequests() {
+    assertEquals("containers were cut off from other nodes", FaultRun.of(WEB, CUT).effect("it"));
   }
 
   @Test
-  void aCutBetweenWorkersThatShareNothingHasNone() {
-    assertEquals("", Told.of(WEB.replace("-p 80:80 ", ""), CUT).effect("it"));
+  void cutBetweenUnrelatedWorkersHasNoEffect() {
+    assertEquals("", FaultRun.of(WEB.replace("-p 80:80 ", ""), CUT).effect("it"));
   }
 
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {"partition: [[w1], [w2]] | unanswered", "delay: w1, to: w2, by: 50ms | late"})
-  void aLinkFaultCountsTheTrafficOfContainers(String fault, String effect) {
-    var told =
-        Told.of(
+  void linkFaultCountsTheTrafficOfContainers(String fault, String effect) {
+    var run =
+        FaultRun.of(
             "{at: 20s, id: it, for: 30s, " + fault + "}",
             "{at: 21s, on: w1, docker: run alpine ping -c 1 w2, may-fail: true}");
 
-    assertTrue(told.effect("it").endsWith(effect), told.toString());
+    assertTrue(run.effect("it").endsWith(effect), run.toString());
   }
 
   @Test
-  void aClockJumpCountsAlthoughItsNodeIsDownAtTheEnd() {
-    var told = Told.of("{at: 20s, id: it, clock: w1, jump: 1h}", "{at: 25s, crash: w1}");
+  void clockJumpCountsAlthoughItsNodeIsDownAtTheEnd() {
+    var run = FaultRun.of("{at: 20s, id: it, clock: w1, jump: 1h}", "{at: 25s, crash: w1}");
 
-    assertEquals("the clock of w1 went 1h ahead", told.effect("it"));
+    assertEquals("the clock of w1 went 1h ahead", run.effect("it"));
   }
 
   @Test
-  void aRegistryOutageCountsThePullOfAKnownImage() {
-    var told =
-        Told.of(
+  void registryOutageCountsThePullOfAKnownImage() {
+    var run =
+        FaultRun.of(
             "{at: 5s, on: w1, docker: pull alpine}",
             "{at: 20s, id: it, registry: down}",
             "{at: 21s, on: w1, docker: pull alpine, exit: 1}");
 
-    assertEquals("1 pull failed on w1", told.effect("it"));
+    assertEquals("1 pull failed on w1", run.effect("it"));
   }
 }

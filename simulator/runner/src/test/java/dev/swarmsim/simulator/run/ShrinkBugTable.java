@@ -20,15 +20,15 @@ import java.util.stream.LongStream;
  * R01=144}, saves the search for the seed.
  */
 public final class ShrinkBugTable {
-  private static final int MOST_SEEDS = 1_000;
+  private static final int MAX_SEEDS = 1_000;
 
   private final PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
   private final Path page;
-  private final long patienceNanos;
+  private final long timeoutNanos;
 
-  private ShrinkBugTable(Path page, long patienceNanos) {
+  private ShrinkBugTable(Path page, long timeoutNanos) {
     this.page = page;
-    this.patienceNanos = patienceNanos;
+    this.timeoutNanos = timeoutNanos;
   }
 
   /** Writes the rows. */
@@ -67,10 +67,10 @@ public final class ShrinkBugTable {
   private void add(CampaignBug bug, OptionalLong known) throws IOException {
     OptionalLong seed = known.isPresent() ? known : firstSeed(bug.planted());
     if (seed.isEmpty()) {
-      out.println(bug.id() + ": not found in " + MOST_SEEDS + " seeds");
+      out.println(bug.id() + ": not found in " + MAX_SEEDS + " seeds");
       return;
     }
-    List<String> shrunk = bug.shrinker().apply(seed.getAsLong(), patienceNanos);
+    List<String> shrunk = bug.shrinker().apply(seed.getAsLong(), timeoutNanos);
     String row = "| %s | %s | %s |%n".formatted(bug.id(), bug.mutation(), shrunk.getFirst());
     out.print(row);
     out.println(shrunk.getLast());
@@ -78,6 +78,6 @@ public final class ShrinkBugTable {
   }
 
   private static OptionalLong firstSeed(LongFunction<String> trial) {
-    return LongStream.range(0, MOST_SEEDS).filter(seed -> !trial.apply(seed).isEmpty()).findFirst();
+    return LongStream.range(0, MAX_SEEDS).filter(seed -> !trial.apply(seed).isEmpty()).findFirst();
   }
 }

@@ -13,7 +13,7 @@ import dev.swarmsim.simulator.scenario.LivenessPlan;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
-import dev.swarmsim.simulator.shrink.Inline;
+import dev.swarmsim.simulator.shrink.DirectExecutor;
 import dev.swarmsim.simulator.shrink.OrderedExecutor;
 import dev.swarmsim.simulator.shrink.ResolvedScenarios;
 import dev.swarmsim.simulator.shrink.ShrinkDeadline;
@@ -86,7 +86,8 @@ class ShrinkPlantedBugsTest {
           return trial.run(candidate);
         };
     var workers =
-        new OrderedExecutor(new Inline(), 1, new ShrinkDeadline(runs::get, BUDGET, () -> false));
+        new OrderedExecutor(
+            new DirectExecutor(), 1, new ShrinkDeadline(runs::get, BUDGET, () -> false));
     return new Shrinker(
             counted,
             from -> ResolvedScenarios.of(from, ScenarioRunner::run, options),
@@ -113,26 +114,26 @@ class ShrinkPlantedBugsTest {
   }
 
   @Test
-  void aVoteForAStaleLogNeedsAHandfulOfFaults() throws ScenarioException {
+  void staleLogVoteShrinksToAFewFaults() throws ScenarioException {
     assertShrinks(
         "leader-completeness",
-        ChaosStory.draw(7, 5, QuorumRule.MAJORITY),
+        ChaosScenario.draw(7, 5, QuorumRule.MAJORITY),
         RunOptions.DEFAULT.withMembers(BrokenMembers.votingForStaleLogs()));
   }
 
   @Test
-  void halfOfTheManagersNeedsAHandfulOfFaults() throws ScenarioException {
+  void halfQuorumShrinksToAFewFaults() throws ScenarioException {
     assertShrinks(
-        "committed-on-majority", ChaosStory.draw(1, 4, QuorumRule.HALF), RunOptions.DEFAULT);
+        "committed-on-majority", ChaosScenario.draw(1, 4, QuorumRule.HALF), RunOptions.DEFAULT);
   }
 
   @Test
-  void aLostRestartNeedsAHandfulOfFaults() throws ScenarioException {
+  void lostRestartShrinksToAFewFaults() throws ScenarioException {
     assertShrinks("services-are-whole", aWorkerIsLost(), lostRestart());
   }
 
   @Test
-  void aSwarmThatDoesNotComeBackToLifeNeedsAHandfulOfFaults() throws ScenarioException {
+  void livenessFailureShrinksToAFewFaults() throws ScenarioException {
     LivenessPlan soon =
         new LivenessPlan(150 * SECOND, LivenessPlan.Core.RANDOM_MAJORITY, 60 * SECOND, 0);
     Expectations safe =
@@ -146,7 +147,7 @@ class ShrinkPlantedBugsTest {
                 expect: {always: [one-leader-per-term]}
                 """)
             .expect();
-    Scenario story =
+    Scenario original =
         aWorkerIsLost()
             .but()
             .expect(safe)
@@ -154,7 +155,7 @@ class ShrinkPlantedBugsTest {
             .endsNanos(220 * SECOND)
             .build();
 
-    ShrinkResult shrunk = shrunk(story, lostRestart());
+    ShrinkResult shrunk = shrunk(original, lostRestart());
 
     assertEquals("liveness", shrunk.failure().check());
     assertShrinks(new ExpectedVerdict.Fails(shrunk.failure().signature()), shrunk, lostRestart());

@@ -49,13 +49,13 @@ record SourceBug(String module, String name, String right, String wrong) {
 
   private void compile(Path classes) throws IOException {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-    var said = new StringWriter();
+    var output = new StringWriter();
     List<String> options =
         List.of(
             "-proc:none", "-d", classes.toString(), "-cp", System.getProperty("java.class.path"));
-    boolean done = compiler.getTask(said, null, null, options, null, List.of(source())).call();
+    boolean done = compiler.getTask(output, null, null, options, null, List.of(source())).call();
     if (!done) {
-      throw new IllegalStateException("planted in " + name + ": " + said);
+      throw new IllegalStateException("planted in " + name + ": " + output);
     }
   }
 

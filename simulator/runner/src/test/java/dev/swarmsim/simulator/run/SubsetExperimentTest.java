@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SubsetExperimentTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7})
-  void aSwarmIsWritableIfAndOnlyIfAMajorityOfItsManagersIsLeft(int managers) {
+  void swarmIsWritableExactlyWithAMajorityOfManagers(int managers) {
     List<QuorumExperiment.Outcome> outcomes = new SubsetExperiment(7).run(managers);
 
     assertEquals(1 << managers, outcomes.size());
@@ -24,7 +24,7 @@ class SubsetExperimentTest {
   }
 
   @Test
-  void theExperimentIsForOneToNineManagers() {
+  void experimentIsForOneToNineManagers() {
     assertThrows(IllegalArgumentException.class, () -> new SubsetExperiment(7).run(0));
     assertThrows(IllegalArgumentException.class, () -> new SubsetExperiment(7).run(10));
   }

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 
 /** One manager m1 and two workers w1, w2 under all checks, with a bug in the leader's loops. */
 final class SwarmTrial {
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(20);
+  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
 
   private final List<Violation> breaches = new ArrayList<>();
   private final SimWorld world;
@@ -49,9 +49,9 @@ final class SwarmTrial {
   }
 
   /** Tells a story to a swarm with a bug, and returns the names of the checks it breaks. */
-  static List<String> broken(SwarmBug bug, Consumer<SwarmTrial> story) {
+  static List<String> broken(SwarmBug bug, Consumer<SwarmTrial> steps) {
     var trial = new SwarmTrial(bug);
-    story.accept(trial);
+    steps.accept(trial);
     return trial.breaches.stream().map(Violation::check).distinct().sorted().toList();
   }
 
@@ -90,7 +90,7 @@ final class SwarmTrial {
   }
 
   private <T> T await(CompletableFuture<T> result) {
-    long end = world.nowNanos() + PATIENCE_NANOS;
+    long end = world.nowNanos() + TIMEOUT_NANOS;
     while (!result.isDone() && world.queue().nextNanos() <= end) {
       world.queue().step();
       world.throwFailure();

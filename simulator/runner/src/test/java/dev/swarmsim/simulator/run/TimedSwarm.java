@@ -28,7 +28,7 @@ import java.util.function.BooleanSupplier;
 /** A swarm in which somebody looks, every 100 ms, how long things take. */
 final class TimedSwarm {
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-  private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final double NANOS_PER_SECOND = 1e9;
   private static final double LIMIT_SECONDS = 120;
 
@@ -90,7 +90,7 @@ final class TimedSwarm {
   }
 
   void docker(String node, String line) {
-    Stage.Printed printed = stage.docker(node, line, PATIENCE_NANOS);
+    Stage.Printed printed = stage.docker(node, line, TIMEOUT_NANOS);
     if (printed.exitCode() != 0) {
       throw new AssertionError("docker " + line + ": " + printed.stderr());
     }
@@ -105,10 +105,10 @@ final class TimedSwarm {
 
   /** When each of these first holds, in seconds from now; a failure if one never does. */
   Map<String, Double> watch(Map<String, BooleanSupplier> conditions) {
-    long begun = stage.nowNanos();
+    long startNanos = stage.nowNanos();
     var seen = new TreeMap<String, Double>();
     while (seen.size() < conditions.size()) {
-      double passed = (stage.nowNanos() - begun) / NANOS_PER_SECOND;
+      double passed = (stage.nowNanos() - startNanos) / NANOS_PER_SECOND;
       conditions.forEach(
           (what, condition) -> {
             if (!seen.containsKey(what) && condition.getAsBoolean()) {
@@ -178,7 +178,7 @@ final class TimedSwarm {
 
   /** The token for joining as that. */
   String token(String role) {
-    return stage.docker("m1", "swarm join-token -q " + role, PATIENCE_NANOS).stdout().strip();
+    return stage.docker("m1", "swarm join-token -q " + role, TIMEOUT_NANOS).stdout().strip();
   }
 
   private static boolean runs(Task task) {

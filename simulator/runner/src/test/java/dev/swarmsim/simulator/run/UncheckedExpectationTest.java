@@ -19,9 +19,9 @@ final class UncheckedExpectationTest {
   private static final String WEB =
       "{at: 5s, on: m1, docker: service create -d --name web --mode global -p 80:80 nginx}";
 
-  private static List<String> unchecked(Told told) {
-    assertTrue(told.result().held(), told.toString());
-    return told.result().findings().stream()
+  private static List<String> unchecked(FaultRun run) {
+    assertTrue(run.result().held(), run.toString());
+    return run.result().findings().stream()
         .filter(finding -> finding.startsWith(RunResult.NOT_CHECKED))
         .toList();
   }
@@ -39,7 +39,7 @@ final class UncheckedExpectationTest {
         "explain: web, shows: no such words"
       })
   void mayFailExcusesNoWrongOutput(String step) {
-    assertFalse(Told.of(WEB, "{at: 15s, may-fail: true, " + step + "}").result().held());
+    assertFalse(FaultRun.of(WEB, "{at: 15s, may-fail: true, " + step + "}").result().held());
   }
 
   @ParameterizedTest
@@ -51,7 +51,7 @@ final class UncheckedExpectationTest {
         "crash: worker-of ghost.1"
       })
   void mayFailExcusesAFailure(String step) {
-    assertEquals(List.of(), unchecked(Told.of("{at: 15s, may-fail: true, " + step + "}")));
+    assertEquals(List.of(), unchecked(FaultRun.of("{at: 15s, may-fail: true, " + step + "}")));
   }
 
   @ParameterizedTest
@@ -64,78 +64,81 @@ final class UncheckedExpectationTest {
         "may-fail: true, explain: ghost, shows: down",
         "when: leaders > 3, on: m1, docker: node ls, shows: m1"
       })
-  void aSkippedExpectationIsAFinding(String step) {
-    assertEquals(1, unchecked(Told.of("{at: 15s, " + step + "}")).size());
+  void skippedExpectationIsAFinding(String step) {
+    assertEquals(1, unchecked(FaultRun.of("{at: 15s, " + step + "}")).size());
   }
 
   @Test
   void everyRepetitionOfAStepIsChecked() {
-    var told =
-        Told.of(
+    var run =
+        FaultRun.of(
             "{at: 5s, when: {that: not up(w1), times: 2}, on: m1, docker: volume ls, lacks: late}",
             "{at: 10s, kill: w1, for: 1s}",
             "{at: 15s, on: m1, docker: volume create late}",
             "{at: 20s, kill: w1, for: 1s}");
 
-    assertTrue(told.result().failure().orElseThrow().text().contains("must not contain \"late\""));
+    assertTrue(run.result().failure().orElseThrow().text().contains("must not contain \"late\""));
   }
 
   @Test
-  void aStepAfterTheHealingIsAFinding() {
-    var told =
-        Told.with(
+  void stepAfterTheHealingIsAFinding() {
+    var run =
+        FaultRun.with(
             "liveness: {heal: 10s, converge-within: 1m}\n",
             "{at: 10001ms, on: m1, docker: node ls, shows: nothing}");
 
-    assertTrue(unchecked(told).getFirst().endsWith("the liveness phase had started"));
+    assertTrue(unchecked(run).getFirst().endsWith("the liveness phase had started"));
   }
 
   @Test
-  void aConditionAboutNoServiceIsAFinding() {
-    var told =
-        Told.with("expect: {never: [{that: running(nginx) > 9}, {that: running(web) > 9}]}\n", WEB);
+  void conditionAboutNoServiceIsAFinding() {
+    var run =
+        FaultRun.with(
+            "expect: {never: [{that: running(nginx) > 9}, {that: running(web) > 9}]}\n", WEB);
 
     assertEquals(
         List.of("not checked: running(nginx) > 9: there never was a service \"nginx\""),
-        unchecked(told));
+        unchecked(run));
   }
 
   @Test
-  void aHistoryWithoutClientsIsAFinding() {
-    assertEquals(1, unchecked(Told.with("expect: {history: {linearizable: all}}\n", WEB)).size());
+  void historyWithoutClientsIsAFinding() {
+    assertEquals(
+        1, unchecked(FaultRun.with("expect: {history: {linearizable: all}}\n", WEB)).size());
   }
 
   @Test
-  void anExpectationAfterAStepThatWaitsIsAFinding() {
-    var told =
-        Told.with(
+  void expectationAfterAStepThatWaitsIsAFinding() {
+    var run =
+        FaultRun.with(
             "expect: {eventually: [{after: hit, within: 1m, that: writable}]}\n",
             "{at: 30s, when: writable, id: hit, on: m1, docker: node ls}");
 
-    assertTrue(unchecked(told).getFirst().contains("the start of its wait"));
+    assertTrue(unchecked(run).getFirst().contains("the start of its wait"));
   }
 
   @Test
-  void aVerdictWithTwoClaimsIsRejected() {
+  void verdictWithTwoClaimsIsRejected() {
     var rejected =
         assertThrows(
             IllegalArgumentException.class,
-            () -> Told.with("verdict: {fails: x, breaks: liveness}\n", WEB));
+            () -> FaultRun.with("verdict: {fails: x, breaks: liveness}\n", WEB));
 
     assertTrue(rejected.getMessage().contains("not both"), rejected.getMessage());
   }
 
   @Test
-  void aStepsPasswordIsNotInTheResult() {
-    var told =
-        Told.of("{at: 5s, on: m1, docker: login -u ada -p hush shop.example, shows: Succeeded}");
+  void stepsPasswordIsNotInTheResult() {
+    var run =
+        FaultRun.of(
+            "{at: 5s, on: m1, docker: login -u ada -p hush shop.example, shows: Succeeded}");
 
-    assertTrue(told.result().held(), told.toString());
-    assertFalse(told.result().toString().contains("hush"));
+    assertTrue(run.result().held(), run.toString());
+    assertFalse(run.result().toString().contains("hush"));
   }
 
   @Test
-  void aServedStepReportsAMismatchThatComesLater() throws ScenarioException {
+  void servedStepReportsAMismatchThatComesLater() throws ScenarioException {
     Scenario scenario =
         ScenarioRunner.reader()
             .read(

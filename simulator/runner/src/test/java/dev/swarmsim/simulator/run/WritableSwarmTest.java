@@ -7,9 +7,9 @@ import org.junit.jupiter.api.Test;
 /** The quorum oracle knows at each moment who is a manager. */
 class WritableSwarmTest {
   @Test
-  void aManagerThatWasDemotedAndPromotedAgainCountsForWhatItHelpsToCommit() {
-    var told =
-        Told.of(
+  void managerThatWasDemotedAndPromotedAgainCountsForWhatItHelpsToCommit() {
+    var run =
+        FaultRun.of(
             "{at: 5s, pause: w1, for: 1s}",
             "{at: 10s, on: m1, docker: node demote m2}",
             "{at: 15s, on: m1, docker: node demote m3}",
@@ -18,13 +18,13 @@ class WritableSwarmTest {
             "{at: 30s, on: m1, docker: node promote m2}",
             "{at: 40s, on: m1, docker: service create --detach --name web nginx}");
 
-    assertEquals("", broken(told), told.toString());
+    assertEquals("", broken(run), run.toString());
   }
 
   @Test
-  void aNodeThatLeftAndJoinedAgainAsAManagerCountsToo() {
-    var told =
-        Told.of(
+  void nodeThatLeftAndJoinedAgainAsAManagerCountsToo() {
+    var run =
+        FaultRun.of(
             "{at: 5s, pause: w1, for: 1s}",
             "{at: 10s, on: m1, docker: node demote m2}",
             "{at: 15s, on: m1, docker: node demote m3}",
@@ -34,10 +34,10 @@ class WritableSwarmTest {
             "{at: 36s, on: m3, docker: 'swarm join --token $TOKEN m1:2377'}",
             "{at: 45s, on: m1, docker: service create --detach --name web nginx}");
 
-    assertEquals("", broken(told), told.toString());
+    assertEquals("", broken(run), run.toString());
   }
 
-  private static String broken(Told told) {
-    return told.result().failure().map(Failure::text).orElse("");
+  private static String broken(FaultRun run) {
+    return run.result().failure().map(Failure::text).orElse("");
   }
 }

@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class CandidateTesterTest {
-  private final Scenario story =
-      Stories.of(
+  private final Scenario original =
+      SmallScenarios.of(
           "cluster: {managers: 3}",
           "steps:",
           "  - {at: 10s, id: cut, isolate: m1}",
@@ -23,23 +23,24 @@ class CandidateTesterTest {
           "  - {at: 30s, heal: cut}");
 
   @Test
-  void theFirstOfSeveralThatFailIsTheBestFromThenOn() {
-    var trial = new FakeTrial(scenario -> Stories.has(scenario, "crash: m2"));
-    CandidateTester bench = Stories.bench(story, trial);
-    Scenario second = ScenarioEdits.without(story, story.steps().get(0));
-    Scenario third = ScenarioEdits.without(story, story.steps().get(2));
+  void firstFailingCandidateBecomesTheBest() {
+    var trial = new FakeTrial(scenario -> SmallScenarios.has(scenario, "crash: m2"));
+    CandidateTester bench = SmallScenarios.bench(original, trial);
+    Scenario second = ScenarioEdits.without(original, original.steps().get(0));
+    Scenario third = ScenarioEdits.without(original, original.steps().get(2));
 
-    OptionalInt found = bench.improve(List.of(story.but().steps(List.of()).build(), second, third));
+    OptionalInt found =
+        bench.improve(List.of(original.but().steps(List.of()).build(), second, third));
 
     assertEquals(OptionalInt.of(1), found);
     assertEquals(1, bench.best().steps().size());
   }
 
   @Test
-  void whatWasTriedIsNotTriedAgain() {
-    var trial = new FakeTrial(scenario -> Stories.has(scenario, "crash: m2"));
-    CandidateTester bench = Stories.bench(story, trial);
-    Scenario less = story.but().steps(List.of()).build();
+  void candidateIsNotTriedTwice() {
+    var trial = new FakeTrial(scenario -> SmallScenarios.has(scenario, "crash: m2"));
+    CandidateTester bench = SmallScenarios.bench(original, trial);
+    Scenario less = original.but().steps(List.of()).build();
 
     bench.improve(List.of(less));
     bench.improve(List.of(less, less));
@@ -50,17 +51,17 @@ class CandidateTesterTest {
   }
 
   @Test
-  void whatNoFileCanSayIsNeverTried() {
+  void unwritableCandidateIsNeverTried() {
     var trial = new FakeTrial(scenario -> true);
-    CandidateTester bench = Stories.bench(story, trial);
-    Scenario healsNothing = story.but().steps(List.of(story.steps().get(2))).build();
+    CandidateTester bench = SmallScenarios.bench(original, trial);
+    Scenario healsNothing = original.but().steps(List.of(original.steps().get(2))).build();
 
     assertTrue(bench.improve(List.of(healsNothing)).isEmpty());
     assertEquals(1, trial.runs());
   }
 
   @Test
-  void anotherFailureIsNotTheSame() {
+  void differentFailureDoesNotCount() {
     var other =
         new Trial.Result(
             Optional.of(Failure.of("always log-matching", 5, "m1 and m2 agree at 3")),
@@ -73,7 +74,7 @@ class CandidateTesterTest {
             true,
             "x",
             99);
-    CandidateTester bench = Stories.bench(story, new FakeTrial(scenario -> true));
+    CandidateTester bench = SmallScenarios.bench(original, new FakeTrial(scenario -> true));
 
     Symptom symptom = Symptom.of(bench.reproduction().ran().failure().orElseThrow());
 
@@ -82,24 +83,24 @@ class CandidateTesterTest {
   }
 
   @Test
-  void nothingIsBegunWhenTimeIsUp() {
+  void noCandidateStartsAfterTheTimeout() {
     var now = new AtomicInteger();
     var limit = ShrinkDeadline.after(now::get, 10, () -> false);
-    Trial.Result ran = new FakeTrial(scenario -> true).run(story);
+    Trial.Result ran = new FakeTrial(scenario -> true).run(original);
     var trial = new FakeTrial(scenario -> now.addAndGet(6) < 0);
     var bench =
         new CandidateTester(
             trial,
             ScenarioRunner.reader(),
-            new OrderedExecutor(new Inline(), 1, limit),
-            new CandidateTester.Reproduction(story, ran),
+            new OrderedExecutor(new DirectExecutor(), 1, limit),
+            new CandidateTester.Reproduction(original, ran),
             Symptom.of(ran.failure().orElseThrow()),
             (before, after) -> {});
     List<Scenario> candidates =
         List.of(
-            ScenarioEdits.without(story, story.steps().get(0)),
-            ScenarioEdits.without(story, story.steps().get(1)),
-            ScenarioEdits.without(story, story.steps().get(2)));
+            ScenarioEdits.without(original, original.steps().get(0)),
+            ScenarioEdits.without(original, original.steps().get(1)),
+            ScenarioEdits.without(original, original.steps().get(2)));
 
     assertTrue(bench.improve(candidates).isEmpty());
     assertTrue(bench.timedOut());

@@ -30,27 +30,27 @@ class DeltaDebuggingTest {
   }
 
   @Test
-  void whatDoesNotMatterIsLeftOutAtOnce() {
+  void irrelevantItemsAreRemovedImmediately() {
     assertEquals(List.of(), minimal(HUNDRED, items -> true));
     assertEquals(1, asked.size());
   }
 
   @Test
-  void oneItemOfAHundredIsFoundInAFewHalves() {
+  void oneItemOfAHundredIsFoundInAFewBisections() {
     assertEquals(List.of(37), minimal(HUNDRED, items -> items.contains(37)));
     assertTrue(asked.size() <= 20, () -> asked.size() + " questions");
   }
 
   @Test
   void itemsFarApartAreFoundTogetherAndInTheirOrder() {
-    List<Integer> wanted = List.of(3, 50, 98);
+    List<Integer> expected = List.of(3, 50, 98);
 
-    assertEquals(wanted, minimal(HUNDRED, items -> items.containsAll(wanted)));
+    assertEquals(expected, minimal(HUNDRED, items -> items.containsAll(expected)));
     assertTrue(asked.size() <= 150, () -> asked.size() + " questions");
   }
 
   @Test
-  void noItemOfTheAnswerCanBeLeftOutAlone() {
+  void resultIsMinimal() {
     Predicate<List<Integer>> oddSum = items -> items.stream().mapToInt(i -> i).sum() % 2 == 1;
 
     List<Integer> left = minimal(IntStream.range(0, 30).boxed().toList(), oddSum);
@@ -64,14 +64,14 @@ class DeltaDebuggingTest {
   }
 
   @Test
-  void whereEverythingMattersEverythingStays() {
+  void allItemsStayIfAllAreNeeded() {
     List<Integer> all = List.of(1, 2, 3, 4, 5);
 
     assertEquals(all, minimal(all, items -> items.size() == 5));
   }
 
   @Test
-  void whenNobodyAnswersAnyMoreTheListStaysAsItIs() {
+  void listIsUnchangedWhenTheSearchIsStopped() {
     assertEquals(HUNDRED, DeltaDebugging.minimal(HUNDRED, candidates -> OptionalInt.empty()));
   }
 }

@@ -13,20 +13,20 @@ import org.junit.jupiter.api.Test;
 
 /** Each pass alone, on scenarios that fail if something is in them. */
 class PassesTest {
-  private static String steps(Pass pass, Scenario story, Predicate<Scenario> fails) {
-    String text = text(pass, story, fails);
+  private static String steps(Pass pass, Scenario original, Predicate<Scenario> fails) {
+    String text = text(pass, original, fails);
     int from = text.indexOf("steps:\n");
     return from < 0 ? "" : text.substring(from + "steps:\n".length());
   }
 
-  private static String text(Pass pass, Scenario story, Predicate<Scenario> fails) {
-    CandidateTester bench = Stories.bench(story, new FakeTrial(fails));
+  private static String text(Pass pass, Scenario original, Predicate<Scenario> fails) {
+    CandidateTester bench = SmallScenarios.bench(original, new FakeTrial(fails));
     pass.improve(bench);
     return ScenarioWriter.write(bench.best());
   }
 
-  private static final Scenario STORY =
-      Stories.of(
+  private static final Scenario SCENARIO =
+      SmallScenarios.of(
           "cluster: {managers: 5, workers: {count: 3, zones: [a, b]}}",
           "settings: {tick: 100ms, task-history: 3, pre-vote: true}",
           "network: {delay: 1ms..9ms}",
@@ -41,28 +41,32 @@ class PassesTest {
           "  - {at: 90s, heal: cut}");
 
   @Test
-  void faultsThatDoNotMatterGoAndCommandsStay() {
+  void irrelevantFaultsAreRemovedAndCommandsStay() {
     assertEquals(
         """
           - {at: 30s, on: m1, docker: service create --name web nginx, shows: x}
           - {at: 1m1s, on: m1, docker: service ls}
           - {at: 1m20s, crash: [m2, m3], for: 10s}
         """,
-        steps(FewerSteps.faults(), STORY, story -> Stories.has(story, "crash")));
+        steps(FewerSteps.faults(), SCENARIO, original -> SmallScenarios.has(original, "crash")));
   }
 
   @Test
-  void commandsThatDoNotMatterGoAndFaultsStay() {
-    String left = steps(FewerSteps.commands(), STORY, story -> Stories.has(story, "service ls"));
+  void irrelevantCommandsAreRemovedAndFaultsStay() {
+    String left =
+        steps(
+            FewerSteps.commands(),
+            SCENARIO,
+            original -> SmallScenarios.has(original, "service ls"));
 
     assertTrue(left.startsWith("  - {at: 47.123s, id: cut"), left);
     assertEquals(5, left.lines().count(), left);
   }
 
   @Test
-  void theCoreIsHealedSoonerAndHasAsLongToComeToLife() {
-    Scenario story =
-        Stories.of(
+  void coreHealsSoonerAndKeepsItsLivenessDeadline() {
+    Scenario original =
+        SmallScenarios.of(
             "cluster: {managers: 3}",
             "steps:",
             "  - {at: 20s, pause: m1, for: 5s}",
@@ -71,31 +75,31 @@ class PassesTest {
     String left =
         text(
             new EarlierHealing(),
-            story,
+            original,
             candidate -> candidate.liveness().orElseThrow().healNanos() >= 25_000_000_000L);
 
     assertTrue(left.contains("liveness: {heal: 25s, converge-within: 8m}"), left);
   }
 
   @Test
-  void aHealGoesWithWhatItHeals() {
-    Scenario left = ScenarioEdits.without(STORY, STORY.steps().get(1));
+  void healIsRemovedWithItsFault() {
+    Scenario left = ScenarioEdits.without(SCENARIO, SCENARIO.steps().get(1));
 
     assertEquals(4, left.steps().size());
   }
 
   @Test
-  void aStepIsMadeAsShortAsItCanBe() {
+  void stepIsMadeAsShortAsItCanBe() {
     String left =
         steps(
             new SimplerSteps(),
-            STORY,
-            story ->
-                story.steps().size() == 6
-                    && Stories.has(story, "crash")
-                    && Stories.has(story, "one-way: in")
-                    && Stories.has(story, "id: cut")
-                    && !Stories.has(story, "isolate: m1"));
+            SCENARIO,
+            original ->
+                original.steps().size() == 6
+                    && SmallScenarios.has(original, "crash")
+                    && SmallScenarios.has(original, "one-way: in")
+                    && SmallScenarios.has(original, "id: cut")
+                    && !SmallScenarios.has(original, "isolate: m1"));
 
     assertTrue(left.contains("id: cut, isolate: m4, one-way: in}"), left);
     assertTrue(left.contains("crash: m2}"), left);
@@ -106,8 +110,8 @@ class PassesTest {
 
   @Test
   void gapsBetweenStepsAreClosed() {
-    Scenario story =
-        Stories.of(
+    Scenario original =
+        SmallScenarios.of(
             "cluster: {managers: 3}",
             "ends: 10m",
             "steps:",
@@ -120,7 +124,7 @@ class PassesTest {
     String left =
         text(
             new EarlierSteps(),
-            story,
+            original,
             s ->
                 s.steps().get(0).atNanos() >= 5_000_000_000L
                     && s.steps().get(1).atNanos() - s.steps().get(0).atNanos() >= 20_000_000_000L);
@@ -132,9 +136,9 @@ class PassesTest {
   }
 
   @Test
-  void whatComesAfterTheFailureIsCut() {
-    Scenario story =
-        Stories.of(
+  void stepsAfterTheFailureAreRemoved() {
+    Scenario original =
+        SmallScenarios.of(
             "cluster: {managers: 3}",
             "ends: 10m",
             "steps:",
@@ -144,13 +148,13 @@ class PassesTest {
             "expect:",
             "  at: [{time: 5s, that: leader exists}, {time: 2m, that: leader exists}]");
     var trial = new FakeTrial(s -> true);
-    Trial.Result ran = trial.run(ScenarioEdits.without(story, story.steps().get(2)));
+    Trial.Result ran = trial.run(ScenarioEdits.without(original, original.steps().get(2)));
     var bench =
         new CandidateTester(
             trial,
             ScenarioRunner.reader(),
-            Inline.workers(),
-            new CandidateTester.Reproduction(story, ran),
+            DirectExecutor.workers(),
+            new CandidateTester.Reproduction(original, ran),
             Symptom.of(ran.failure().orElseThrow()),
             (before, after) -> {});
 
@@ -172,9 +176,9 @@ class PassesTest {
   }
 
   @Test
-  void machinesThatDoNotMatterGoAndTheOthersMoveUp() {
-    Scenario story =
-        Stories.of(
+  void irrelevantMachinesAreRemovedAndTheRestRenumbered() {
+    Scenario original =
+        SmallScenarios.of(
             "cluster: {managers: 5, workers: 3}",
             "steps:",
             "  - {at: 30s, on: m5, docker: node update --availability drain w3}",
@@ -186,11 +190,11 @@ class PassesTest {
     String left =
         text(
             new FewerNodes(1),
-            story,
+            original,
             s ->
                 s.cluster().managers().count() >= 3
-                    && Stories.has(s, "drain w")
-                    && Stories.has(s, "partition"));
+                    && SmallScenarios.has(s, "drain w")
+                    && SmallScenarios.has(s, "partition"));
 
     assertEquals(
         """
@@ -210,12 +214,12 @@ class PassesTest {
   }
 
   @Test
-  void whatAFileNeedNotSayIsLeftOut() {
+  void defaultSettingsAreOmitted() {
     String left =
         text(
             new DefaultSettings(),
-            STORY,
-            story -> story.containers().images().containsKey("ghost"));
+            SCENARIO,
+            original -> original.containers().images().containsKey("ghost"));
 
     assertTrue(
         left.contains(
@@ -229,23 +233,23 @@ class PassesTest {
   }
 
   @Test
-  void onlyTheCheckThatBreaksIsNamed() {
-    Scenario story =
-        Stories.of(
+  void onlyTheViolatedCheckIsKept() {
+    Scenario original =
+        SmallScenarios.of(
             "cluster: {managers: 3}",
             "expect:",
             "  always: [one-leader-per-term, log-matching, {that: leaders <= 1}]",
             "  at: [{time: 5s, that: leader exists}]");
 
     assertTrue(
-        text(new FewerExpectations(), story, s -> true)
+        text(new FewerExpectations(), original, s -> true)
             .endsWith("expect:\n  always: [log-matching]\n"));
   }
 
   @Test
-  void clientsDoAsLittleAsTheyCan() {
-    Scenario story =
-        Stories.of(
+  void clientActivityIsMinimized() {
+    Scenario original =
+        SmallScenarios.of(
             "cluster: {managers: 3}",
             "workload:",
             "  - {from: 10s, to: 90s, clients: 7, ops: [put, get, cas], keys: 9, rate: 20/s}",
@@ -254,7 +258,7 @@ class PassesTest {
     String left =
         text(
             new FewerClients(),
-            story,
+            original,
             s ->
                 s.workload().stream()
                     .anyMatch(
@@ -268,21 +272,21 @@ class PassesTest {
   }
 
   @Test
-  void theSeedThatFailsEarliestIsKept() {
-    Scenario story = Stories.of("cluster: {managers: 3}", "seed: 500", "ends: 10m");
+  void seedThatFailsEarliestIsKept() {
+    Scenario original = SmallScenarios.of("cluster: {managers: 3}", "seed: 500", "ends: 10m");
     Trial trial =
         scenario -> {
           long nanos = Math.abs(scenario.seed() - 17) * 1_000_000_000L;
           return new Trial.Result(
               Optional.of(Failure.of("always log-matching", nanos, "")), true, "x", nanos);
         };
-    Trial.Result ran = trial.run(story);
+    Trial.Result ran = trial.run(original);
     var bench =
         new CandidateTester(
             trial,
             ScenarioRunner.reader(),
-            Inline.workers(),
-            new CandidateTester.Reproduction(story, ran),
+            DirectExecutor.workers(),
+            new CandidateTester.Reproduction(original, ran),
             Symptom.of(ran.failure().orElseThrow()),
             (before, after) -> {});
 

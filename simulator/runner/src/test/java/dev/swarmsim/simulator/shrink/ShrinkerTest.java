@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class ShrinkerTest {
-  private static final Scenario STORY =
-      Stories.of(
+  private static final Scenario SCENARIO =
+      SmallScenarios.of(
           "cluster: {managers: 5, workers: 2}",
           "steps:",
           "  - {at: 20s, on: m1, docker: service create --name web nginx}",
@@ -27,20 +27,21 @@ class ShrinkerTest {
           "  - {at: 80s, crash: m3, for: 10s}",
           "  - {at: 90s, reset: m4}");
 
-  private final List<Shrinker.Progress> told = new ArrayList<>();
+  private final List<Shrinker.Progress> reports = new ArrayList<>();
 
   private Optional<ShrinkResult> shrink(Trial trial, OrderedExecutor workers) {
-    return new Shrinker(trial, List::of, ScenarioRunner.reader(), workers, told::add).shrink(STORY);
+    return new Shrinker(trial, List::of, ScenarioRunner.reader(), workers, reports::add)
+        .shrink(SCENARIO);
   }
 
   private static boolean fails(Scenario scenario) {
-    return Stories.has(scenario, "isolate") && Stories.has(scenario, "crash: m");
+    return SmallScenarios.has(scenario, "isolate") && SmallScenarios.has(scenario, "crash: m");
   }
 
   @Test
-  void whatIsLeftIsAFileThatSaysWhatFailsAndExpectsIt() {
+  void resultDescribesAndExpectsTheFailure() {
     ShrinkResult shrunk =
-        shrink(new FakeTrial(ShrinkerTest::fails), Inline.workers()).orElseThrow();
+        shrink(new FakeTrial(ShrinkerTest::fails), DirectExecutor.workers()).orElseThrow();
 
     assertEquals(
         """
@@ -64,33 +65,37 @@ class ShrinkerTest {
   }
 
   @Test
-  void everyStepOnTheWayIsToldAndFails() {
-    Optional<ShrinkResult> unused = shrink(new FakeTrial(ShrinkerTest::fails), Inline.workers());
+  void everyIntermediateResultIsReportedAndFails() {
+    Optional<ShrinkResult> unused =
+        shrink(new FakeTrial(ShrinkerTest::fails), DirectExecutor.workers());
 
-    assertTrue(told.size() > 5);
-    for (Shrinker.Progress progress : told) {
+    assertTrue(reports.size() > 5);
+    for (Shrinker.Progress progress : reports) {
       assertTrue(fails(progress.best()), progress::what);
     }
   }
 
   @Test
-  void equalScenariosComeDownToEqualOnes() {
-    ShrinkResult one = shrink(new FakeTrial(ShrinkerTest::fails), Inline.workers()).orElseThrow();
-    ShrinkResult two = shrink(new FakeTrial(ShrinkerTest::fails), Inline.workers()).orElseThrow();
+  void equalScenariosShrinkToEqualResults() {
+    ShrinkResult one =
+        shrink(new FakeTrial(ShrinkerTest::fails), DirectExecutor.workers()).orElseThrow();
+    ShrinkResult two =
+        shrink(new FakeTrial(ShrinkerTest::fails), DirectExecutor.workers()).orElseThrow();
 
     assertEquals(one, two);
   }
 
   @Test
-  void whatHoldsIsNotShrunk() {
-    assertTrue(shrink(new FakeTrial(scenario -> false), Inline.workers()).isEmpty());
+  void passingScenarioIsNotShrunk() {
+    assertTrue(shrink(new FakeTrial(scenario -> false), DirectExecutor.workers()).isEmpty());
   }
 
   @Test
-  void whenTimeIsUpTheBestSoFarIsTheAnswer() {
+  void timeoutReturnsTheBestResultSoFar() {
     var now = new AtomicLong();
     var workers =
-        new OrderedExecutor(new Inline(), 1, ShrinkDeadline.after(now::get, 12, () -> false));
+        new OrderedExecutor(
+            new DirectExecutor(), 1, ShrinkDeadline.after(now::get, 12, () -> false));
     var trial =
         new FakeTrial(
             scenario -> {
@@ -107,18 +112,19 @@ class ShrinkerTest {
   }
 
   @Test
-  void whoeverStopsItHasTheBestSoFar() {
+  void interruptReturnsTheBestResultSoFar() {
     var trial = new FakeTrial(ShrinkerTest::fails);
     var limit = new ShrinkDeadline(() -> 0, Long.MAX_VALUE, () -> trial.runs() > 20);
 
-    ShrinkResult shrunk = shrink(trial, new OrderedExecutor(new Inline(), 1, limit)).orElseThrow();
+    ShrinkResult shrunk =
+        shrink(trial, new OrderedExecutor(new DirectExecutor(), 1, limit)).orElseThrow();
 
     assertFalse(shrunk.finished());
     assertTrue(fails(shrunk.scenario()));
   }
 
   @Test
-  void aFailureThatDoesNotRepeatIsCalledUnsteady() {
+  void flakyFailureIsReportedAsUnsteady() {
     var runs = new AtomicLong();
     Trial moody =
         scenario ->
@@ -128,11 +134,11 @@ class ShrinkerTest {
                 "trace " + runs.incrementAndGet(),
                 1);
 
-    assertFalse(shrink(moody, Inline.workers()).orElseThrow().steady());
+    assertFalse(shrink(moody, DirectExecutor.workers()).orElseThrow().steady());
   }
 
   @Test
-  void aFailureThatIsNoNamedCheckIsExpectedByItsSignature() {
+  void failureThatIsNoNamedCheckIsExpectedByItsSignature() {
     Trial trial =
         scenario ->
             new Trial.Result(
@@ -143,6 +149,6 @@ class ShrinkerTest {
 
     assertEquals(
         new ExpectedVerdict.Fails("at TIME: leader exists: leader is NODE"),
-        shrink(trial, Inline.workers()).orElseThrow().scenario().verdict());
+        shrink(trial, DirectExecutor.workers()).orElseThrow().scenario().verdict());
   }
 }

@@ -24,16 +24,16 @@ class AutolockTest {
   }
 
   @Test
-  void aManagerThatRestartsAnswersEverythingWithItsLock() {
+  void restartedManagerRejectsAllRequestsWhileLocked() {
     restart("m3");
 
     for (String line :
         List.of("node ls", "service ls", "swarm join-token worker", "swarm ca", "secret ls")) {
-      swarm.refuses("m3", line, LOCKED);
+      swarm.rejects("m3", line, LOCKED);
     }
-    swarm.refuses("m3", "swarm unlock-key", "could not fetch unlock key: " + LOCKED);
-    swarm.refuses("m3", "swarm init", "This node is already part of a swarm.");
-    swarm.refuses(
+    swarm.rejects("m3", "swarm unlock-key", "could not fetch unlock key: " + LOCKED);
+    swarm.rejects("m3", "swarm init", "This node is already part of a swarm.");
+    swarm.rejects(
         "m3",
         "swarm leave",
         "Swarm is encrypted and locked. Please unlock it first or use `--force` to ignore this"
@@ -42,7 +42,7 @@ class AutolockTest {
   }
 
   @Test
-  void aLockedManagerIsNoMemberThatCouldVote() {
+  void lockedManagerDoesNotVote() {
     restart("m3");
     swarm.pass(5);
     assertTrue(line("m1", "m3").contains("Unreachable"));
@@ -50,26 +50,26 @@ class AutolockTest {
     swarm.stage().crash(List.of("m2"));
     swarm.pass(45);
 
-    swarm.refuses("m1", "node ls", "The swarm does not have a leader.");
+    swarm.rejects("m1", "node ls", "The swarm does not have a leader.");
   }
 
   @Test
-  void onlyTheKeyOpensIt() {
+  void onlyTheKeyUnlocksAManager() {
     restart("m3");
 
-    swarm.refuses(
+    swarm.rejects(
         "m3",
         "swarm unlock <<< SWMKEY-1-AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA",
         "Error response from daemon: swarm could not be unlocked: invalid key provided");
-    swarm.refuses(
+    swarm.rejects(
         "m3", "swarm unlock <<< nonsense", "Error response from daemon: invalid key string");
     assertEquals("", swarm.docker("m3", "swarm unlock <<< " + key));
     assertTrue(swarm.docker("m3", "node ls").contains("Leader"));
-    swarm.refuses("m3", "swarm unlock <<< " + key, "Error: swarm is not locked");
+    swarm.rejects("m3", "swarm unlock <<< " + key, "Error: swarm is not locked");
   }
 
   @Test
-  void aManagerThatMissedARotationStillOpensWithTheKeyItKnew() {
+  void managerThatMissedARotationUnlocksWithTheOldKey() {
     swarm.stage().crash(List.of("m3"));
     swarm.pass(5);
     swarm.docker("m1", "swarm unlock-key --rotate");
@@ -77,26 +77,26 @@ class AutolockTest {
     swarm.stage().restart(List.of("m3"));
     swarm.pass(2);
 
-    swarm.refuses("m3", "swarm unlock <<< " + rotated, "invalid key provided");
+    swarm.rejects("m3", "swarm unlock <<< " + rotated, "invalid key provided");
     swarm.docker("m3", "swarm unlock <<< " + key);
     swarm.pass(5);
     restart("m3");
 
-    swarm.refuses("m3", "swarm unlock <<< " + key, "invalid key provided");
+    swarm.rejects("m3", "swarm unlock <<< " + key, "invalid key provided");
     swarm.docker("m3", "swarm unlock <<< " + rotated);
   }
 
   @Test
-  void aWorkerNeverLocks() {
+  void workerNeverLocks() {
     restart("w1");
 
     assertTrue(swarm.docker("w1", "info").contains(" Swarm: active\n"));
   }
 
   @Test
-  void aSwarmThatDoesNotLockAnyMoreHasNoKeyAndRestartsFreely() {
+  void disablingAutolockRemovesTheKeyAndAllowsRestarts() {
     assertEquals("Swarm updated.\n", swarm.docker("m1", "swarm update --autolock=false"));
-    swarm.refuses("m1", "swarm unlock-key", "no unlock key is set");
+    swarm.rejects("m1", "swarm unlock-key", "no unlock key is set");
     swarm.pass(5);
 
     restart("m3");
@@ -105,7 +105,7 @@ class AutolockTest {
   }
 
   @Test
-  void aLockedManagerMayLeaveByForce() {
+  void lockedManagerMayLeaveByForce() {
     restart("m3");
 
     assertEquals("Node left the swarm.\n", swarm.docker("m3", "swarm leave --force"));
@@ -114,7 +114,7 @@ class AutolockTest {
   }
 
   @Test
-  void aSwarmThatBeginsLockedPrintsItsKey() {
+  void swarmThatBeginsLockedPrintsItsKey() {
     var fresh = Swarm.of("managers: 1, spare: 1");
 
     String printed = fresh.docker("n1", "swarm init --autolock");

@@ -36,7 +36,7 @@ class ClientRulesTest {
     assertUsageError(
         "run --mount type=bind,dst=/a,bind-recursive=writable redis", "requires 'readonly'");
     assertUsageError("run redis:", "docker: invalid reference format");
-    swarm.refuses(
+    swarm.rejects(
         "m1", "stack deploy -c - s <<< 'services: {a: {image: REDIS}}'", "must be lowercase");
   }
 
@@ -46,11 +46,11 @@ class ClientRulesTest {
         "stack deploy --with-registry-auth -c - s <<< 'services: {a: {image: \"redis:${TAG?}\"}}'";
     docker("TAG=7 " + deploy);
     assertEquals("redis:7", docker("service ls --format {{.Image}}"));
-    swarm.refuses("m1", deploy, "required variable TAG is missing");
+    swarm.rejects("m1", deploy, "required variable TAG is missing");
   }
 
   @Test
-  void aPortIsRemovedInAnyNotation() {
+  void portIsRemovedInAnyNotation() {
     docker("service create -d --name app -p 81:80 -p 91:90 -p 71:70 redis");
     docker("service update -d --publish-rm 81:80 --publish-rm target=70 app");
     assertEquals(
@@ -60,7 +60,7 @@ class ClientRulesTest {
   }
 
   @Test
-  void aRollbackWithUnvalidatedSettingsCompletes() {
+  void rollbackWithUnvalidatedSettingsCompletes() {
     docker(
         "service create --name app --replicas 2 --rollback-delay -1s --rollback-monitor -1s"
             + " --rollback-failure-action rollback redis:6");

@@ -73,15 +73,15 @@ class DaemonFiltersTest {
     assertEquals("start", docker(events + "-f container=web -f event=start -f colour=red"));
     assertEquals("exec_start: echo hi", docker(events + "-f event=exec_start"));
     assertEquals("", docker(events + "-f event=sta"));
-    swarm.refuses(
+    swarm.rejects(
         "m1", "events --since 20.5 --until 10", "(20.5) cannot be after `until` time (10)");
   }
 
   @Test
   void configsHaveNoNamesFilterAndBooleansAreExact() {
     assertEquals("", docker("secret ls -q -f names=x"));
-    swarm.refuses("m1", "config ls -f names=x", "Invalid filter 'names'");
-    swarm.refuses("m1", "ps -f is-task=T", "Invalid filter 'is-task=[T]'");
+    swarm.rejects("m1", "config ls -f names=x", "Invalid filter 'names'");
+    swarm.rejects("m1", "ps -f is-task=T", "Invalid filter 'is-task=[T]'");
   }
 
   @Test
@@ -89,9 +89,9 @@ class DaemonFiltersTest {
     docker("service create -t --name talk busybox sh -c 'echo hi; sleep 999'");
 
     assertEquals("hi", docker("service logs --raw talk"));
-    swarm.refuses("m1", "service logs talk", "only supported with --raw");
-    swarm.refuses("m1", "service logs --raw --tail few talk", "must be a positive integer");
-    swarm.refuses("m1", "service logs --raw --tail=-1 talk", "negative tail");
+    swarm.rejects("m1", "service logs talk", "only supported with --raw");
+    swarm.rejects("m1", "service logs --raw --tail few talk", "must be a positive integer");
+    swarm.rejects("m1", "service logs --raw --tail=-1 talk", "negative tail");
   }
 
   @Test
@@ -111,12 +111,12 @@ class DaemonFiltersTest {
     String follower = firstLeads ? "m2" : "m1";
 
     pair.stage().crash(List.of(firstLeads ? "m1" : "m2"));
-    pair.refuses(follower, "node ls", "code = DeadlineExceeded desc = context deadline exceeded");
+    pair.rejects(follower, "node ls", "code = DeadlineExceeded desc = context deadline exceeded");
 
     pair.stage().crash(List.of(follower));
     pair.stage().restart(List.of(follower));
     pair.pass(5);
-    pair.refuses(follower, "node ls", "code = Unknown desc = context deadline exceeded");
+    pair.rejects(follower, "node ls", "code = Unknown desc = context deadline exceeded");
   }
 
   private String docker(String line) {

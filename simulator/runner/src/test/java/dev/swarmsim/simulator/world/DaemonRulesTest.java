@@ -37,7 +37,7 @@ class DaemonRulesTest {
     assertEquals("new", docker("ps -f since=old -f isolation=default --format {{.Names}}"));
     assertEquals("old", docker("ps -f volume=/data --format {{.Names}}"));
     assertEquals("0.0.0.0:8080 [::]:8080", docker("port old 80"));
-    swarm.refuses("m1", "ps -f since=nosuch", "No such container: nosuch");
+    swarm.rejects("m1", "ps -f since=nosuch", "No such container: nosuch");
   }
 
   @Test
@@ -52,12 +52,12 @@ class DaemonRulesTest {
 
   @Test
   void invalidValuesAreNamed() {
-    swarm.refuses("m1", "ps -f health=fine", "Unrecognised filter value for health: fine");
-    swarm.refuses("m1", "ps -f exited=x", "parsing \"x\"");
-    swarm.refuses("m1", "ps -f publish=1:2", "should not contain ':': 1:2");
-    swarm.refuses("m1", "volume ls -f dangling=maybe", "Invalid filter 'dangling=[maybe]'");
-    swarm.refuses("m1", "network ls -f dangling=maybe", "invalid value for filter 'dangling'");
-    swarm.refuses("m1", "pull NGINX", "must be lowercase");
+    swarm.rejects("m1", "ps -f health=fine", "Unrecognised filter value for health: fine");
+    swarm.rejects("m1", "ps -f exited=x", "parsing \"x\"");
+    swarm.rejects("m1", "ps -f publish=1:2", "should not contain ':': 1:2");
+    swarm.rejects("m1", "volume ls -f dangling=maybe", "Invalid filter 'dangling=[maybe]'");
+    swarm.rejects("m1", "network ls -f dangling=maybe", "invalid value for filter 'dangling'");
+    swarm.rejects("m1", "pull NGINX", "must be lowercase");
   }
 
   @Test
@@ -73,7 +73,7 @@ class DaemonRulesTest {
     assertEquals(id, docker("service ps -q -f label=s=1 -f name=" + name + " g"));
     assertEquals(id, docker("inspect --type task -f {{.ID}} " + name + "." + id));
     assertEquals("", docker("service ps -q -f label=c g"));
-    swarm.refuses("m1", "inspect --type task g", "no such task: g");
+    swarm.rejects("m1", "inspect --type task g", "no such task: g");
     assertEquals("running", docker("ps -f network=bridge --format {{.State}}"));
   }
 
@@ -89,11 +89,11 @@ class DaemonRulesTest {
   @Test
   void servicesCannotUseLocalNetworks() {
     docker("network create back");
-    swarm.refuses("m1", "service create -d --network back nginx", "network back not found");
-    swarm.refuses("m1", "service create -d --network nosuch nginx", "network nosuch not found");
-    swarm.refuses(
+    swarm.rejects("m1", "service create -d --network back nginx", "network back not found");
+    swarm.rejects("m1", "service create -d --network nosuch nginx", "network nosuch not found");
+    swarm.rejects(
         "m1", deploy("{driver: bridge}"), "The network s_back cannot be used with services");
-    swarm.refuses("m1", deploy("{external: true}"), "not in the right scope");
+    swarm.rejects("m1", deploy("{external: true}"), "not in the right scope");
   }
 
   @Test
@@ -139,7 +139,7 @@ class DaemonRulesTest {
     do {
       digit = docker("create nginx").charAt(0);
     } while (firstDigits.add(digit));
-    swarm.refuses("m1", "logs " + digit, "Multiple IDs found");
+    swarm.rejects("m1", "logs " + digit, "Multiple IDs found");
   }
 
   @Test
@@ -149,7 +149,7 @@ class DaemonRulesTest {
     docker("pull nginx");
     assertEquals(docker("images -q"), docker("history -q nginx").split(" ", 2)[0]);
     assertPrints("plugin ls", "ENABLED");
-    swarm.refuses("m1", "plugin inspect x", "plugin \"x\" not found");
+    swarm.rejects("m1", "plugin inspect x", "plugin \"x\" not found");
     assertEquals("Total reclaimed space: 0B", docker("builder prune -f"));
   }
 
@@ -174,7 +174,7 @@ class DaemonRulesTest {
     assertEquals("late", docker("attach talk"));
     assertEquals("early", docker("logs --until 10s talk"));
     assertEquals("early late", docker("logs --since 1 talk"));
-    swarm.refuses("m1", "attach talk", "stopped container");
+    swarm.rejects("m1", "attach talk", "stopped container");
   }
 
   @Test
@@ -191,7 +191,7 @@ class DaemonRulesTest {
 
   @Test
   void membershipIsCheckedBeforeTheListenAddress() {
-    swarm.refuses("m1", "swarm init --listen-addr 192.0.2.1:2377", "already part of a swarm");
+    swarm.rejects("m1", "swarm init --listen-addr 192.0.2.1:2377", "already part of a swarm");
   }
 
   private static String deploy(String network) {

@@ -15,10 +15,10 @@ class EngineEventsTest {
   private final Engine engine = swarm.stage().engine("m1").orElseThrow();
 
   @Test
-  void whoAsksAfterwardsHearsWhatAListenerHeard() {
+  void eventHistoryEqualsTheLiveStream() {
     int before = engine.events().size();
-    List<EngineEvent> heard = new ArrayList<>();
-    Runnable unused = engine.listen(heard::add);
+    List<EngineEvent> received = new ArrayList<>();
+    Runnable unused = engine.listen(received::add);
 
     swarm.docker("m1", "service create --detach --name web nginx");
     swarm.pass(5);
@@ -28,11 +28,11 @@ class EngineEventsTest {
     swarm.pass(20);
 
     List<EngineEvent> past = engine.events();
-    assertEquals(heard, past.subList(before, past.size()));
+    assertEquals(received, past.subList(before, past.size()));
   }
 
   @Test
-  void anUpdateTellsWhatItChanged() {
+  void updateEventListsTheChanges() {
     swarm.docker("m1", "service create --detach --name web nginx");
     swarm.pass(5);
 
@@ -47,7 +47,7 @@ class EngineEventsTest {
   }
 
   @Test
-  void aContainerThatDoesNotHearItsEndIsKilled() {
+  void containerThatIgnoresTheStopSignalIsKilled() {
     swarm.docker(
         "m1",
         "service create --detach --name deaf --constraint node.hostname==m1 alpine sleep 100000");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Commands that are run in containers beside their own. */
 class ExecTest {
-  private static final long PATIENCE_NANOS = 60_000_000_000L;
+  private static final long TIMEOUT_NANOS = 60_000_000_000L;
 
   private final Swarm swarm = Swarm.of("managers: 1");
 
@@ -22,11 +22,11 @@ class ExecTest {
   }
 
   private int code(String rest) {
-    return swarm.stage().docker("m1", "exec " + rest, PATIENCE_NANOS).exitCode();
+    return swarm.stage().docker("m1", "exec " + rest, TIMEOUT_NANOS).exitCode();
   }
 
   @Test
-  void itFindsTheContainersNameEnvironmentAndFiles() {
+  void execSeesTheContainersNameEnvironmentAndFiles() {
     swarm.docker("m1", "run -d --name web --hostname h-1 -e MODE=test nginx");
 
     assertEquals("h-1 test more\n", exec("-e X=more web sh -c 'echo $HOSTNAME $MODE $X'"));
@@ -35,7 +35,7 @@ class ExecTest {
   }
 
   @Test
-  void itReadsTheSecretsAndConfigsOfAService() {
+  void execReadsTheSecretsAndConfigsOfAService() {
     swarm.docker("m1", "secret create key - <<< hush");
     swarm.docker("m1", "config create conf - <<< open");
     swarm.docker(
@@ -46,7 +46,7 @@ class ExecTest {
   }
 
   @Test
-  void itEndsAsItsCommandDoes() {
+  void execExitsWithItsCommandsCode() {
     swarm.docker("m1", "run -d --name web nginx");
 
     assertEquals(3, code("web sh -c 'exit 3'"));
@@ -55,13 +55,13 @@ class ExecTest {
     assertTrue(
         swarm
             .stage()
-            .docker("m1", "exec web nosuch", PATIENCE_NANOS)
+            .docker("m1", "exec web nosuch", TIMEOUT_NANOS)
             .stdout()
             .contains("exec: \"nosuch\": executable file not found in $PATH"));
   }
 
   @Test
-  void whatItWritesIsSeenByTheContainersOwnCommand() {
+  void mainProcessSeesFilesWrittenByExec() {
     swarm.docker(
         "m1", "run -d --name job busybox sh -c 'until [ -f /go ]; do sleep 1; done; echo went'");
     swarm.pass(5);
@@ -75,7 +75,7 @@ class ExecTest {
   }
 
   @Test
-  void aHealthCheckSeesWhatItWrites() {
+  void healthCheckSeesFilesWrittenByExec() {
     swarm.docker(
         "m1",
         "service create --name web --health-cmd 'test ! -e /sick' --health-interval 1s"
@@ -90,14 +90,14 @@ class ExecTest {
   }
 
   @Test
-  void itSeesWhatTheContainerWritesMeanwhile() {
+  void execSeesConcurrentWritesOfTheContainer() {
     swarm.docker("m1", "run -d --name db busybox sh -c 'sleep 5; echo yes > /ready; sleep 1000'");
 
     assertEquals("yes\n", exec("db sh -c 'until [ -e /ready ]; do sleep 1; done; cat /ready'"));
   }
 
   @Test
-  void filesOutlastARestart() {
+  void filesSurviveARestart() {
     swarm.docker("m1", "run -d --name web nginx");
     exec("web sh -c 'echo kept > /note'");
 
@@ -107,7 +107,7 @@ class ExecTest {
   }
 
   @Test
-  void itsInputIsHandedOn() {
+  void execReceivesItsInput() {
     swarm.docker("m1", "run -d --name web nginx");
 
     assertEquals("a b\n", exec("-i web cat <<< 'a b'"));
@@ -118,21 +118,21 @@ class ExecTest {
   }
 
   @Test
-  void aContainerThatReadsItsInputEndsWithIt() {
+  void containerThatReadsInputExitsAtItsEnd() {
     assertEquals("a b\n", swarm.docker("m1", "run --rm -i busybox cat <<< 'a b'"));
     assertEquals("3\n", swarm.docker("m1", "run --rm -i busybox sh <<< 'echo $((1+2))'"));
   }
 
   @Test
-  void nothingRunsInAContainerThatIsPausedOrHasEnded() {
+  void execFailsInAPausedOrExitedContainer() {
     String id = swarm.docker("m1", "run -d --name web nginx").strip();
 
     swarm.docker("m1", "pause web");
-    swarm.refuses("m1", "exec web true", "Container web is paused, unpause the container before");
+    swarm.rejects("m1", "exec web true", "Container web is paused, unpause the container before");
     swarm.docker("m1", "unpause web");
     swarm.docker("m1", "stop web");
-    swarm.refuses("m1", "exec web true", "Container " + id + " is not running");
-    swarm.refuses("m1", "exec nosuch true", "No such container: nosuch");
+    swarm.rejects("m1", "exec web true", "Container " + id + " is not running");
+    swarm.rejects("m1", "exec nosuch true", "No such container: nosuch");
   }
 
   /** What somebody at a terminal sees. */
@@ -152,7 +152,7 @@ class ExecTest {
   }
 
   @Test
-  void aTerminalShowsPromptsAndKeysAndStopsACommandAtCtrlC() {
+  void terminalShowsPromptsAndKeysAndStopsACommandAtCtrlC() {
     swarm.docker("m1", "run -d --name web nginx");
     EngineExecs execs = swarm.stage().engine("m1").orElseThrow().execs();
     var screen = new Screen();

@@ -46,7 +46,7 @@ class ImageBuildTest {
   }
 
   @Test
-  void aPythonTaskPrintsItsResultAndExits() {
+  void pythonTaskPrintsItsResultAndExits() {
     String output =
         build(
             """
@@ -63,7 +63,7 @@ class ImageBuildTest {
   }
 
   @Test
-  void aWebServerKeepsRunningAndServesItsFiles() {
+  void webServerKeepsRunningAndServesItsFiles() {
     build(
         """
         FROM nginx
@@ -80,7 +80,7 @@ class ImageBuildTest {
   }
 
   @Test
-  void aChangedFileRebuildsFromItsCopyOn() {
+  void changedFileRebuildsFromItsCopyOn() {
     prepare(
         "FROM alpine\nCOPY deps /\nRUN install\nCOPY code /\nCMD cat /code",
         "1/deps",
@@ -103,7 +103,7 @@ class ImageBuildTest {
   }
 
   @Test
-  void aBuildArgumentBreaksTheCacheWhereItIsUsed() {
+  void buildArgumentBreaksTheCacheWhereItIsUsed() {
     build("ARG BASE=alpine\nFROM $BASE\nARG V=1\nLABEL a=b\nRUN echo $V$BASE > /v");
     swarm.shows(
         "m1",
@@ -114,7 +114,7 @@ class ImageBuildTest {
   }
 
   @Test
-  void aLaterStageTakesOnlyWhatItCopies() {
+  void laterStageTakesOnlyWhatItCopies() {
     build(
         """
         FROM golang AS Make
@@ -129,7 +129,7 @@ class ImageBuildTest {
   }
 
   @Test
-  void aDeletedFileIsHiddenButKeepsItsSize() {
+  void deletedFileIsHiddenButKeepsItsSize() {
     build("FROM alpine\nCOPY a /d/\nCOPY a /d/b\nRUN rm /d/a", "a", "12345");
     assertEquals("b", docker("run app ls /d"));
     assertEquals("8500010", docker("image inspect -f {{.Size}} app"));
@@ -155,7 +155,7 @@ class ImageBuildTest {
   }
 
   @Test
-  void aDockerfileFromWindowsGivesTheSameImage() {
+  void dockerfileFromWindowsGivesTheSameImage() {
     build("FROM alpine\nENV A=1 B=2\n");
     String config = docker("inspect -f '{{json .Config}}' app");
     build("\uFEFF# escape=`\r\nfrom alpine\r\nenv A=1 ` \r\n# comment\r\n\r\n B=2\r\n");
@@ -163,7 +163,7 @@ class ImageBuildTest {
   }
 
   @Test
-  void anEntrypointScriptRunsWithTheImagesSettings() {
+  void entrypointScriptRunsWithTheImagesSettings() {
     build(
         """
         FROM alpine
@@ -179,7 +179,7 @@ class ImageBuildTest {
   }
 
   @Test
-  void theImagesHealthCheckApplies() {
+  void imagesHealthCheckApplies() {
     build("FROM nginx\nHEALTHCHECK --interval=1s --retries=2 CMD test -f /ok\nRUN touch /ok");
     docker("run -d --name web app");
     swarm.pass(3);
@@ -190,7 +190,7 @@ class ImageBuildTest {
   }
 
   @Test
-  void anEmptyVolumeGetsTheImagesFilesOnce() {
+  void emptyVolumeGetsTheImagesFilesOnce() {
     build("FROM alpine\nCOPY a /data/\nVOLUME /data", "a", "1\n");
     docker("run -v kept:/data app sh -c 'echo 2 >> /data/a'");
     assertEquals("1\n2", docker("run -v kept:/data app cat /data/a"));
@@ -204,13 +204,13 @@ class ImageBuildTest {
   }
 
   @Test
-  void aContainerKeepsItsImageWhenTheTagMoves() {
+  void containerKeepsItsImageWhenTheTagMoves() {
     build("FROM nginx\nENV V=1");
     String first = docker("inspect -f {{.Id}} app");
     docker("run -d --name old app");
     docker("build -t app - <<< 'FROM nginx\nENV V=2'");
     assertEquals("1", docker("exec old printenv V"));
-    swarm.refuses("m1", "rmi " + first, "image is being used by running container");
+    swarm.rejects("m1", "rmi " + first, "image is being used by running container");
   }
 
   @ParameterizedTest
@@ -262,9 +262,9 @@ class ImageBuildTest {
           EXPOSE abc              | Invalid containerPort: abc
           STOPSIGNAL FOO          | Invalid signal: FOO
           """)
-  void aBadInstructionGivesDockersMessageAndNoImage(String instruction, String message) {
+  void badInstructionGivesDockersMessageAndNoImage(String instruction, String message) {
     prepare("FROM alpine\n" + instruction, "a", "");
-    swarm.refuses("m1", "build -t app .", message);
+    swarm.rejects("m1", "build -t app .", message);
     assertEquals("", docker("images -q app"));
   }
 
@@ -299,7 +299,7 @@ class ImageBuildTest {
   }
 
   private void reportsFailure(String instruction) {
-    swarm.refuses("m1", "build - <<< 'FROM alpine\n" + instruction + "'", "non-zero code: 1");
+    swarm.rejects("m1", "build - <<< 'FROM alpine\n" + instruction + "'", "non-zero code: 1");
   }
 
   @Test
@@ -389,6 +389,6 @@ class ImageBuildTest {
   @Test
   void unboundedGrowthIsRejected() {
     prepare("FROM alpine\nENV A=12\n" + "ENV A=$A$A\n".repeat(40));
-    swarm.refuses("m1", "build .", "swarmsim's limit");
+    swarm.rejects("m1", "build .", "swarmsim's limit");
   }
 }

@@ -24,7 +24,7 @@ class ImageFilesTest {
   }
 
   @Test
-  void aWellKnownImageConfiguresItsContainers() {
+  void wellKnownImageConfiguresItsContainers() {
     docker("service create --name cache redis:7.2.5-alpine");
     swarm.docker("m1", "service scale cache=2");
     swarm.shows("m1", "ps --no-trunc", "docker-entrypoint.sh redis-server", "6379/tcp");
@@ -33,7 +33,7 @@ class ImageFilesTest {
   }
 
   @Test
-  void aShellWithoutInputExitsInTheForeground() {
+  void shellWithoutInputExitsInTheForeground() {
     assertEquals("", docker("run ubuntu"));
     swarm.shows("m1", "run hello-world", "Hello from Docker!");
   }
@@ -59,26 +59,26 @@ class ImageFilesTest {
     docker("cp box:/result kept");
     docker("cp kept box:/data");
     assertEquals("out", docker("run -v data:/d alpine cat /d/kept"));
-    swarm.refuses("m1", "cp kept box:/fixed", "mounted volume is marked read-only");
-    swarm.refuses("m1", "cp box:/nope .", "Could not find the file /nope in container box");
-    swarm.refuses("m1", "cp site box:/result", "cannot copy directory");
+    swarm.rejects("m1", "cp kept box:/fixed", "mounted volume is marked read-only");
+    swarm.rejects("m1", "cp box:/nope .", "Could not find the file /nope in container box");
+    swarm.rejects("m1", "cp site box:/result", "cannot copy directory");
   }
 
   @Test
-  void aCommitHasTheChangesButNotTheVolumes() {
+  void commitHasTheChangesButNotTheVolumes() {
     docker("run --name box -e A=1 -v data:/data alpine sh -c 'echo x > /x; echo y > /data/y'");
     String id = docker("commit -c 'CMD cat /x; echo $A; test ! -f /data/y' box app");
     docker("save -o app.tar app");
     assertEquals("Loaded image: app:latest\n", swarm.docker("w1", "load -i app.tar"));
     assertEquals("x\n1\n", swarm.docker("w1", "run " + id));
-    swarm.refuses("m1", "commit -c 'RUN x' box", "run is not a valid change command");
+    swarm.rejects("m1", "commit -c 'RUN x' box", "run is not a valid change command");
   }
 
   @Test
-  void anExportIsForImportNotForLoad() {
+  void exportIsForImportNotForLoad() {
     docker("run --name box alpine sh -c 'echo x > /x'");
     docker("export -o box.tar box");
-    swarm.refuses("m1", "load -i box.tar", "use docker import");
+    swarm.rejects("m1", "load -i box.tar", "use docker import");
     docker("import box.tar flat");
     assertEquals("8.5MB", docker("history --format {{.Size}} flat"));
     assertEquals("x", docker("run flat cat /x"));
@@ -89,7 +89,7 @@ class ImageFilesTest {
       throws IOException {
     Files.writeString(directory.resolve("Dockerfile"), "FROM scratch\nCOPY logo /");
     Files.write(directory.resolve("logo"), new byte[] {0, -1, 2});
-    swarm.refuses("m1", "build '" + directory + "'", "not found");
+    swarm.rejects("m1", "build '" + directory + "'", "not found");
     Swarm beside =
         Swarm.of("managers: 1", new ScenarioFiles(new TreeMap<>(), Optional.of(directory)));
     beside.docker("m1", "build -t app .");

@@ -18,7 +18,7 @@ class ListenAddressTest {
   }
 
   @Test
-  void othersAreToldThePortToJoinAt() {
+  void joinCommandNamesTheListenPort() {
     String advice = swarm.docker("n1", "swarm init --listen-addr 0.0.0.0:2399");
 
     assertTrue(advice.contains(" 192.168.200.1:2399\n"), advice);
@@ -27,10 +27,10 @@ class ListenAddressTest {
   }
 
   @Test
-  void nobodyJoinsAtThePortThatIsNotListenedOn() {
+  void joinAtAnotherPortFails() {
     swarm.docker("n1", "swarm init --listen-addr 0.0.0.0:2399");
 
-    swarm.refuses("n2", "swarm join --token " + token("worker") + " n1:2377", NO_MANAGER_THERE);
+    swarm.rejects("n2", "swarm join --token " + token("worker") + " n1:2377", NO_MANAGER_THERE);
     swarm.docker("n2", "swarm join --token " + token("worker") + " n1:2399");
 
     assertEquals(2, swarm.docker("n1", "node ls -q").lines().count());
@@ -51,7 +51,7 @@ class ListenAddressTest {
   }
 
   @Test
-  void aManagerThatStartsAgainListensWhereItDid() {
+  void restartedManagerKeepsItsListenAddress() {
     swarm.docker("n1", "swarm init --listen-addr 0.0.0.0:2399");
     swarm.stage().crash(List.of("n1"));
     swarm.stage().restart(List.of("n1"));
@@ -63,7 +63,7 @@ class ListenAddressTest {
   }
 
   @Test
-  void theNextSwarmOfANodeIsAtDockersPortAgain() {
+  void nextSwarmUsesTheDefaultPortAgain() {
     swarm.docker("n1", "swarm init --listen-addr 0.0.0.0:2399");
     swarm.docker("n1", "swarm leave --force");
 

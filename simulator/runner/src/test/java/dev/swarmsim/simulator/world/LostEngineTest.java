@@ -20,7 +20,7 @@ class LostEngineTest {
   private final Swarm swarm = Swarm.of("managers: 3");
 
   @Test
-  void aCommandThatAsksAgainAfterItsEngineEndedHasLostItsConnection() {
+  void commandLosesItsConnectionWhenItsEngineStops() {
     var typed =
         swarm
             .stage()
@@ -37,7 +37,7 @@ class LostEngineTest {
   }
 
   @Test
-  void whateverIsAskedOfAnEngineThatHasEndedFailsAtOnce() {
+  void requestsToAStoppedEngineFailImmediately() {
     Engine engine = swarm.stage().engine("m2").orElseThrow();
 
     swarm.stage().crash(List.of("m2"));

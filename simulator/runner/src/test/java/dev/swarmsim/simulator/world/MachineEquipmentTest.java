@@ -36,7 +36,7 @@ class MachineEquipmentTest {
     assertTrue(swarm.docker("m1", "plugin inspect acme/san").contains("docker.volumedriver/1.0"));
     assertEquals("[local]\n", swarm.docker("m1", "info -f {{.Plugins.Volume}}"));
     swarm.docker("m1", "volume create -d acme/san a");
-    swarm.refuses("m1", "volume create -d logship b", "error looking up volume plugin");
+    swarm.rejects("m1", "volume create -d logship b", "error looking up volume plugin");
     swarm.docker("m1", "create --mount src=c,dst=/c,volume-driver=acme/san nginx");
     assertEquals("a\nc\n", swarm.docker("m1", "volume ls -q -f driver=acme/san:latest"));
     var run =
@@ -48,7 +48,7 @@ class MachineEquipmentTest {
                 TimeUnit.MINUTES.toNanos(1));
     assertEquals(125, run.exitCode());
     assertTrue(run.stderr().contains("error looking up volume plugin nas"), run::stderr);
-    swarm.refuses("m1", "plugin inspect acme/san:2", "not found");
+    swarm.rejects("m1", "plugin inspect acme/san:2", "not found");
   }
 
   @Test

@@ -15,7 +15,7 @@ class ManagersTest {
           + " the managers are online.";
 
   @Test
-  void aSecondManagerGetsItsSeatThoughItMustAgreeToItItself() {
+  void secondManagerJoinsRaftAlthoughItsOwnVoteIsNeeded() {
     var swarm = Swarm.of("managers: 1, spare: 1");
     String token = swarm.docker("m1", "swarm join-token -q manager").strip();
 
@@ -27,7 +27,7 @@ class ManagersTest {
   }
 
   @Test
-  void aFollowerPassesOrdersOnToTheLeader() {
+  void followerForwardsWritesToTheLeader() {
     var swarm = Swarm.of("managers: 3");
 
     swarm.docker("m3", "service create --detach --name web nginx");
@@ -36,7 +36,7 @@ class ManagersTest {
   }
 
   @Test
-  void anAnswerToAnEngineThatHasEndedIsNotTakenForAnotherByTheNext() {
+  void responseForAStoppedEngineIsIgnoredAfterItsRestart() {
     Swarm.holds(
         "managers: 3",
         """
@@ -52,33 +52,33 @@ class ManagersTest {
   }
 
   @Test
-  void aRequestJustAfterTheLossOfTheQuorumHangsForTwentySeconds() {
+  void requestJustAfterTheLossOfTheQuorumHangsForTwentySeconds() {
     var swarm = Swarm.of("managers: 3");
     swarm.pass(10);
     swarm.stage().crash(List.of("m1", "m2"));
     swarm.pass(1);
     double asked = swarm.seconds();
 
-    swarm.refuses("m3", "service ls", "context deadline exceeded");
+    swarm.rejects("m3", "service ls", "context deadline exceeded");
 
     assertEquals(20.0, swarm.seconds() - asked, 0.5);
   }
 
   @Test
-  void withoutALeaderForMoreThanTenTicksARequestFailsAtOnce() {
+  void withoutALeaderForMoreThanTenTicksARequestFailsImmediately() {
     var swarm = Swarm.of("managers: 3");
     swarm.pass(10);
     swarm.stage().crash(List.of("m1", "m2"));
     swarm.pass(40);
     double asked = swarm.seconds();
 
-    swarm.refuses("m3", "service ls", NO_LEADER);
+    swarm.rejects("m3", "service ls", NO_LEADER);
 
     assertEquals(0.0, swarm.seconds() - asked, 0.1);
   }
 
   @Test
-  void aLeaderThatWasCutOffAnswersReadsUntilItStepsDownAndItsWriteIsLost() {
+  void isolatedLeaderServesReadsUntilItStepsDownAndLosesItsWrite() {
     Swarm.holds(
         "managers: 3",
         """
@@ -93,7 +93,7 @@ class ManagersTest {
   }
 
   @Test
-  void aLeaderWhoseClockIsSetBackAndCorrectedKeepsItsNodes() {
+  void leaderWhoseClockIsSetBackAndCorrectedKeepsItsNodes() {
     Swarm.holds(
         "managers: 1, workers: 2",
         """
@@ -104,7 +104,7 @@ class ManagersTest {
   }
 
   @Test
-  void aLeaderWhoseClockWasSetForwardForAWhileStillNoticesALostNode() {
+  void leaderWhoseClockWasSetForwardForAWhileStillNoticesALostNode() {
     Swarm.holds(
         "managers: 1, workers: 1",
         """
@@ -116,7 +116,7 @@ class ManagersTest {
   }
 
   @Test
-  void aPromotedNodeWhoseSeatWasLostWithTheLeaderGetsAnother() {
+  void promotedNodeRejoinsRaftAfterTheLeaderIsLost() {
     Swarm.holds(
         "managers: 3, workers: 1",
         """
@@ -138,7 +138,7 @@ class ManagersTest {
   }
 
   @Test
-  void aLeaderThatIsDemotedHandsOverWithoutAnElectionTimeout() {
+  void demotedLeaderTransfersWithoutAnElectionTimeout() {
     Swarm.holds(
         "managers: 3",
         """
@@ -152,10 +152,10 @@ class ManagersTest {
   }
 
   @Test
-  void forceNewClusterOfAWorkerIsRefusedAndOfAHealthyManagerWorks() {
+  void forceNewClusterOfAWorkerIsRejectedAndOfAHealthyManagerWorks() {
     var swarm = Swarm.of("managers: 3, workers: 1");
 
-    swarm.refuses(
+    swarm.rejects(
         "w1",
         "swarm init --force-new-cluster",
         "Worker nodes can't be used to view or modify cluster state.");
@@ -165,7 +165,7 @@ class ManagersTest {
   }
 
   @Test
-  void aManagerThatMakesItselfAloneKeepsWhatWasAcknowledgedJustBefore() {
+  void forcedNewClusterKeepsTheLatestAcknowledgedWrites() {
     var swarm = Swarm.of("managers: 3, workers: 1");
     swarm.docker("m1", "service create --detach --name web nginx");
     swarm.docker("m1", "service create --detach --name last nginx");
@@ -178,7 +178,7 @@ class ManagersTest {
   }
 
   @Test
-  void aManagerThatTheNewClusterForgotMayLeaveAndJoinItAgainAtAnyTime() {
+  void managerDroppedByAForcedClusterCanLeaveAndRejoin() {
     Swarm.holds(
         "managers: 3",
         """
@@ -194,7 +194,7 @@ class ManagersTest {
   }
 
   @Test
-  void aSecondSwarmBesideTheFirstHasAQuorumOfItsOwn() {
+  void secondSwarmHasItsOwnQuorum() {
     Swarm.holds(
         "managers: 3, spare: 1",
         """
@@ -208,11 +208,11 @@ class ManagersTest {
   }
 
   @Test
-  void aWorkerRefusesWhatIsForManagers() {
+  void workerRejectsManagerRequests() {
     var swarm = Swarm.of("managers: 1, workers: 1");
 
     for (String line : List.of("node ls", "service ls", "swarm join-token worker")) {
-      swarm.refuses(
+      swarm.rejects(
           "w1",
           line,
           "This node is not a swarm manager. Worker nodes can't be used to view or modify cluster"
@@ -222,7 +222,7 @@ class ManagersTest {
   }
 
   @Test
-  void aFrozenNodeAnswersNothing() {
+  void pausedNodeDoesNotRespond() {
     Swarm.holds(
         "managers: 3",
         """
@@ -238,37 +238,37 @@ class ManagersTest {
   }
 
   @Test
-  void whoLeavesIsToldWhatItWouldCost() {
+  void leaveWarnsOfItsConsequences() {
     String manager =
         "You are attempting to leave the swarm on a node that is participating as a manager. ";
     var one = Swarm.of("managers: 1, spare: 1");
     var two = Swarm.of("managers: 2");
     var five = Swarm.of("managers: 5, workers: 1");
 
-    one.refuses(
+    one.rejects(
         "m1",
         "swarm leave",
         manager + "Removing the last manager erases all current state of the swarm.");
-    one.refuses("n1", "swarm leave", "This node is not part of a swarm");
-    two.refuses(
+    one.rejects("n1", "swarm leave", "This node is not part of a swarm");
+    two.rejects(
         "m2",
         "swarm leave",
         manager
             + "Removing this node leaves 1 managers out of 2. Without a Raft quorum your swarm will"
             + " be inaccessible.");
-    five.refuses("m2", "swarm leave", manager + "The only way to restore a swarm");
+    five.rejects("m2", "swarm leave", manager + "The only way to restore a swarm");
     assertEquals("Node left the swarm.\n", five.docker("w1", "swarm leave"));
   }
 
   @Test
-  void withoutALeaderLeavingIsRefusedToo() {
+  void withoutALeaderLeavingIsRejectedToo() {
     var swarm = Swarm.of("managers: 2");
     swarm.pass(10);
     swarm.stage().crash(List.of("m1"));
     swarm.pass(40);
 
     assertEquals(Optional.empty(), swarm.stage().facts().leader());
-    swarm.refuses(
+    swarm.rejects(
         "m2",
         "swarm leave",
         "The only way to restore a swarm that has lost consensus is to reinitialize it with"

@@ -15,19 +15,19 @@ import org.junit.jupiter.api.Test;
  */
 class MembershipTest {
   @Test
-  void aMalformedTokenIsRefusedAtOnce() {
+  void malformedTokenIsRejectedImmediately() {
     var swarm = Swarm.of("managers: 1, spare: 1");
     double asked = swarm.seconds();
 
     for (String token : List.of("nonsense", "SWMTKN-1-xxx-yyy")) {
-      swarm.refuses("n1", "swarm join --token " + token + " m1:2377", "invalid join token");
+      swarm.rejects("n1", "swarm join --token " + token + " m1:2377", "invalid join token");
     }
 
     assertEquals(asked, swarm.seconds(), 0.1);
   }
 
   @Test
-  void aWrongTokenIsRefusedOnlyAfterTenSeconds() {
+  void wrongTokenIsRejectedOnlyAfterTenSeconds() {
     var swarm = Swarm.of("managers: 1, spare: 1");
     String token = token(swarm, "worker");
     String wrongSecret = token.substring(0, token.lastIndexOf('-')) + "-" + "0".repeat(25);
@@ -35,9 +35,9 @@ class MembershipTest {
     String wrongDigest = "SWMTKN-1-" + "1".repeat(50) + secret;
     String necessary = "A valid join token is necessary to join this cluster";
 
-    refusedAfterTenSeconds(swarm, "swarm join m1", necessary);
-    refusedAfterTenSeconds(swarm, "swarm join --token " + wrongSecret + " m1", necessary);
-    refusedAfterTenSeconds(
+    assertRejectedAfterTenSeconds(swarm, "swarm join m1", necessary);
+    assertRejectedAfterTenSeconds(swarm, "swarm join --token " + wrongSecret + " m1", necessary);
+    assertRejectedAfterTenSeconds(
         swarm,
         "swarm join --token " + wrongDigest + " m1:2377",
         "Error response from daemon: remote CA does not match fingerprint. Expected:"
@@ -45,7 +45,7 @@ class MembershipTest {
   }
 
   @Test
-  void joiningWhereNoManagerListensIsRefusedOnlyAfterTenSeconds() {
+  void joiningWhereNoManagerListensIsRejectedOnlyAfterTenSeconds() {
     var swarm = Swarm.of("managers: 1, workers: 1, spare: 2");
     String join = "swarm join --token " + token(swarm, "worker");
 
@@ -58,7 +58,7 @@ class MembershipTest {
             "m1:2378",
             "192.168.99.1:2378");
     for (String remote : List.of("w1:2377", "n2:2377", "m1:2378")) {
-      refusedAfterTenSeconds(
+      assertRejectedAfterTenSeconds(
           swarm,
           join + " " + remote,
           "Error response from daemon: rpc error: code = Unavailable desc = connection error: desc"
@@ -70,7 +70,7 @@ class MembershipTest {
   }
 
   @Test
-  void theTokenDecidesTheRoleAndARotatedOneIsNoGoodAnyMore() {
+  void tokenDecidesTheRoleAndARotatedOneIsInvalid() {
     var swarm = Swarm.of("managers: 1, spare: 3");
     String worker = token(swarm, "worker");
     String manager = token(swarm, "manager");
@@ -82,7 +82,7 @@ class MembershipTest {
         "This node joined a swarm as a manager.\n",
         swarm.docker("n2", "swarm join --token " + manager + " m1:2377"));
     swarm.docker("m1", "swarm join-token --rotate worker");
-    swarm.refuses(
+    swarm.rejects(
         "n3",
         "swarm join --token " + worker + " m1:2377",
         "A valid join token is necessary to join this cluster");
@@ -92,7 +92,7 @@ class MembershipTest {
   }
 
   @Test
-  void aNodeThatLeavesAndComesBackIsAnotherNode() {
+  void nodeThatLeavesAndComesBackIsAnotherNode() {
     var swarm = Swarm.of("managers: 1, workers: 1");
     swarm.pass(5);
     swarm.docker("w1", "swarm leave");
@@ -101,17 +101,17 @@ class MembershipTest {
     swarm.pass(2);
 
     assertEquals(2, linesOf(swarm, "w1"));
-    swarm.refuses("m1", "node rm w1", "node w1 is ambiguous (2 matches found)");
+    swarm.rejects("m1", "node rm w1", "node w1 is ambiguous (2 matches found)");
     swarm.pass(20);
     assertTrue(swarm.docker("m1", "node ls").contains("Down"));
   }
 
   @Test
-  void aReadyNodeIsRemovedByForceOnlyAndDoesNotNotice() {
+  void readyNodeIsRemovedByForceOnlyAndDoesNotNotice() {
     var swarm = Swarm.of("managers: 1, workers: 1");
     swarm.pass(5);
 
-    swarm.refuses("m1", "node rm w1", "is not down and can't be removed");
+    swarm.rejects("m1", "node rm w1", "is not down and can't be removed");
     swarm.docker("m1", "node rm --force w1");
     swarm.pass(18);
 
@@ -125,11 +125,11 @@ class MembershipTest {
   }
 
   @Test
-  void aManagerIsNeverRemovedNotEvenByForce() {
+  void managerIsNeverRemovedEvenByForce() {
     var swarm = Swarm.of("managers: 3");
 
     for (String line : List.of("node rm m2", "node rm --force m2", "node rm --force m1")) {
-      swarm.refuses(
+      swarm.rejects(
           "m1",
           line,
           "is a cluster manager and is a member of the raft cluster. It must be demoted to worker"
@@ -144,7 +144,7 @@ class MembershipTest {
     swarm.stage().crash(List.of("m3"));
     swarm.pass(10);
 
-    swarm.refuses(
+    swarm.rejects(
         "m1",
         "node demote m2",
         "rpc error: code = FailedPrecondition desc = can't remove member from the raft: this would"
@@ -157,7 +157,7 @@ class MembershipTest {
   }
 
   @Test
-  void aManagerThatWasDemotedWhileItWasDownComesBackAsAWorker() {
+  void managerThatWasDemotedWhileItWasDownComesBackAsAWorker() {
     var swarm = Swarm.of("managers: 3");
     swarm.pass(5);
     swarm.stage().crash(List.of("m3"));
@@ -173,11 +173,11 @@ class MembershipTest {
   }
 
   @Test
-  void theLastManagerIsNotDemoted() {
+  void lastManagerIsNotDemoted() {
     var swarm = Swarm.of("managers: 1, workers: 1");
     swarm.pass(5);
 
-    swarm.refuses(
+    swarm.rejects(
         "m1",
         "node demote m1",
         "rpc error: code = FailedPrecondition desc = attempting to demote the last manager of the"
@@ -185,23 +185,23 @@ class MembershipTest {
   }
 
   @Test
-  void leavingAManagerTakesOneOfThreeTexts() {
+  void managerLeaveHasThreeDifferentErrors() {
     var one = Swarm.of("managers: 1");
-    one.refuses(
+    one.rejects(
         "m1", "swarm leave", "Removing the last manager erases all current state of the swarm.");
     var two = Swarm.of("managers: 2");
-    two.refuses(
+    two.rejects(
         "m2",
         "swarm leave",
         "Removing this node leaves 1 managers out of 2. Without a Raft quorum your swarm will be"
             + " inaccessible.");
     var five = Swarm.of("managers: 5");
     five.pass(5);
-    five.refuses(
+    five.rejects(
         "m2", "swarm leave", "participating as a manager. The only way to restore a swarm");
     two.stage().crash(List.of("m1"));
     two.pass(40);
-    two.refuses(
+    two.rejects(
         "m2",
         "swarm leave",
         "participating as a manager. The only way to restore a swarm that has lost consensus is to"
@@ -209,7 +209,7 @@ class MembershipTest {
   }
 
   @Test
-  void aNewRootHasAllNodesRenewTheirCertificatesAndMakesNewTokens() {
+  void newRootRenewsAllCertificatesAndTokens() {
     var swarm = Swarm.of("managers: 2, workers: 2");
     swarm.pass(10);
     String before = swarm.docker("m1", "swarm ca");
@@ -227,7 +227,7 @@ class MembershipTest {
   }
 
   @Test
-  void aNodeThatIsDownHoldsUpTheNewRootUntilItIsRemoved() {
+  void nodeThatIsDownHoldsUpTheNewRootUntilItIsRemoved() {
     var swarm = Swarm.of("managers: 1, workers: 2");
     swarm.pass(10);
     swarm.stage().crash(List.of("w2"));
@@ -241,9 +241,9 @@ class MembershipTest {
     assertTrue(swarm.docker("m1", "info").contains("Root Rotation In Progress: false"));
   }
 
-  private static void refusedAfterTenSeconds(Swarm swarm, String line, String text) {
+  private static void assertRejectedAfterTenSeconds(Swarm swarm, String line, String text) {
     double asked = swarm.seconds();
-    swarm.refuses("n1", line, text);
+    swarm.rejects("n1", line, text);
     assertEquals(10.0, swarm.seconds() - asked, 0.5, line);
   }
 
@@ -260,7 +260,7 @@ class MembershipTest {
   }
 
   @Test
-  void othersJoinAtTheAddressThatASwarmAdvertises() {
+  void nodesJoinAtTheAdvertisedAddress() {
     var swarm = Swarm.of("managers: 1, spare: 2");
 
     String advice = swarm.docker("n1", "swarm init --advertise-addr 192.168.99.100");
@@ -277,7 +277,7 @@ class MembershipTest {
   }
 
   @Test
-  void machinesThatAreInNoSwarmBeginOneThemselves() {
+  void standaloneMachinesCanInitialiseASwarm() {
     Swarm.holds(
         "managers: 0, spare: 3",
         """
@@ -292,7 +292,7 @@ class MembershipTest {
   }
 
   @Test
-  void aMachineThatBeginsAnotherSwarmIsAnotherNodeWithOtherTokens() {
+  void machineInANewSwarmHasANewIdAndTokens() {
     var swarm = Swarm.of("managers: 1, spare: 1");
     String first = swarm.docker("n1", "swarm init");
     swarm.docker("n1", "swarm leave --force");

@@ -16,7 +16,7 @@ class MeshWorldTest {
       """;
 
   @Test
-  void aWorkerCutOffAloneBelievesWhatItHeardForFiveSecondsThenReachesOnlyItself() {
+  void isolatedWorkerUsesStaleRoutesForFiveSecondsThenOnlyItself() {
     Swarm.holds(
         "managers: 1, workers: 3",
         SERVICE
@@ -52,7 +52,7 @@ class MeshWorldTest {
   }
 
   @Test
-  void aNodeWhoseEngineIsKilledGoesOnSendingWhereItSent() {
+  void nodeKeepsItsRoutesWhenItsEngineIsKilled() {
     Swarm.holds(
         "managers: 1, workers: 2",
         SERVICE

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** The recorded case 17, and what other recordings show of networks. */
 class NetworkCommandsTest {
   @Test
-  void aManagerListsTheSwarmsNetworksAndItsOwnAWorkerOnlyWhatItUses() {
+  void managerListsAllNetworksAndAWorkerOnlyUsedOnes() {
     Swarm swarm = Swarm.of("managers: 1, workers: 1");
     swarm.docker("m1", "network create -d overlay front");
     swarm.docker("m1", "network create loc");
@@ -37,7 +37,7 @@ class NetworkCommandsTest {
             "ingress overlay swarm",
             "none null local"),
         listed(swarm, "w1"));
-    swarm.refuses("w1", "network inspect front", "network front not found");
+    swarm.rejects("w1", "network inspect front", "network front not found");
 
     swarm.docker(
         "m1",
@@ -64,16 +64,16 @@ class NetworkCommandsTest {
   }
 
   @Test
-  void aNodeOutsideASwarmHasThreeNetworks() {
+  void nodeOutsideASwarmHasThreeNetworks() {
     Swarm swarm = Swarm.of("managers: 1, spare: 1");
 
     assertEquals(
         List.of("bridge bridge local", "host host local", "none null local"), listed(swarm, "n1"));
-    swarm.refuses("n1", "network create -d overlay ov1", "This node is not a swarm manager.");
+    swarm.rejects("n1", "network create -d overlay ov1", "This node is not a swarm manager.");
   }
 
   @Test
-  void aNewOverlayIsShownWithItsSubnetAndNumber() {
+  void newOverlayIsShownWithItsSubnetAndNumber() {
     Swarm swarm = Swarm.of("managers: 1");
     String id = swarm.docker("m1", "network create -d overlay --label a=b front").strip();
 
@@ -95,7 +95,7 @@ class NetworkCommandsTest {
   }
 
   @Test
-  void anOverlapIsAcceptedAndStaysWithoutADriver() {
+  void overlapIsAcceptedAndStaysWithoutADriver() {
     Swarm swarm = Swarm.of("managers: 1");
     swarm.docker("m1", "network create -d overlay --subnet 10.55.0.0/24 sub");
     swarm.docker("m1", "network create -d overlay --subnet 10.55.0.0/24 sub2");
@@ -115,46 +115,46 @@ class NetworkCommandsTest {
   }
 
   @Test
-  void refusalsAreDockersOwn() {
+  void errorsAreDockers() {
     Swarm swarm = Swarm.of("managers: 1, workers: 1");
     swarm.docker("m1", "network create -d overlay front");
     swarm.docker("m1", "network create loc");
 
-    swarm.refuses(
+    swarm.rejects(
         "m1", "network create -d overlay front", "network with name front already exists");
-    swarm.refuses(
+    swarm.rejects(
         "m1",
         "network create -d overlay --ingress ing2",
         "rpc error: code = AlreadyExists desc = ingress network (");
-    swarm.refuses(
+    swarm.rejects(
         "w1",
         "network create -d overlay foo",
         "Cannot create a multi-host network from a worker node. Please create the network from a"
             + " manager node.");
-    swarm.refuses("m1", "network create -d nosuch sc2", "plugin \"nosuch\" not found");
-    swarm.refuses("m1", "network rm nosuch", "network nosuch not found");
-    swarm.refuses(
+    swarm.rejects("m1", "network create -d nosuch sc2", "plugin \"nosuch\" not found");
+    swarm.rejects("m1", "network rm nosuch", "network nosuch not found");
+    swarm.rejects(
         "m1", "network rm bridge", "bridge is a pre-defined network and cannot be removed");
-    swarm.refuses(
+    swarm.rejects(
         "m1", "service create --detach --network nosuch nginx", "network nosuch not found");
-    swarm.refuses("m1", "service create --detach --network loc nginx", "network loc not found");
-    swarm.refuses(
+    swarm.rejects("m1", "service create --detach --network loc nginx", "network loc not found");
+    swarm.rejects(
         "m1",
         "service create --detach --network ingress nginx",
         "rpc error: code = InvalidArgument desc = Service cannot be explicitly attached to the"
             + " ingress network \"ingress\"");
-    swarm.refuses(
+    swarm.rejects(
         "m1",
         "network create -d overlay --subnet 10.1.0.0/24 --gateway 10.2.0.1 x",
         "no matching subnet for gateway 10.2.0.1");
-    swarm.refuses(
+    swarm.rejects(
         "m1",
         "network create -d overlay \"bad name\"",
         "rpc error: code = InvalidArgument desc = name must be valid as a DNS name component");
   }
 
   @Test
-  void aNetworkInUseCannotBeRemoved() {
+  void networkInUseCannotBeRemoved() {
     Swarm swarm = Swarm.of("managers: 1");
     String id = swarm.docker("m1", "network create -d overlay front").strip();
     swarm.docker("m1", "network create -d overlay back");
@@ -162,7 +162,7 @@ class NetworkCommandsTest {
         swarm.docker("m1", "service create --detach --name a --network front nginx").strip();
     swarm.pass(10);
 
-    swarm.refuses(
+    swarm.rejects(
         "m1",
         "network rm front",
         "rpc error: code = FailedPrecondition desc = network "
@@ -175,10 +175,10 @@ class NetworkCommandsTest {
   }
 
   @Test
-  void ingressGoesOnlyWhenNobodyPublishesAndComesBackByHand() {
+  void ingressIsRemovableWithoutPublishedPortsAndCanBeRecreated() {
     Swarm swarm = Swarm.of("managers: 1, workers: 1");
     swarm.docker("m1", "service create --detach --name p -p 8080:80 nginx");
-    swarm.refuses(
+    swarm.rejects(
         "m1", "network rm -f ingress", "ingress network cannot be removed because service ");
     swarm.docker("m1", "service rm p");
     assertTrue(
@@ -189,7 +189,7 @@ class NetworkCommandsTest {
     swarm.docker("m1", "network rm -f ingress");
     swarm.pass(5);
     assertFalse(listed(swarm, "w1").contains("ingress overlay swarm"));
-    swarm.refuses(
+    swarm.rejects(
         "m1",
         "service create --detach --name p -p 8080:80 nginx",
         "rpc error: code = FailedPrecondition desc = service needs ingress network, but no ingress"
@@ -202,7 +202,7 @@ class NetworkCommandsTest {
   }
 
   @Test
-  void pruneTakesWhatNothingUses() {
+  void pruneRemovesUnusedNetworks() {
     Swarm swarm = Swarm.of("managers: 1");
     swarm.docker("m1", "network create -d overlay used");
     swarm.docker("m1", "network create -d overlay idle");
@@ -214,7 +214,7 @@ class NetworkCommandsTest {
   }
 
   @Test
-  void withoutALeaderANodeShowsWhatItHasItself() {
+  void nodeWithoutALeaderListsItsLocalNetworks() {
     Swarm swarm = Swarm.of("managers: 3");
     swarm.docker("m1", "network create -d overlay front");
     swarm.stage().crash(List.of("m2", "m3"));
@@ -228,8 +228,8 @@ class NetworkCommandsTest {
             "ingress overlay swarm",
             "none null local"),
         listed(swarm, "m1"));
-    Stage.Printed refused =
+    Stage.Printed rejected =
         swarm.stage().docker("m1", "network create -d overlay ov", TimeUnit.MINUTES.toNanos(1));
-    assertTrue(refused.stderr().contains("The swarm does not have a leader."), refused.stderr());
+    assertTrue(rejected.stderr().contains("The swarm does not have a leader."), rejected.stderr());
   }
 }

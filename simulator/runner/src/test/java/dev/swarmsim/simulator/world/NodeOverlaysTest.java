@@ -18,38 +18,38 @@ class NodeOverlaysTest {
   }
 
   @Test
-  void aRemovedNetworkStaysListedWhereATaskStillEnds() {
+  void removedNetworkStaysListedWhileATaskStops() {
     serve();
 
     swarm.docker("m1", "service rm web");
     swarm.docker("m1", "network rm front");
 
     assertEquals("front\ningress\n", swarm.docker("m1", NAMES));
-    swarm.refuses("m1", "network rm front", " not found");
+    swarm.rejects("m1", "network rm front", " not found");
     swarm.pass(15);
     assertEquals("ingress\n", swarm.docker("m1", NAMES));
   }
 
   @Test
-  void aStackIsRemovedAgainInVainWhileItsTasksEnd() {
+  void repeatedStackRemovalFailsWhileItsTasksStop() {
     swarm.docker("m1", "network create -d overlay --label com.docker.stack.namespace=shop front");
     swarm.docker("m1", "service create --name web --network front busybox sleep 1000");
     swarm.docker("m1", "service rm web");
     swarm.docker("m1", "stack rm shop");
 
-    swarm.refuses("m1", "stack rm shop", "failed to remove some resources from stack: shop");
+    swarm.rejects("m1", "stack rm shop", "failed to remove some resources from stack: shop");
     swarm.pass(15);
 
     swarm.docker("m1", "stack rm shop");
   }
 
   @Test
-  void anEngineTellsOfTheOverlaysAndOfWhoIsOnThem() {
+  void engineListsOverlaysAndTheirContainers() {
     serve();
     swarm.docker("m1", "service rm web");
     swarm.pass(15);
 
-    List<String> told =
+    List<String> lines =
         swarm.stage().engine("m1").orElseThrow().events().stream()
             .filter(event -> event.scope().equals("local"))
             .filter(event -> !"ingress".equals(event.attributes().get("name")))
@@ -67,8 +67,8 @@ class NodeOverlaysTest {
             "container die",
             "network disconnect",
             "container stop"),
-        told.subList(0, 9));
-    assertEquals(1, told.stream().filter("network destroy"::equals).count());
+        lines.subList(0, 9));
+    assertEquals(1, lines.stream().filter("network destroy"::equals).count());
   }
 
   private static String shown(EngineEvent event) {

@@ -12,15 +12,15 @@ class ReplicaLimitTest {
   void limitCoversAllServicesTogether() {
     swarm.docker("m1", "service create -d --name a --replicas 2 nginx");
 
-    swarm.refuses("m1", "service create -d --name b --replicas 249999 nginx", LIMIT);
-    swarm.refuses("m1", "service scale -d a=" + Long.MAX_VALUE, "the other services have 0");
+    swarm.rejects("m1", "service create -d --name b --replicas 249999 nginx", LIMIT);
+    swarm.rejects("m1", "service scale -d a=" + Long.MAX_VALUE, "the other services have 0");
   }
 
   @Test
   void jobCountsOnlyItsConcurrentTasks() {
     String job = "service create -d --name j --mode replicated-job --replicas 9000000 ";
 
-    swarm.refuses("m1", job + "alpine", LIMIT);
+    swarm.rejects("m1", job + "alpine", LIMIT);
     swarm.docker("m1", job + "--max-concurrent 2 alpine");
   }
 }

@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 
 /** Docker commands on single containers, images and volumes, in-process. */
 class SingleContainersTest {
-  private static final long PATIENCE_NANOS = 60_000_000_000L;
+  private static final long TIMEOUT_NANOS = 60_000_000_000L;
 
   private final Swarm swarm = Swarm.of("managers: 1");
 
   @Test
-  void diffTellsWhatProcessesHaveDoneToAContainersFiles() {
+  void diffListsChangedFiles() {
     swarm.docker("m1", "run -d --name job busybox sh -c 'echo 1 >/tmp/a; rm /etc/hosts; sleep 9'");
     swarm.pass(2);
     String running = "C /etc\nD /etc/hosts\nC /tmp\nA /tmp/a\n";
@@ -26,7 +26,7 @@ class SingleContainersTest {
   }
 
   @Test
-  void aContainerInTheForegroundPrintsAndIsGone() {
+  void foregroundContainerPrintsAndIsRemoved() {
     assertEquals("hello\n", swarm.docker("m1", "run --rm busybox echo hello"));
 
     swarm.pass(1);
@@ -34,9 +34,9 @@ class SingleContainersTest {
   }
 
   @Test
-  void anExitCodeIsTheCommandsOwn() {
+  void exitCodeIsThatOfTheCommand() {
     var printed =
-        swarm.stage().docker("m1", "run --name odd busybox sh -c 'exit 3'", PATIENCE_NANOS);
+        swarm.stage().docker("m1", "run --name odd busybox sh -c 'exit 3'", TIMEOUT_NANOS);
 
     assertEquals(3, printed.exitCode());
 
@@ -44,19 +44,19 @@ class SingleContainersTest {
   }
 
   @Test
-  void aContainerIsStoppedStartedAndRemoved() {
+  void containerIsStoppedStartedAndRemoved() {
     String id = swarm.docker("m1", "run -d --name web -p 8080:80 nginx").strip();
 
     assertTrue(swarm.docker("m1", "ps").contains("0.0.0.0:8080->80/tcp"));
-    swarm.refuses("m1", "rm web", "You cannot remove a running container " + id);
+    swarm.rejects("m1", "rm web", "You cannot remove a running container " + id);
     assertEquals("web\n", swarm.docker("m1", "stop web"));
     assertEquals("web\n", swarm.docker("m1", "start web"));
     assertEquals("web\n", swarm.docker("m1", "rm -f web"));
-    swarm.refuses("m1", "stop web", "No such container: web");
+    swarm.rejects("m1", "stop web", "No such container: web");
   }
 
   @Test
-  void aNodeChoosesTheHostPortsThatNameNoNumber() {
+  void nodeChoosesUnspecifiedHostPorts() {
     swarm.docker("m1", "run -d -p 80 nginx");
     swarm.docker("m1", "service create --name web --publish mode=host,target=80 nginx");
 
@@ -69,7 +69,7 @@ class SingleContainersTest {
   }
 
   @Test
-  void aFollowedLogEndsWithItsContainer() {
+  void followedLogEndsWithItsContainer() {
     swarm.docker("m1", "run -d --name talk busybox sh -c 'echo a; sleep 3; echo b'");
     double asked = swarm.seconds();
 
@@ -79,7 +79,7 @@ class SingleContainersTest {
   }
 
   @Test
-  void imagesComeWithTheirFirstUseAndGoWhenNothingNeedsThem() {
+  void imagesArePulledOnFirstUseAndRemovableWhenUnused() {
     swarm.docker("m1", "run --rm busybox true");
     swarm.pass(1);
 
@@ -89,18 +89,18 @@ class SingleContainersTest {
   }
 
   @Test
-  void aVolumeInUseStays() {
+  void volumeInUseStays() {
     swarm.docker("m1", "volume create data");
     swarm.docker("m1", "run -d --name db -v data:/d redis");
 
     assertTrue(swarm.docker("m1", "volume ls").contains("data"));
-    swarm.refuses("m1", "volume rm data", "volume is in use");
+    swarm.rejects("m1", "volume rm data", "volume is in use");
     swarm.docker("m1", "rm -f db");
     assertEquals("data\n", swarm.docker("m1", "volume rm data"));
   }
 
   @Test
-  void pruningTakesWhatHasEnded() {
+  void pruneRemovesExitedContainers() {
     swarm.docker("m1", "run --name once busybox true");
 
     assertTrue(swarm.docker("m1", "container prune -f").startsWith("Deleted Containers:\n"));
@@ -108,7 +108,7 @@ class SingleContainersTest {
   }
 
   @Test
-  void pruningTakesTheEndedContainersOfTasksToo() {
+  void pruneRemovesExitedTaskContainers() {
     swarm.docker("m1", "service create --detach --name once --restart-condition none busybox true");
     swarm.pass(10);
 
@@ -119,7 +119,7 @@ class SingleContainersTest {
   }
 
   @Test
-  void aShellAndWhatItWaitsForAreTwoProcesses() {
+  void shellAndItsChildAreTwoProcesses() {
     swarm.docker("m1", "run -d --name loop busybox sh -c 'while true; do sleep 5; done'");
     swarm.pass(2);
 
@@ -128,7 +128,7 @@ class SingleContainersTest {
   }
 
   @Test
-  void aShellEndsWithoutAnInputAndWaitsAtATerminal() {
+  void shellEndsWithoutAnInputAndWaitsAtATerminal() {
     swarm.docker("m1", "run -d --name over busybox sh");
     swarm.docker("m1", "run -d -t --name waits busybox sh");
     swarm.pass(5);
@@ -137,19 +137,19 @@ class SingleContainersTest {
   }
 
   @Test
-  void processesAreListedAsThePsOptionsWish() {
+  void topFollowsThePsOptions() {
     swarm.docker("m1", "run -d --name job busybox sh -c 'sleep 500'");
 
     assertTrue(swarm.docker("m1", "top job").startsWith("UID  "));
     assertTrue(swarm.docker("m1", "top job aux").startsWith("USER  "));
     assertTrue(
         swarm.docker("m1", "top job -eo pid,comm=WHAT").matches("PID +WHAT\n\\d+ +sh\n.*\n"));
-    swarm.refuses("m1", "top job -o args", "Couldn't find PID field in ps output");
-    swarm.refuses("m1", "top job -o pid,shoe", "unknown user-defined format specifier \"shoe\"");
+    swarm.rejects("m1", "top job -o args", "Couldn't find PID field in ps output");
+    swarm.rejects("m1", "top job -o pid,shoe", "unknown user-defined format specifier \"shoe\"");
   }
 
   @Test
-  void aTaskWithoutANetworkHasAnAddressOnTheBridge() {
+  void taskWithoutANetworkHasAnAddressOnTheBridge() {
     swarm.docker("m1", "run -d --name first nginx");
     swarm.docker("m1", "service create --detach --name web nginx");
     swarm.pass(10);
@@ -163,7 +163,7 @@ class SingleContainersTest {
   }
 
   @Test
-  void aServicesContainersHaveWhatTheirTemplatesSay() {
+  void serviceContainersGetTheirTemplateValues() {
     swarm.docker(
         "m1",
         "service create --detach --name web --hostname h-{{.Task.Slot}} --env"

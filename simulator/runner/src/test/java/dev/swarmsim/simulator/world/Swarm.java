@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 /** A simulated swarm for tests: driven by hand on a stage, or told as a short scenario. */
 final class Swarm {
   private static final long SEEDS = 3;
-  private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(2);
+  private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(2);
 
   private final WorldStage stage;
 
@@ -90,14 +90,14 @@ final class Swarm {
 
   /** Types a docker command that must succeed, and returns what it prints. */
   String docker(String node, String line) {
-    Stage.Printed printed = stage.docker(node, line, PATIENCE_NANOS);
+    Stage.Printed printed = stage.docker(node, line, TIMEOUT_NANOS);
     assertEquals(0, printed.exitCode(), printed::stderr);
     return printed.stdout();
   }
 
   /** Types a docker command that must fail with a text that contains this one. */
-  void refuses(String node, String line, String text) {
-    Stage.Printed printed = stage.docker(node, line, PATIENCE_NANOS);
+  void rejects(String node, String line, String text) {
+    Stage.Printed printed = stage.docker(node, line, TIMEOUT_NANOS);
     assertEquals(1, printed.exitCode(), printed::stdout);
     assertTrue(printed.stderr().contains(text), printed::stderr);
   }

@@ -29,14 +29,14 @@ class TaskStopsTest {
   }
 
   @Test
-  void aTaskWithoutANetworkIsLeftAloneForASecond() {
+  void taskWithoutANetworkIsLeftAloneForASecond() {
     double seconds = signalled("");
 
     assertTrue(seconds >= 1 && seconds < 1.5, () -> "after " + seconds + " s");
   }
 
   @Test
-  void aTaskThatOthersReachIsFirstTakenOutOfLoadBalancingForTwoSeconds() {
+  void reachableTaskLeavesLoadBalancingTwoSecondsBeforeItStops() {
     swarm.docker("m1", "network create -d overlay front");
 
     double seconds = signalled("--network front");

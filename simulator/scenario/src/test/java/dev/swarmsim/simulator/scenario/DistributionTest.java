@@ -15,12 +15,12 @@ final class DistributionTest {
   private final RandomGenerator random = new RandomStreams(7).stream("distribution");
 
   @Test
-  void aFixedDurationNeedsNoDice() {
+  void fixedDurationNeedsNoRandomness() {
     assertEquals(5, new Distribution.Fixed(5).draw(random));
   }
 
   @Test
-  void aRangeGivesBothItsEnds() {
+  void rangeIncludesBothEnds() {
     var range = new Distribution.Uniform(3, 5);
     long[] seen = new long[6];
 
@@ -33,7 +33,7 @@ final class DistributionTest {
   }
 
   @Test
-  void anExponentialDurationHasItsLeastAndItsMean() {
+  void exponentialDurationHasItsMinimumAndMean() {
     var distribution = new Distribution.Exponential(1_000_000, 5_000_000);
     long sum = 0;
 
@@ -68,7 +68,7 @@ final class DistributionTest {
   }
 
   @Test
-  void aDistributionIsShownAsAFileWritesIt() {
+  void distributionPrintsInFileSyntax() {
     assertEquals("5ms", new Distribution.Fixed(5_000_000).toString());
     assertEquals("1ms..5ms", new Distribution.Uniform(1_000_000, 5_000_000).toString());
     assertEquals(

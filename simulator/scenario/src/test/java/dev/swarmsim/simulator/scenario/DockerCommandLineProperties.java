@@ -9,7 +9,7 @@ import net.jqwik.api.Property;
 
 class DockerCommandLineProperties {
   @Property(tries = 200, seed = "20260101")
-  void quotedWordsComeBack(@ForAll List<String> words) {
+  void quotedWordsRoundTrip(@ForAll List<String> words) {
     String line =
         words.stream()
             .map(word -> "'" + word.replace("'", "'\\''") + "'")

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class DockerCommandLineTest {
   @Test
-  void theCommandStartsAfterLeadingAssignments() {
+  void commandStartsAfterLeadingAssignments() {
     assertEquals(0, DockerCommandLine.commandStart("run -e A=1 nginx"));
     assertEquals(12, DockerCommandLine.commandStart("A=1 B='x y' ps"));
     assertEquals(4, DockerCommandLine.commandStart("A=1 'ps"));
@@ -20,34 +20,34 @@ class DockerCommandLineTest {
   }
 
   @Test
-  void quotesKeepTogether() {
+  void quotesGroupWords() {
     assertEquals(
         List.of("--format", "{{.ID}} {{.Name}}", "it's", "a\\b"),
         DockerCommandLine.parse("--format '{{.ID}} {{.Name}}' \"it's\" 'a\\b'"));
   }
 
   @Test
-  void quotesJoinWhatTheyTouch() {
+  void quotesJoinAdjacentText() {
     assertEquals(List.of("a=b c", ""), DockerCommandLine.parse("a='b c' ''"));
   }
 
   @Test
-  void aBackslashTakesTheNextLetterAsItIs() {
+  void backslashEscapesTheNextCharacter() {
     assertEquals(
         List.of("a b", "$x", "\"", "\\n"), DockerCommandLine.parse("a\\ b $x \"\\\"\" \"\\n\""));
   }
 
   @Test
-  void aQuoteThatIsNotClosedIsRefused() {
-    var refused =
+  void unclosedQuoteIsRejected() {
+    var error =
         assertThrows(
             IllegalArgumentException.class, () -> DockerCommandLine.parse("service ls 'web"));
 
-    assertEquals("the quote ' at column 12 is never closed: service ls 'web", refused.getMessage());
+    assertEquals("the quote ' at column 12 is never closed: service ls 'web", error.getMessage());
   }
 
   @Test
-  void aBackslashAtTheEndIsRefused() {
+  void backslashAtTheEndIsRejected() {
     assertThrows(IllegalArgumentException.class, () -> DockerCommandLine.parse("service \\"));
   }
 }

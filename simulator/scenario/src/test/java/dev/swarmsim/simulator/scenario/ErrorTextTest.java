@@ -18,11 +18,11 @@ import org.junit.jupiter.params.provider.MethodSource;
  * says. The texts are rewritten by {@code -Dgolden.rewrite=true} and reviewed as a diff.
  */
 final class ErrorTextTest {
-  private static final Path FOLDER =
+  private static final Path DIRECTORY =
       Path.of("src/test/resources/dev/swarmsim/simulator/scenario/errors");
 
   static List<String> names() throws IOException {
-    try (Stream<Path> files = Files.list(FOLDER)) {
+    try (Stream<Path> files = Files.list(DIRECTORY)) {
       return files
           .map(file -> file.getFileName().toString())
           .filter(name -> name.endsWith(".yml"))
@@ -34,17 +34,17 @@ final class ErrorTextTest {
 
   @ParameterizedTest
   @MethodSource("names")
-  void aMistakeIsExplainedWithItsPlace(String name) throws IOException {
-    String text = Files.readString(FOLDER.resolve(name + ".yml"));
-    Path golden = FOLDER.resolve(name + ".txt");
+  void errorIsExplainedWithItsPosition(String name) throws IOException {
+    String text = Files.readString(DIRECTORY.resolve(name + ".yml"));
+    Path golden = DIRECTORY.resolve(name + ".txt");
 
-    var refusal =
+    var error =
         assertThrows(
             ScenarioException.class, () -> ScenarioTexts.reader().read(name + ".yml", text));
 
     // A new fault must not change these files.
     String message =
-        refusal
+        error
             .getMessage()
             .replace(String.join(", ", ScenarioCatalogue.actionNames()), "<all actions>");
     if (Boolean.getBoolean("golden.rewrite")) {
@@ -54,36 +54,36 @@ final class ErrorTextTest {
   }
 
   @Test
-  void aHugeFileIsRefusedUnread() {
+  void hugeFileIsRejectedUnread() {
     String text = "# " + "x".repeat(YamlTree.MAX_LENGTH);
 
-    var refusal = assertThrows(ScenarioException.class, () -> ScenarioTexts.read(text));
+    var error = assertThrows(ScenarioException.class, () -> ScenarioTexts.read(text));
 
     assertEquals(
-        "a scenario may have at most 16777216 characters", refusal.problems().get(0).message());
+        "a scenario may have at most 16777216 characters", error.problems().get(0).message());
   }
 
   @Test
-  void aFileOfVeryManyValuesIsRefusedBeforeItIsBuilt() {
+  void fileOfVeryManyValuesIsRejectedBeforeItIsBuilt() {
     String text = "[" + "1,".repeat(YamlTree.MAX_VALUES) + "1]";
 
-    var refusal = assertThrows(ScenarioException.class, () -> ScenarioTexts.read(text));
+    var error = assertThrows(ScenarioException.class, () -> ScenarioTexts.read(text));
 
-    assertEquals("a scenario may have at most 131072 values", refusal.problems().get(0).message());
+    assertEquals("a scenario may have at most 131072 values", error.problems().get(0).message());
   }
 
   @Test
-  void afterFiftyProblemsTheAuthorHasEnoughToDo() {
+  void readerStopsAfterFiftyErrors() {
     String text =
         ScenarioTexts.withLines("x: 1\n".repeat(3)) + "steps:\n" + "  - {at: 3}\n".repeat(99);
 
-    var refusal = assertThrows(ScenarioException.class, () -> ScenarioTexts.read(text));
+    var error = assertThrows(ScenarioException.class, () -> ScenarioTexts.read(text));
 
-    assertTrue(refusal.problems().size() <= Problems.MAX_PROBLEMS, refusal.getMessage());
+    assertTrue(error.problems().size() <= Problems.MAX_PROBLEMS, error.getMessage());
   }
 
   @Test
-  void anotherNumberOfManagersMakesOtherNodesKnown() throws ScenarioException {
+  void managerCountChangesTheKnownNodes() throws ScenarioException {
     String text = ScenarioTexts.withSteps("{at: 1s, crash: m4}");
 
     assertThrows(ScenarioException.class, () -> ScenarioTexts.read(text));

@@ -51,7 +51,7 @@ final class FormatPageTest {
   }
 
   @Test
-  void thePageNamesEveryKeyOfABehaviour() throws IOException {
+  void pageNamesEveryKeyOfABehaviour() throws IOException {
     String page = Files.readString(PAGE);
 
     for (List<String> keys : BehaviourReader.keys()) {

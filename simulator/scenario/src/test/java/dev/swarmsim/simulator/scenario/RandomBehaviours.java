@@ -9,11 +9,11 @@ import java.util.function.Supplier;
 
 /** Draws what containers do. */
 final class RandomBehaviours {
-  private final SplittableRandom dice;
+  private final SplittableRandom random;
   private final RandomTexts texts;
 
-  RandomBehaviours(SplittableRandom dice, RandomTexts texts) {
-    this.dice = dice;
+  RandomBehaviours(SplittableRandom random, RandomTexts texts) {
+    this.random = random;
     this.texts = texts;
   }
 
@@ -24,14 +24,14 @@ final class RandomBehaviours {
   }
 
   private String name() {
-    return dice.nextBoolean() ? texts.word() + ":" + texts.word() : texts.text();
+    return random.nextBoolean() ? texts.word() + ":" + texts.word() : texts.text();
   }
 
   private Behaviour behaviour() {
     var standard = Behaviour.standard();
     return new Behaviour(
         new Behaviour.Image(
-            dice.nextBoolean(),
+            random.nextBoolean(),
             sometimes(texts::distribution).orElse(standard.image().pull()),
             failure()),
         failure(),
@@ -39,7 +39,7 @@ final class RandomBehaviours {
         failure(),
         new Behaviour.Stop(
             sometimes(texts::distribution).orElse(standard.stop().takes()),
-            sometimes(dice::nextBoolean),
+            sometimes(random::nextBoolean),
             sometimes(texts::distribution).orElse(standard.stop().killing())),
         texts.several(this::exit),
         sometimes(this::memory),
@@ -48,26 +48,26 @@ final class RandomBehaviours {
   }
 
   private Behaviour.Failure failure() {
-    return dice.nextBoolean()
+    return random.nextBoolean()
         ? Behaviour.Failure.NEVER
-        : new Behaviour.Failure(chance(1_000_000_000), until(), sometimes(texts::text));
+        : new Behaviour.Failure(probability(1_000_000_000), until(), sometimes(texts::text));
   }
 
   private Behaviour.Exit exit() {
     return new Behaviour.Exit(
-        texts.distribution(), dice.nextInt(256), chance(300_000_000), until());
+        texts.distribution(), random.nextInt(256), probability(300_000_000), until());
   }
 
   private Behaviour.Memory memory() {
     return new Behaviour.Memory(
-        dice.nextLong(1L << 36), dice.nextLong(1L << 36), texts.distribution());
+        random.nextLong(1L << 36), random.nextLong(1L << 36), texts.distribution());
   }
 
   private Behaviour.Health health() {
     return new Behaviour.Health(
         texts.distribution(),
         sometimes(texts::distribution),
-        chance(1_000_000_000),
+        probability(1_000_000_000),
         texts.distribution());
   }
 
@@ -78,15 +78,15 @@ final class RandomBehaviours {
     return new Behaviour.Log(texts.text(), every);
   }
 
-  private double chance(int billionths) {
-    return List.of(0.0, 0.25, dice.nextInt(billionths) / 1e9).get(dice.nextInt(3));
+  private double probability(int billionths) {
+    return List.of(0.0, 0.25, random.nextInt(billionths) / 1e9).get(random.nextInt(3));
   }
 
   private long until() {
-    return dice.nextBoolean() ? Long.MAX_VALUE : texts.duration();
+    return random.nextBoolean() ? Long.MAX_VALUE : texts.duration();
   }
 
   private <T> Optional<T> sometimes(Supplier<T> value) {
-    return dice.nextBoolean() ? Optional.of(value.get()) : Optional.empty();
+    return random.nextBoolean() ? Optional.of(value.get()) : Optional.empty();
   }
 }

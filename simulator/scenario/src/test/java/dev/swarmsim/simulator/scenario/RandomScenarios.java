@@ -21,34 +21,34 @@ final class RandomScenarios {
   private static final List<String> CONDITIONS =
       List.of("leader exists", "leaders <= 1", "running(web) == 3 or not writable", "term < 9");
 
-  private final SplittableRandom dice;
+  private final SplittableRandom random;
   private final RandomTexts texts;
   private final RandomBehaviours behaviours;
 
   RandomScenarios(long seed) {
-    this.dice = new SplittableRandom(seed);
-    this.texts = new RandomTexts(dice);
-    this.behaviours = new RandomBehaviours(dice, texts);
+    this.random = new SplittableRandom(seed);
+    this.texts = new RandomTexts(random);
+    this.behaviours = new RandomBehaviours(random, texts);
   }
 
   Scenario scenario() {
     var cluster = new ClusterPlan(group(1), group(0), group(0));
-    List<Step> steps = new RandomSteps(dice, texts, cluster.names()).steps();
+    List<Step> steps = new RandomSteps(random, texts, cluster.names()).steps();
     Expectations expect = expect(cluster, steps);
     List<ClientsPlan> workload = texts.several(this::clients);
     Scenario open =
         Scenario.on(cluster, texts.word())
             .about(sometimes(() -> texts.text().strip()).orElse(""))
-            .seed(dice.nextBoolean() ? Scenario.DEFAULT_SEED : dice.nextLong())
+            .seed(random.nextBoolean() ? Scenario.DEFAULT_SEED : random.nextLong())
             .settings(settings())
             .network(
                 new NetworkModel(
                     sometimes(texts::distribution).orElse(NetworkModel.standard().delay()),
-                    dice.nextBoolean() ? NetworkModel.Wire.NETTY : NetworkModel.Wire.DIRECT))
+                    random.nextBoolean() ? NetworkModel.Wire.NETTY : NetworkModel.Wire.DIRECT))
             .clocks(
-                dice.nextBoolean()
+                random.nextBoolean()
                     ? ClockModel.EXACT
-                    : new ClockModel(-dice.nextInt(100), dice.nextInt(1, 300)))
+                    : new ClockModel(-random.nextInt(100), random.nextInt(1, 300)))
             .disk(new DiskModel(sometimes(texts::distribution).orElse(DiskModel.standard().sync())))
             .containers(new Behaviours(behaviours.named(), behaviours.named()))
             .files(files())
@@ -60,13 +60,13 @@ final class RandomScenarios {
     long standardEnd = ScenarioReader.standardEndNanos(open);
     long earliest = Math.max(1, open.lastMentionedNanos());
     return open.but()
-        .endsNanos(dice.nextBoolean() ? standardEnd : earliest + texts.duration())
+        .endsNanos(random.nextBoolean() ? standardEnd : earliest + texts.duration())
         .build();
   }
 
   private NodeGroup group(int least) {
-    int count = dice.nextInt(least, 4);
-    if (dice.nextBoolean()) {
+    int count = random.nextInt(least, 4);
+    if (random.nextBoolean()) {
       return NodeGroup.of(count);
     }
     var labels = new TreeMap<String, String>();
@@ -75,8 +75,8 @@ final class RandomScenarios {
     texts.several(() -> engineLabels.put(texts.word(), texts.text()));
     return new NodeGroup(
         count,
-        dice.nextLong(100_000_000L, 1_000_000_000_000L),
-        dice.nextBoolean() ? dice.nextLong(1L << 39) : (dice.nextLong(512) << 20),
+        random.nextLong(100_000_000L, 1_000_000_000_000L),
+        random.nextBoolean() ? random.nextLong(1L << 39) : (random.nextLong(512) << 20),
         texts.several(texts::text),
         labels,
         engineLabels);
@@ -84,22 +84,23 @@ final class RandomScenarios {
 
   private Settings settings() {
     Settings docker = Settings.docker();
-    int heartbeat = dice.nextInt(1, 5);
+    int heartbeat = random.nextInt(1, 5);
     return new Settings(
         docker
             .raft()
             .but()
-            .tickNanos(dice.nextBoolean() ? 1_000_000_000L : dice.nextLong(1_000_000L, 1L << 40))
+            .tickNanos(
+                random.nextBoolean() ? 1_000_000_000L : random.nextLong(1_000_000L, 1L << 40))
             .heartbeatTicks(heartbeat)
-            .electionTicks(heartbeat + dice.nextInt(1, 20))
-            .preVote(dice.nextBoolean())
-            .checkQuorum(dice.nextBoolean())
-            .entriesForSlowFollowers(dice.nextInt(0, 1000))
-            .quorumRule(dice.nextBoolean() ? QuorumRule.MAJORITY : QuorumRule.HALF)
+            .electionTicks(heartbeat + random.nextInt(1, 20))
+            .preVote(random.nextBoolean())
+            .checkQuorum(random.nextBoolean())
+            .entriesForSlowFollowers(random.nextInt(0, 1000))
+            .quorumRule(random.nextBoolean() ? QuorumRule.MAJORITY : QuorumRule.HALF)
             .build(),
-        dice.nextInt(1, 100_000),
+        random.nextInt(1, 100_000),
         texts.duration(),
-        dice.nextInt(0, 10));
+        random.nextInt(0, 10));
   }
 
   private ScenarioFiles files() {
@@ -111,25 +112,25 @@ final class RandomScenarios {
   private Expectations expect(ClusterPlan cluster, List<Step> steps) {
     var vocabulary = new Vocabulary(cluster.names(), Optional.empty());
     Supplier<Condition> that =
-        () -> condition(CONDITIONS.get(dice.nextInt(CONDITIONS.size())), vocabulary);
+        () -> condition(CONDITIONS.get(random.nextInt(CONDITIONS.size())), vocabulary);
     var checks = new ArrayList<NamedCheck>();
     for (String name : CheckNames.SOME) {
-      if (dice.nextInt(4) == 0) {
+      if (random.nextInt(4) == 0) {
         checks.add(new NamedCheck(name, 0));
       }
     }
     Supplier<During> during =
         () -> {
-          long from = dice.nextBoolean() ? 0 : moment(steps);
-          long to = dice.nextBoolean() ? Long.MAX_VALUE : from + texts.duration();
+          long from = random.nextBoolean() ? 0 : timeNanos(steps);
+          long to = random.nextBoolean() ? Long.MAX_VALUE : from + texts.duration();
           return new During(from, to, that.get(), 0);
         };
     return new Expectations(
         checks,
         texts.several(during),
         texts.several(during),
-        texts.several(() -> new Moment(moment(steps), that.get(), 0)),
-        texts.several(() -> new Eventually(moment(steps), texts.duration(), that.get(), 0)),
+        texts.several(() -> new Moment(timeNanos(steps), that.get(), 0)),
+        texts.several(() -> new Eventually(timeNanos(steps), texts.duration(), that.get(), 0)),
         List.of(),
         sometimes(this::history));
   }
@@ -137,8 +138,10 @@ final class RandomScenarios {
   private Expectations.History history() {
     var kinds = Expectations.History.Linearizable.values();
     return new Expectations.History(
-        kinds[dice.nextInt(kinds.length)],
-        dice.nextBoolean() ? Expectations.History.STANDARD.budget() : dice.nextInt(1, 1_000_000),
+        kinds[random.nextInt(kinds.length)],
+        random.nextBoolean()
+            ? Expectations.History.STANDARD.budget()
+            : random.nextInt(1, 1_000_000),
         0);
   }
 
@@ -147,29 +150,29 @@ final class RandomScenarios {
     return new ClientsPlan(
         from,
         from + texts.duration(),
-        dice.nextInt(1, 9),
-        dice.nextBoolean()
+        random.nextInt(1, 9),
+        random.nextBoolean()
             ? List.of(
                 ClientsPlan.Operation.PUT, ClientsPlan.Operation.GET, ClientsPlan.Operation.CAS)
             : List.of(ClientsPlan.Operation.REMOVE, ClientsPlan.Operation.PUT),
-        dice.nextInt(1, 9),
-        dice.nextInt(1, 1000) / 8.0,
-        dice.nextBoolean()
+        random.nextInt(1, 9),
+        random.nextInt(1, 1000) / 8.0,
+        random.nextBoolean()
             ? Target.Group.MANAGERS
             : new Target.Several(List.of(new Target.Node("m1"), Target.Group.FOLLOWERS)),
-        dice.nextBoolean() ? ClientsPlan.DEFAULT_TIMEOUT_NANOS : texts.duration(),
-        dice.nextInt(0, 9),
+        random.nextBoolean() ? ClientsPlan.DEFAULT_TIMEOUT_NANOS : texts.duration(),
+        random.nextInt(0, 9),
         0);
   }
 
-  private long moment(List<Step> steps) {
-    return steps.isEmpty() || dice.nextBoolean()
+  private long timeNanos(List<Step> steps) {
+    return steps.isEmpty() || random.nextBoolean()
         ? texts.duration()
-        : steps.get(dice.nextInt(steps.size())).atNanos();
+        : steps.get(random.nextInt(steps.size())).atNanos();
   }
 
   private ExpectedVerdict verdict(Expectations expect) {
-    return expect.checks().isEmpty() || dice.nextBoolean()
+    return expect.checks().isEmpty() || random.nextBoolean()
         ? new ExpectedVerdict.Holds()
         : new ExpectedVerdict.Breaks(expect.checks().getFirst().name());
   }
@@ -183,6 +186,6 @@ final class RandomScenarios {
   }
 
   private <T> Optional<T> sometimes(Supplier<T> value) {
-    return dice.nextBoolean() ? Optional.of(value.get()) : Optional.empty();
+    return random.nextBoolean() ? Optional.of(value.get()) : Optional.empty();
   }
 }

@@ -55,29 +55,29 @@ final class RandomTexts {
   private static final String SIGNS = "abz09 -:,#[]{}\"'\\|>&*!%@`?=.<~\u00e9";
   private static final long LONGEST_NANOS = 1_000_000_000_000L;
 
-  private final SplittableRandom dice;
+  private final SplittableRandom random;
 
-  RandomTexts(SplittableRandom dice) {
-    this.dice = dice;
+  RandomTexts(SplittableRandom random) {
+    this.random = random;
   }
 
   /** Small letters. */
   String word() {
     var word = new StringBuilder();
-    for (int i = dice.nextInt(1, 8); i > 0; i--) {
-      word.append((char) ('a' + dice.nextInt(26)));
+    for (int i = random.nextInt(1, 8); i > 0; i--) {
+      word.append((char) ('a' + random.nextInt(26)));
     }
     return word.toString();
   }
 
   /** One line that is not blank and has no space at its ends. */
   String text() {
-    if (dice.nextInt(3) == 0) {
-      return HARD.get(dice.nextInt(HARD.size()));
+    if (random.nextInt(3) == 0) {
+      return HARD.get(random.nextInt(HARD.size()));
     }
     var text = new StringBuilder();
-    for (int i = dice.nextInt(1, dice.nextInt(5) == 0 ? 200 : 12); i > 0; i--) {
-      text.append(SIGNS.charAt(dice.nextInt(SIGNS.length())));
+    for (int i = random.nextInt(1, random.nextInt(5) == 0 ? 200 : 12); i > 0; i--) {
+      text.append(SIGNS.charAt(random.nextInt(SIGNS.length())));
     }
     String stripped = text.toString().strip();
     return stripped.isEmpty() ? "x" : stripped;
@@ -86,39 +86,39 @@ final class RandomTexts {
   /** A file's text: some lines, blanks anywhere. */
   String content() {
     var text = new StringBuilder();
-    for (int i = dice.nextInt(1, 5); i > 0; i--) {
-      text.append(" ".repeat(dice.nextInt(3)))
-          .append(dice.nextInt(3) == 0 ? "" : text())
-          .append(dice.nextInt(8) == 0 ? " " : "")
-          .append("\n".repeat(dice.nextInt(3)));
+    for (int i = random.nextInt(1, 5); i > 0; i--) {
+      text.append(" ".repeat(random.nextInt(3)))
+          .append(random.nextInt(3) == 0 ? "" : text())
+          .append(random.nextInt(8) == 0 ? " " : "")
+          .append("\n".repeat(random.nextInt(3)));
     }
     return text.toString().isBlank() ? "x" : text.toString();
   }
 
   /** More than none. */
   long duration() {
-    return switch (dice.nextInt(3)) {
-      case 0 -> dice.nextLong(1, LONGEST_NANOS);
-      case 1 -> dice.nextLong(1, 1_000) * 1_000_000_000L;
-      default -> dice.nextLong(1, 10_000) * 1_000_000L;
+    return switch (random.nextInt(3)) {
+      case 0 -> random.nextLong(1, LONGEST_NANOS);
+      case 1 -> random.nextLong(1, 1_000) * 1_000_000_000L;
+      default -> random.nextLong(1, 10_000) * 1_000_000L;
     };
   }
 
   Distribution distribution() {
-    return switch (dice.nextInt(3)) {
+    return switch (random.nextInt(3)) {
       case 0 -> new Distribution.Fixed(duration());
       case 1 -> {
         long least = duration();
         yield new Distribution.Uniform(least, least + duration());
       }
-      default -> new Distribution.Exponential(dice.nextBoolean() ? 0 : duration(), duration());
+      default -> new Distribution.Exponential(random.nextBoolean() ? 0 : duration(), duration());
     };
   }
 
   /** None to three. */
   <T> List<T> several(Supplier<T> item) {
     var items = new ArrayList<T>();
-    for (int i = dice.nextInt(4); i > 0; i--) {
+    for (int i = random.nextInt(4); i > 0; i--) {
       items.add(item.get());
     }
     return items;

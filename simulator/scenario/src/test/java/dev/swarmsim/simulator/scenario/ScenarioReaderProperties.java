@@ -13,7 +13,7 @@ final class ScenarioReaderProperties {
 
   /** However a file is damaged, it is read or refused with reasons; nothing else happens. */
   @Property(tries = 1_000, seed = "20260101")
-  void aDamagedFileIsReadOrRefusedWithReasons(@ForAll long seed) {
+  void damagedFileIsReadOrRejectedWithReasons(@ForAll long seed) {
     var random = new SplittableRandom(seed);
     var text = new StringBuilder(ScenarioTexts.QUORUM_LOSS);
     int changes = random.nextInt(1, 12);
@@ -23,9 +23,9 @@ final class ScenarioReaderProperties {
 
     try {
       assertFalse(ScenarioTexts.read(text.toString()).name().isEmpty());
-    } catch (ScenarioException refusal) {
-      assertFalse(refusal.problems().isEmpty());
-      assertFalse(refusal.getMessage().isBlank());
+    } catch (ScenarioException error) {
+      assertFalse(error.problems().isEmpty());
+      assertFalse(error.getMessage().isBlank());
     }
   }
 

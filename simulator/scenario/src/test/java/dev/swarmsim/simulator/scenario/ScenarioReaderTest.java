@@ -25,7 +25,7 @@ final class ScenarioReaderTest {
   private static final long MILLI = 1_000_000L;
 
   @Test
-  void theExampleOfThePageCanBeRead() throws ScenarioException {
+  void exampleOfThePageCanBeRead() throws ScenarioException {
     Scenario scenario = read(ScenarioTexts.QUORUM_LOSS);
 
     assertEquals("quorum-loss", scenario.name());
@@ -47,28 +47,28 @@ final class ScenarioReaderTest {
   }
 
   @Test
-  void aFileInUtf16IsReadIfItsFirstBytesSaySo(@TempDir Path folder)
+  void utf16FileIsReadIfItHasAByteOrderMark(@TempDir Path directory)
       throws IOException, ScenarioException {
     String text = "scenario: 1\nname: one\nabout: Größe\ncluster: {managers: 1}\n";
     // With the mark \uFEFF, in the order of bytes that Windows takes.
-    Path file = folder.resolve("one.yaml");
+    Path file = directory.resolve("one.yaml");
     Files.write(file, ("\uFEFF" + text).getBytes(StandardCharsets.UTF_16LE));
 
     assertEquals("Größe", ScenarioTexts.reader().read(file).about());
   }
 
   @Test
-  void anErrorTextMayHoldColonsCommasAndApostrophes() throws ScenarioException {
-    var refused = (Action.Docker) read(ScenarioTexts.QUORUM_LOSS).steps().get(3).action();
+  void errorTextMayHoldColonsCommasAndApostrophes() throws ScenarioException {
+    var rejected = (Action.Docker) read(ScenarioTexts.QUORUM_LOSS).steps().get(3).action();
 
     assertEquals(
         Optional.of(
             "The swarm does not have a leader. It's possible that too few managers are online."),
-        refused.refused());
+        rejected.refused());
   }
 
   @Test
-  void whatAFileDoesNotSayIsDockersNumberOrOurStandard() throws ScenarioException {
+  void omittedSettingsHaveTheirDefaults() throws ScenarioException {
     Scenario scenario = read(withLines());
 
     assertEquals(42, scenario.seed());
@@ -81,20 +81,20 @@ final class ScenarioReaderTest {
   }
 
   @Test
-  void aScenarioEndsTenSecondsAfterTheLastThingItMentions() throws ScenarioException {
+  void scenarioEndsTenSecondsAfterTheLastThingItMentions() throws ScenarioException {
     assertEquals(310 * SECOND, read(ScenarioTexts.QUORUM_LOSS).endsNanos());
     assertEquals(70 * SECOND, read(withSteps("{at: 30s, crash: m1, for: 30s}")).endsNanos());
     assertEquals(60 * SECOND, read(withLines("ends: 60s")).endsNanos());
   }
 
   @Test
-  void aSeedCanBeGivenAsItIsPrinted() throws ScenarioException {
+  void seedCanBeGivenAsItIsPrinted() throws ScenarioException {
     assertEquals(-1L, read(withLines("seed: 0xffffffffffffffff")).seed());
     assertEquals(7L, read(withLines("seed: 7")).seed());
   }
 
   @Test
-  void aGroupOfMachinesCanHaveSizesZonesAndLabels() throws ScenarioException {
+  void groupOfMachinesCanHaveSizesZonesAndLabels() throws ScenarioException {
     Scenario scenario =
         read(
             """
@@ -128,7 +128,7 @@ final class ScenarioReaderTest {
   }
 
   @Test
-  void theSwarmsNumbersCanBeChanged() throws ScenarioException {
+  void swarmSettingsCanBeChanged() throws ScenarioException {
     Scenario scenario =
         read(
             """
@@ -161,7 +161,7 @@ final class ScenarioReaderTest {
   }
 
   @Test
-  void imagesAndServicesSayWhatTheirContainersDo() throws ScenarioException {
+  void imagesAndServicesDefineContainerBehaviour() throws ScenarioException {
     Scenario scenario =
         read(
             """
@@ -234,24 +234,24 @@ final class ScenarioReaderTest {
   }
 
   @Test
-  void aStepByHandIsTakenNow() throws ScenarioException {
+  void manualStepRunsNow() throws ScenarioException {
     ClusterPlan cluster = read(withSteps("{at: 1s, crash: m1}")).cluster();
 
     for (String key : List.of("at", "when")) {
       String text = "{crash: leader, " + key + ": 5s}";
-      var refusal =
+      var error =
           assertThrows(
               ScenarioException.class,
               () -> ScenarioTexts.reader().step(cluster, text, "by-hand", 0));
 
       assertEquals(
           List.of("an interactive step runs immediately; leave out \"" + key + "\""),
-          refusal.problems().stream().map(Problem::message).toList());
+          error.problems().stream().map(Problem::message).toList());
     }
   }
 
   @Test
-  void aFaultMayNameAServiceThatOnlyAStackOrASeedCreates() throws ScenarioException {
+  void faultMayNameAServiceThatOnlyAStackOrASeedCreates() throws ScenarioException {
     String stack = "{at: 1s, on: m1, docker: stack deploy -c shop.yml shop}";
     String swarm = "swarm: {from: [crash], during: 10s..60s, commands: [create]}\n";
 
@@ -299,7 +299,7 @@ final class ScenarioReaderTest {
   }
 
   @Test
-  void aScenarioMayExpectThatARuleBreaks() throws ScenarioException {
+  void scenarioMayExpectThatARuleBreaks() throws ScenarioException {
     Scenario scenario =
         read(
             withLines(

@@ -11,11 +11,11 @@ final class ScenarioWriterProperties {
       new ScenarioReader(CheckNames.SOME, command -> Optional.empty());
 
   @Property(tries = 1_000, seed = "20260102")
-  void whateverAScenarioSaysReadsBackEqual(@ForAll long seed) throws ScenarioException {
+  void everyScenarioRoundTrips(@ForAll long seed) throws ScenarioException {
     Scenario scenario = new RandomScenarios(seed).scenario();
 
     String written = ScenarioWriter.write(scenario);
 
-    assertEquals(scenario, Lineless.of(READER.read("written.yaml", written)), written);
+    assertEquals(scenario, WithoutPositions.of(READER.read("written.yaml", written)), written);
   }
 }

@@ -20,12 +20,12 @@ final class ScenarioWriterTest {
       new ScenarioReader(CheckNames.SOME, command -> Optional.empty());
 
   @TestFactory
-  Stream<DynamicTest> everyStoryReadsBackEqual() throws IOException {
+  Stream<DynamicTest> everyShippedScenarioRoundTrips() throws IOException {
     try (Stream<Path> files = Files.list(Path.of("../../scenarios"))) {
-      List<Path> stories =
+      List<Path> scenarios =
           files.filter(file -> file.toString().endsWith(".yaml")).sorted().toList();
-      assertFalse(stories.isEmpty());
-      return stories.stream()
+      assertFalse(scenarios.isEmpty());
+      return scenarios.stream()
           .map(file -> dynamicTest(file.getFileName().toString(), () -> assertSame(file)));
     }
   }
@@ -35,12 +35,15 @@ final class ScenarioWriterTest {
 
     String written = ScenarioWriter.write(scenario);
 
-    assertEquals(Lineless.of(scenario), Lineless.of(READER.read("written.yaml", written)), written);
+    assertEquals(
+        WithoutPositions.of(scenario),
+        WithoutPositions.of(READER.read("written.yaml", written)),
+        written);
     assertEquals(written, ScenarioWriter.write(READER.read("written.yaml", written)));
   }
 
   @Test
-  void aFileHasALineForEachStepAndNothingThatHoldsAnyway() throws ScenarioException {
+  void fileHasOneLinePerStepAndNoDefaults() throws ScenarioException {
     Scenario scenario =
         READER.read(
             "test.yaml",
@@ -91,7 +94,7 @@ final class ScenarioWriterTest {
   }
 
   @Test
-  void aLongStepGoesOnOnTheNextLine() throws ScenarioException {
+  void longStepIsWrapped() throws ScenarioException {
     Scenario scenario = READER.read("test.yaml", ScenarioTexts.QUORUM_LOSS);
 
     assertTrue(
@@ -105,7 +108,7 @@ final class ScenarioWriterTest {
   }
 
   @Test
-  void aStepAloneIsOneLine() throws ScenarioException {
+  void singleStepIsOneLine() throws ScenarioException {
     Scenario scenario = READER.read("test.yaml", ScenarioTexts.QUORUM_LOSS);
 
     assertEquals(

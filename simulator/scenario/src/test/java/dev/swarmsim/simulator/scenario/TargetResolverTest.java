@@ -19,19 +19,19 @@ final class TargetResolverTest {
   private final FakeCluster cluster = new FakeCluster();
 
   @Test
-  void aNameStandsForItself() {
+  void nameResolvesToItsNode() {
     assertEquals(List.of("w2"), resolve(node("w2")));
   }
 
   @Test
-  void aNodeThatTheClusterDoesNotHaveStandsForNobody() {
+  void unknownNodeResolvesToNothing() {
     assertReason(
         "\"w9\" currently matches no node: the cluster has m1, m2, m3, m4, m5, w1, w2, n1",
         node("w9"));
   }
 
   @Test
-  void theLeaderIsWhoLeadsNow() {
+  void leaderResolvesToTheCurrentLeader() {
     assertEquals(List.of("m2"), resolve(Group.LEADER));
   }
 
@@ -64,7 +64,7 @@ final class TargetResolverTest {
   }
 
   @Test
-  void aListDrawsNobodyTwice() {
+  void listSelectsNoNodeTwice() {
     for (int seed = 0; seed < 50; seed++) {
       List<String> drawn =
           resolve(
@@ -78,7 +78,7 @@ final class TargetResolverTest {
   }
 
   @Test
-  void aDrawSaysHowManyItLacks() {
+  void selectionReportsHowManyNodesAreMissing() {
     cluster.down.addAll(List.of("m1", "m3", "m4"));
 
     assertReason(
@@ -88,13 +88,13 @@ final class TargetResolverTest {
   }
 
   @Test
-  void aMinorityMayBeLostAndAMajorityDecides() {
+  void minorityAndMajorityHaveTheirQuorumSizes() {
     assertEquals(2, resolve(Group.MINORITY).size());
     assertEquals(3, resolve(Group.MAJORITY).size());
   }
 
   @Test
-  void aSwarmOfTwoManagersHasNoMinority() {
+  void swarmOfTwoManagersHasNoMinority() {
     cluster.managers = List.of("m1", "m2");
 
     assertReason(
@@ -104,7 +104,7 @@ final class TargetResolverTest {
   }
 
   @Test
-  void equalDiceGiveEqualNodesInTheOrderOfTheFile() {
+  void equalSeedsGiveEqualNodesInFileOrder() {
     for (int seed = 0; seed < 20; seed++) {
       List<String> drawn = resolve(Group.MAJORITY, seed);
 
@@ -114,7 +114,7 @@ final class TargetResolverTest {
   }
 
   @Test
-  void liveOnesAreUp() {
+  void liveTargetsAreUp() {
     cluster.down.addAll(List.of("m1", "m2", "m3", "m4", "w1"));
 
     assertEquals(List.of("m5"), resolve(Group.A_LIVE_MANAGER));
@@ -122,7 +122,7 @@ final class TargetResolverTest {
   }
 
   @Test
-  void groupsHoldTheirDeadToo() {
+  void groupsIncludeDeadNodes() {
     cluster.down.addAll(List.of("m1", "w1"));
 
     assertEquals(5, resolve(Group.MANAGERS).size());
@@ -131,7 +131,7 @@ final class TargetResolverTest {
   }
 
   @Test
-  void theWorkerOfATaskIsWhereItRuns() {
+  void workerOfATaskIsWhereItRuns() {
     assertEquals(List.of("w1"), resolve(new Target.WorkerOf("web.1")));
     assertReason(
         "\"worker-of web.7\" currently matches no node: web.7 is not running on any node",
@@ -139,7 +139,7 @@ final class TargetResolverTest {
   }
 
   @Test
-  void aLabelStandsForAllWhoHaveIt() {
+  void labelResolvesToAllNodesThatHaveIt() {
     assertEquals(List.of("m1", "w1"), resolve(new Target.Labelled("zone", "a")));
     assertReason(
         "\"label zone=c\" currently matches no node: no node has this label",
@@ -147,7 +147,7 @@ final class TargetResolverTest {
   }
 
   @Test
-  void onlySomeTargetsStandForExactlyOneNode() {
+  void onlySomeTargetsResolveToExactlyOneNode() {
     assertTrue(Group.LEADER.single());
     assertTrue(new Target.Several(List.of(node("m1"))).single());
     assertFalse(Group.FOLLOWERS.single());
@@ -164,8 +164,8 @@ final class TargetResolverTest {
   }
 
   private void assertReason(String expected, Target target) {
-    var refusal = assertThrows(UnresolvedTargetException.class, () -> resolve(target));
-    assertEquals(expected, refusal.getMessage());
+    var error = assertThrows(UnresolvedTargetException.class, () -> resolve(target));
+    assertEquals(expected, error.getMessage());
   }
 
   private static Target node(String name) {

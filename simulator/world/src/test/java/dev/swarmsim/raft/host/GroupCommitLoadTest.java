@@ -67,7 +67,7 @@ class GroupCommitLoadTest {
     private final List<Long> latencyNanos = new ArrayList<>();
 
     Load(long seed, RaftConfig config) {
-      store = new SimulatedStore(seed, 3, config, SimulatedStore.Plant.NOTHING);
+      store = new SimulatedStore(seed, 3, config, SimulatedStore.RuleOverrides.NOTHING);
       store.runUntil(5 * SECOND);
       leader = store.leader();
       endNanos = nowNanos() + SECOND;

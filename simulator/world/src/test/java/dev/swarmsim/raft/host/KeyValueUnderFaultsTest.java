@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.raft.RaftConfig.Reads;
 import dev.swarmsim.raft.history.Verdict;
-import dev.swarmsim.raft.host.SimulatedStore.Plant;
+import dev.swarmsim.raft.host.SimulatedStore.RuleOverrides;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -21,9 +21,9 @@ class KeyValueUnderFaultsTest {
 
   @ParameterizedTest
   @EnumSource(Reads.class)
-  void whatClientsSeeIsLinearizableWhateverBreaks(Reads reads) {
+  void historyIsLinearizableUnderAnyFaults(Reads reads) {
     for (long seed = 1; seed <= SEEDS; seed++) {
-      var outcome = StoreRun.play(seed, reads, Plant.NOTHING);
+      var outcome = StoreRun.play(seed, reads, RuleOverrides.NOTHING);
 
       assertTrue(outcome.verdict().holds(), "seed " + seed + ": " + outcome.verdict());
       assertTrue(outcome.faults() >= 5, "seed " + seed + ": " + outcome);
@@ -33,18 +33,18 @@ class KeyValueUnderFaultsTest {
   }
 
   @Test
-  void theSameSeedGivesTheSameRun() {
-    var first = StoreRun.play(7, Reads.QUORUM, Plant.NOTHING);
-    var second = StoreRun.play(7, Reads.QUORUM, Plant.NOTHING);
+  void sameSeedGivesTheSameRun() {
+    var first = StoreRun.play(7, Reads.QUORUM, RuleOverrides.NOTHING);
+    var second = StoreRun.play(7, Reads.QUORUM, RuleOverrides.NOTHING);
 
     assertEquals(first, second);
   }
 
   @ParameterizedTest
   @EnumSource(
-      value = Plant.class,
+      value = RuleOverrides.class,
       names = {"READS_WITHOUT_QUORUM", "NO_SESSIONS"})
-  void plantedBugsAreFound(Plant plant) {
+  void plantedBugsAreFound(RuleOverrides plant) {
     Verdict found = new Verdict.Linearizable(0);
     for (long seed = 1; seed <= SEEDS_FOR_A_BUG && found.holds(); seed++) {
       found = StoreRun.play(seed, Reads.QUORUM, plant).verdict();

@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
  */
 final class SimulatedStore {
   /** What is wrong with it, to see whether anybody notices. */
-  enum Plant {
+  enum RuleOverrides {
     NOTHING,
     /** Members answer reads from what they hold, without asking a quorum. */
     READS_WITHOUT_QUORUM,
@@ -50,7 +50,7 @@ final class SimulatedStore {
   private final RandomStreams streams;
   private final NettyWires wires;
   private final RaftConfig config;
-  private final Plant plant;
+  private final RuleOverrides plant;
   private final Configuration founders;
   private final List<Place> places = new ArrayList<>();
 
@@ -75,23 +75,23 @@ final class SimulatedStore {
   }
 
   /** Starts so many members. */
-  SimulatedStore(long seed, int members, RaftConfig config, Plant plant) {
+  SimulatedStore(long seed, int members, RaftConfig config, RuleOverrides plant) {
     this.streams = new RandomStreams(seed);
     this.wires = new NettyWires(new SimNetwork(queue, streams), LinkConfig.DEFAULT);
     this.config = config;
     this.plant = plant;
-    var founding = new ArrayList<Member>();
+    var initialMembers = new ArrayList<Member>();
     for (int number = 1; number <= members; number++) {
       places.add(new Place(number));
-      founding.add(new Member(new MemberId(number), "m" + number + ":2377", ""));
+      initialMembers.add(new Member(new MemberId(number), "m" + number + ":2377", ""));
     }
-    this.founders = Configuration.of(founding);
+    this.founders = Configuration.of(initialMembers);
     for (int i = 0; i < members; i++) {
       start(i);
     }
   }
 
-  Plant plant() {
+  RuleOverrides plant() {
     return plant;
   }
 
@@ -157,7 +157,7 @@ final class SimulatedStore {
         () -> {
           try {
             begin(place, number, gate);
-          } catch (DiskException ill) {
+          } catch (DiskException diskFailure) {
             startFailed(number);
           }
         });
@@ -185,13 +185,13 @@ final class SimulatedStore {
   /** The disk failed while the log was read: the process ends, and is started again soon. */
   private void startFailed(int number) {
     places.get(number).up = false;
-    int life = places.get(number).lives;
+    int incarnation = places.get(number).lives;
     var unused = queue.after(0L, () -> crash(number, CrashMode.LOSE_UNSYNCED));
     unused =
         queue.after(
             REPAIR_NANOS,
             () -> {
-              if (!up(number) && places.get(number).lives == life) {
+              if (!up(number) && places.get(number).lives == incarnation) {
                 start(number);
               }
             });
@@ -221,12 +221,12 @@ final class SimulatedStore {
     if (!(cause instanceof DiskException)) {
       throw new IllegalStateException("member " + (number + 1) + " failed", cause);
     }
-    int life = places.get(number).lives;
+    int incarnation = places.get(number).lives;
     var unused =
         queue.after(
             REPAIR_NANOS,
             () -> {
-              if (up(number) && places.get(number).lives == life) {
+              if (up(number) && places.get(number).lives == incarnation) {
                 crash(number, CrashMode.LOSE_UNSYNCED);
                 start(number);
               }
@@ -282,28 +282,28 @@ final class SimulatedStore {
 
   /** Asks a member to have a command replicated; never answered if its process ends before. */
   CompletableFuture<ByteString> propose(int number, ByteString command) {
-    var answer = new CompletableFuture<ByteString>();
-    ask(number, new Request.Propose(command, answer), answer);
-    return answer;
+    var result = new CompletableFuture<ByteString>();
+    ask(number, new Request.Propose(command, result), result);
+    return result;
   }
 
   /** Asks a member what a key holds. */
   CompletableFuture<Optional<String>> read(int number, String key) {
     Place place = places.get(number);
-    var answer = new CompletableFuture<Optional<String>>();
-    if (plant == Plant.READS_WITHOUT_QUORUM && place.up) {
-      place.gate.execute(() -> answer.complete(place.held.get(key)));
-      return answer;
+    var result = new CompletableFuture<Optional<String>>();
+    if (plant == RuleOverrides.READS_WITHOUT_QUORUM && place.up) {
+      place.gate.execute(() -> result.complete(place.held.get(key)));
+      return result;
     }
-    Runnable query = () -> answer.complete(place.held.get(key));
-    ask(number, new Request.Read(query, answer::completeExceptionally), answer);
-    return answer;
+    Runnable query = () -> result.complete(place.held.get(key));
+    ask(number, new Request.Read(query, result::completeExceptionally), result);
+    return result;
   }
 
-  private void ask(int number, Request request, CompletableFuture<?> answer) {
+  private void ask(int number, Request request, CompletableFuture<?> result) {
     Place place = places.get(number);
     if (!place.up) {
-      answer.completeExceptionally(new RaftException.Stopped("nobody listens there", null));
+      result.completeExceptionally(new RaftException.Stopped("nobody listens there", null));
       return;
     }
     place.gate.execute(() -> place.member.process(List.of(request)));

@@ -21,7 +21,7 @@ final class StoreClient {
   private static final long THINKS_NANOS = 30 * MILLI;
   private static final long WAITS_NANOS = 700 * MILLI;
   private static final long ATTEMPT_GAP_NANOS = 50 * MILLI;
-  private static final int MOST_ATTEMPTS = 8;
+  private static final int MAX_ATTEMPTS = 8;
   private static final int KEYS = 3;
 
   private final SimulatedStore store;
@@ -29,7 +29,7 @@ final class StoreClient {
       recorder;
   private final int number;
   private final long untilNanos;
-  private final RandomGenerator dice;
+  private final RandomGenerator random;
   private final SortedMap<String, String> seen = new TreeMap<>();
   private int asks;
   private long session;
@@ -46,7 +46,7 @@ final class StoreClient {
     this.recorder = recorder;
     this.number = number;
     this.untilNanos = untilNanos;
-    this.dice = store.streams().stream("client", Integer.toString(number));
+    this.random = store.streams().stream("client", Integer.toString(number));
     this.asks = number % store.size();
   }
 
@@ -57,7 +57,7 @@ final class StoreClient {
 
   /** Begins to work, after a while. */
   void start() {
-    later(dice.nextLong(THINKS_NANOS), this::next);
+    later(random.nextLong(THINKS_NANOS), this::next);
   }
 
   private void later(long nanos, Runnable what) {
@@ -72,13 +72,13 @@ final class StoreClient {
       open();
       return;
     }
-    String key = "k" + dice.nextInt(KEYS);
+    String key = "k" + random.nextInt(KEYS);
     var what = call(key);
     new Work(key, what, recorder.calls(number, key, what)).attempt();
   }
 
   private Register.Call<Optional<String>> call(String key) {
-    return switch (dice.nextInt(4)) {
+    return switch (random.nextInt(4)) {
       case 0 -> new Register.Write<>(Optional.of(value()));
       case 1 ->
           new Register.CompareAndSet<>(Optional.ofNullable(seen.get(key)), Optional.of(value()));
@@ -93,9 +93,9 @@ final class StoreClient {
   private void open() {
     reply(
         store.propose(asks, new SessionCommand.Open().encode()),
-        (answer, failure) -> {
-          if (answer != null
-              && SessionAnswer.decode(answer) instanceof SessionAnswer.Opened(var s)) {
+        (result, failure) -> {
+          if (result != null
+              && SessionAnswer.decode(result) instanceof SessionAnswer.Opened(var s)) {
             session = s;
             sequence = 0;
           } else {
@@ -110,35 +110,35 @@ final class StoreClient {
     if (failure instanceof RaftException.NotLeader moved && moved.leader().isPresent()) {
       asks = store.placeOf(moved.leader().get());
     } else {
-      asks = dice.nextInt(store.size());
+      asks = random.nextInt(store.size());
     }
   }
 
-  private interface Heard<T> {
+  private interface ResultHandler<T> {
     /** Either is null; both are if nothing was heard in time. */
-    void heard(T answer, Throwable failure);
+    void onResult(T result, Throwable failure);
   }
 
   /** Waits for an answer for a while; answers take their time to come. */
-  private <T> void reply(CompletableFuture<T> answer, Heard<T> heard) {
+  private <T> void reply(CompletableFuture<T> result, ResultHandler<T> received) {
     var open = new boolean[] {true};
     later(
         WAITS_NANOS,
         () -> {
           if (open[0]) {
             open[0] = false;
-            heard.heard(null, null);
+            received.onResult(null, null);
           }
         });
     var unused =
-        answer.whenComplete(
+        result.whenComplete(
             (value, failure) ->
                 later(
-                    dice.nextLong(MILLI),
+                    random.nextLong(MILLI),
                     () -> {
                       if (open[0]) {
                         open[0] = false;
-                        heard.heard(value, plain(failure));
+                        received.onResult(value, plain(failure));
                       }
                     }));
   }
@@ -171,13 +171,13 @@ final class StoreClient {
     }
 
     void attempt() {
-      if (attempts++ == MOST_ATTEMPTS) {
+      if (attempts++ == MAX_ATTEMPTS) {
         giveUp();
         return;
       }
       switch (what) {
         case Register.Read<Optional<String>>() ->
-            reply(store.read(dice.nextInt(store.size()), key), this::read);
+            reply(store.read(random.nextInt(store.size()), key), this::read);
         case Register.Write<Optional<String>>(var value) ->
             write("put %s %s".formatted(key, value.orElseThrow()));
         case Register.CompareAndSet<Optional<String>>(var expected, var value) ->
@@ -204,20 +204,20 @@ final class StoreClient {
     private void write(String line) {
       ByteString plain = ByteString.copyFromUtf8(line);
       SessionCommand command =
-          store.plant() == SimulatedStore.Plant.NO_SESSIONS
+          store.plant() == SimulatedStore.RuleOverrides.NO_SESSIONS
               ? new SessionCommand.Alone(plain)
               : new SessionCommand.InSession(session, sequence, sequence, plain);
       reply(store.propose(asks, command.encode()), this::written);
     }
 
-    private void written(ByteString answer, Throwable failure) {
-      if (answer == null) {
+    private void written(ByteString result, Throwable failure) {
+      if (result == null) {
         mayBeDone |= failure == null || failure instanceof RaftException.OutcomeUnknown;
         turnTo(failure);
         again();
         return;
       }
-      switch (SessionAnswer.decode(answer)) {
+      switch (SessionAnswer.decode(result)) {
         case SessionAnswer.Done(var done) -> end(() -> call.answered(outcome(done)));
         case SessionAnswer.Opened opened -> throw new IllegalStateException("not asked for");
         case SessionAnswer.Malformed(var why) -> throw new IllegalStateException(why);
@@ -250,7 +250,7 @@ final class StoreClient {
     private void end(Runnable outcome) {
       outcome.run();
       finished++;
-      later(dice.nextLong(THINKS_NANOS), StoreClient.this::next);
+      later(random.nextLong(THINKS_NANOS), StoreClient.this::next);
     }
   }
 }

@@ -15,13 +15,13 @@ final class StoreFaults {
 
   private final SimulatedStore store;
   private final long untilNanos;
-  private final RandomGenerator dice;
+  private final RandomGenerator random;
   private int faults;
 
   StoreFaults(SimulatedStore store, long untilNanos) {
     this.store = store;
     this.untilNanos = untilNanos;
-    this.dice = store.streams().stream("faults");
+    this.random = store.streams().stream("faults");
   }
 
   int faults() {
@@ -29,7 +29,7 @@ final class StoreFaults {
   }
 
   void start() {
-    later(dice.nextLong(LONGEST_GAP_NANOS), this::next);
+    later(random.nextLong(LONGEST_GAP_NANOS), this::next);
   }
 
   private void later(long nanos, Runnable what) {
@@ -40,21 +40,21 @@ final class StoreFaults {
     if (store.queue().nowNanos() >= untilNanos) {
       return;
     }
-    int victim = dice.nextInt(store.size());
+    int victim = random.nextInt(store.size());
     faults++;
-    switch (dice.nextInt(8)) {
+    switch (random.nextInt(8)) {
       case 0, 1 -> down(victim, true);
       case 2 -> down(victim, false);
       case 3 -> pause(victim);
-      case 4, 5 -> split(dice.nextBoolean());
+      case 4, 5 -> split(random.nextBoolean());
       case 6 -> slow(victim);
-      default -> ill(victim);
+      default -> failDisk(victim);
     }
-    later(dice.nextLong(LONGEST_GAP_NANOS), this::next);
+    later(random.nextLong(LONGEST_GAP_NANOS), this::next);
   }
 
   private long length() {
-    return 50 * MILLI + dice.nextLong(LONGEST_FAULT_NANOS);
+    return 50 * MILLI + random.nextLong(LONGEST_FAULT_NANOS);
   }
 
   private void down(int victim, boolean power) {
@@ -62,7 +62,7 @@ final class StoreFaults {
       return;
     }
     if (power) {
-      store.crash(victim, dice.nextBoolean() ? CrashMode.TEAR : CrashMode.LOSE_UNSYNCED);
+      store.crash(victim, random.nextBoolean() ? CrashMode.TEAR : CrashMode.LOSE_UNSYNCED);
     } else {
       store.kill(victim);
     }
@@ -84,11 +84,11 @@ final class StoreFaults {
 
   /** Cuts the group in two, perhaps in one direction only. */
   private void split(boolean oneWay) {
-    int side = 1 + dice.nextInt((1 << store.size()) - 2);
+    int side = 1 + random.nextInt((1 << store.size()) - 2);
     for (int from = 0; from < store.size(); from++) {
       for (int to = 0; to < store.size(); to++) {
-        boolean parted = (side >> from & 1) == 1 && (side >> to & 1) == 0;
-        if (parted) {
+        boolean partitioned = (side >> from & 1) == 1 && (side >> to & 1) == 0;
+        if (partitioned) {
           cut(store.host(from), store.host(to));
           if (!oneWay) {
             cut(store.host(to), store.host(from));
@@ -116,11 +116,11 @@ final class StoreFaults {
   }
 
   /** A sync that fails, or a clock that goes wrong for good. */
-  private void ill(int victim) {
-    if (dice.nextBoolean() && store.up(victim)) {
+  private void failDisk(int victim) {
+    if (random.nextBoolean() && store.up(victim)) {
       store.failDisk(victim);
     } else {
-      store.drift(victim, dice.nextInt(-DRIFT_MILLIONTHS, DRIFT_MILLIONTHS));
+      store.drift(victim, random.nextInt(-DRIFT_MILLIONTHS, DRIFT_MILLIONTHS));
     }
   }
 }

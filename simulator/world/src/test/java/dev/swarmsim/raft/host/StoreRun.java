@@ -30,7 +30,7 @@ final class StoreRun {
    */
   record Outcome(Verdict verdict, int operations, int afterwards, int faults, long events) {}
 
-  static Outcome play(long seed, RaftConfig.Reads reads, SimulatedStore.Plant plant) {
+  static Outcome play(long seed, RaftConfig.Reads reads, SimulatedStore.RuleOverrides plant) {
     RaftConfig config = RaftConfig.local().but().reads(reads).build();
     var store = new SimulatedStore(seed, 3 + 2 * (int) (seed & 1), config, plant);
     var recorder =

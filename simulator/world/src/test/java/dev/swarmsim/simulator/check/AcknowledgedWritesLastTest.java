@@ -17,7 +17,7 @@ class AcknowledgedWritesLastTest {
   private final Writes writes = new Writes(history);
 
   @Test
-  void aWriteThatIsCommittedMayBeAcknowledged() {
+  void writeThatIsCommittedMayBeAcknowledged() {
     writes.commits(2, CREATE, config("a", 1));
     writes.acknowledgesCreation(config("a", 1));
     writes.commits(3, UPDATE, config("a", 2));
@@ -25,42 +25,42 @@ class AcknowledgedWritesLastTest {
     writes.commits(4, DELETE, config("a", 2));
     writes.acknowledgesRemoval("a");
 
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 
   @Test
-  void anAnswerThatComesLateStillFindsItsEntry() {
+  void lateResponseStillFindsItsEntry() {
     writes.commits(2, CREATE, config("a", 1));
     writes.commits(3, UPDATE, config("a", 2));
     writes.acknowledgesCreation(config("a", 1));
 
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 
   @Test
-  void aWriteThatNoEntryMadeIsNamed() {
+  void acknowledgedWriteWithoutAnEntryIsReported() {
     writes.acknowledgesCreation(config("a", 1));
 
     assertEquals(
         List.of(
             "the creation of config name-of-a was acknowledged by m1, but is in no committed"
                 + " entry"),
-        history.said());
+        history.violations());
   }
 
   @Test
-  void anUpdateThatOnlyTheAnswerKnowsIsNamed() {
+  void updateThatExistsOnlyInTheResponseIsReported() {
     writes.commits(2, CREATE, config("a", 1));
     writes.acknowledgesUpdate(1, config("a", 2));
 
     assertEquals(
         List.of(
             "version 2 of config name-of-a was acknowledged by m1, but is in no committed entry"),
-        history.said());
+        history.violations());
   }
 
   @Test
-  void aLeaderWithoutTheEntryIsNamed() {
+  void leaderWithoutTheEntryIsReported() {
     writes.commits(2, CREATE, config("a", 1));
     writes.acknowledgesCreation(config("a", 1));
 
@@ -69,20 +69,20 @@ class AcknowledgedWritesLastTest {
     assertEquals(
         List.of(
             "m2 leads term 2 without entry 2: the creation of config name-of-a was acknowledged"),
-        history.said());
+        history.violations());
   }
 
   @Test
-  void anEntryThatNobodyWasToldOfIsNotThisChecksBusiness() {
+  void unacknowledgedEntryIsIgnored() {
     writes.commits(2, CREATE, config("a", 1));
 
     history.elect("m2", "m3");
 
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 
   @Test
-  void anotherHistoryIsNamed() {
+  void divergedHistoryIsReported() {
     writes.commits(2, CREATE, config("a", 1));
     writes.acknowledgesCreation(config("a", 1));
 
@@ -92,11 +92,11 @@ class AcknowledgedWritesLastTest {
         List.of(
             "m2 committed another history up to entry 2, in which the creation of config name-of-a"
                 + " was acknowledged"),
-        history.said());
+        history.violations());
   }
 
   @Test
-  void aManagerThatTakesOfficeWithoutTheObjectIsNamed() {
+  void newLeaderWithoutTheObjectIsReported() {
     writes.commits(2, CREATE, config("a", 1));
     writes.acknowledgesCreation(config("a", 1));
     writes.forget();
@@ -108,11 +108,11 @@ class AcknowledgedWritesLastTest {
         List.of(
             "the creation of config name-of-a was acknowledged, but the new leader m1 has a store"
                 + " that does not have it"),
-        history.said());
+        history.violations());
   }
 
   @Test
-  void newLeaderWithARemovedObjectIsNamed() {
+  void newLeaderWithARemovedObjectIsReported() {
     writes.commits(2, CREATE, config("a", 1));
     writes.commits(3, DELETE, config("a", 1));
     writes.acknowledgesRemoval("a");
@@ -121,14 +121,14 @@ class AcknowledgedWritesLastTest {
     history.elect("m1", "m3");
     writes.shows("m1", 5, CREATE, config("b", 4));
 
-    assertEquals(1, history.said().size());
+    assertEquals(1, history.violations().size());
     assertTrue(
-        history.said().getFirst().endsWith("still has it, though it was removed in entry 3"),
-        history.said().toString());
+        history.violations().getFirst().endsWith("still has it, though it was removed in entry 3"),
+        history.violations().toString());
   }
 
   @Test
-  void aChangeOfAnOldVersionIsNamed() {
+  void changeOfAnOldVersionIsReported() {
     writes.commits(2, CREATE, config("a", 1));
     writes.commits(3, UPDATE, config("a", 2));
     writes.acknowledgesUpdate(1, config("a", 2));
@@ -141,22 +141,22 @@ class AcknowledgedWritesLastTest {
         List.of(
             "entry 4 changes version 0 of config a, but version 2 of config name-of-a was"
                 + " acknowledged"),
-        history.said());
+        history.violations());
   }
 
   @Test
-  void aDiskThatForgetsWhatItHadPromisedExcusesTheGroup() {
+  void diskThatLosesSyncedDataExcusesTheGroup() {
     writes.commits(2, CREATE, config("a", 1));
     writes.acknowledgesCreation(config("a", 1));
 
     history.restarts("m1");
     history.elect("m2", "m3");
 
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 
   @Test
-  void theDiskOfAMemberThatNeverHadItExcusesNobody() {
+  void diskOfAMemberWithoutTheEntryExcusesNothing() {
     writes.commits(2, CREATE, config("a", 1));
     writes.acknowledgesCreation(config("a", 1));
 
@@ -166,11 +166,11 @@ class AcknowledgedWritesLastTest {
     assertEquals(
         List.of(
             "m2 leads term 2 without entry 2: the creation of config name-of-a was acknowledged"),
-        history.said());
+        history.violations());
   }
 
   @Test
-  void aDiskThatForgotOnceExcusesNothingThatIsWrittenLater() {
+  void earlierDiskLossDoesNotExcuseLaterWrites() {
     writes.commits(2, CREATE, config("a", 1));
     writes.acknowledgesCreation(config("a", 1));
     history.restarts("m3");
@@ -183,27 +183,27 @@ class AcknowledgedWritesLastTest {
     assertEquals(
         List.of(
             "m2 leads term 2 without entry 3: the creation of config name-of-b was acknowledged"),
-        history.said());
+        history.violations());
   }
 
   @Test
-  void aManagerThatIsPromotedAgainHasForgottenNothing() {
+  void repromotedManagerIsNotTreatedAsDataLoss() {
     writes.commits(2, CREATE, config("a", 1));
     writes.acknowledgesCreation(config("a", 1));
 
-    history.sitsAnew("m1");
+    history.rejoins("m1");
     history.elect("m2", "m3");
 
     assertEquals(
         List.of(
             "m2 leads term 2 without entry 2: the creation of config name-of-a was acknowledged"),
-        history.said());
+        history.violations());
   }
 
   @Test
-  void wokenMembersSayNothing() {
+  void wakeStepsReportNothing() {
     history.step("m1", new Input.Woken());
 
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 }

@@ -38,7 +38,7 @@ class AgentsInSessionTest {
             .setSessionReply(SwarmMessage.SessionReply.newBuilder().setSessionId(session)));
   }
 
-  private void answers(long timeNanos, String session) {
+  private void replies(long timeNanos, String session) {
     talk(
         timeNanos,
         SwarmMessage.newBuilder()
@@ -65,21 +65,21 @@ class AgentsInSessionTest {
   }
 
   @Test
-  void aNodeThatWasSilentForThreeHeartbeatsIsDead() {
+  void nodeThatWasSilentForThreeHeartbeatsIsDead() {
     asks(0);
     opens(SECOND, "one");
-    answers(5 * SECOND, "one");
+    replies(5 * SECOND, "one");
 
     takenForDead(20 * SECOND);
 
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 
   @Test
-  void aNodeThatWasHeardSinceIsNotDead() {
+  void nodeWithALaterHeartbeatIsNotDead() {
     asks(0);
     opens(SECOND, "one");
-    answers(5 * SECOND, "one");
+    replies(5 * SECOND, "one");
 
     takenForDead(10 * SECOND);
 
@@ -87,37 +87,37 @@ class AgentsInSessionTest {
         List.of(
             "m1 marked node n1 down 5000 ms after its last message; the timeout is at least"
                 + " 12150 ms (entry 7)"),
-        history.said());
+        history.violations());
   }
 
   @Test
-  void aNodeWhoseSessionIsAnsweredLateWasHeardWhenItAsked() {
+  void lateSessionReplyCountsFromTheRequest() {
     asks(0);
     opens(12 * SECOND, "one");
 
     takenForDead(15 * SECOND);
 
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 
   @Test
-  void onlyTheLatestSessionIsSpokenIn() {
+  void onlyTheLatestSessionIsValid() {
     asks(0);
     opens(SECOND, "one");
     asks(6 * SECOND);
     opens(7 * SECOND, "two");
 
-    answers(8 * SECOND, "one");
+    replies(8 * SECOND, "one");
 
     assertEquals(
         List.of(
             "m1 accepted a heartbeat from node n1 in session one; the latest session of that node"
                 + " is two"),
-        history.said());
+        history.violations());
   }
 
   @Test
-  void aRefusalOfAStaleSessionIsRight() {
+  void rejectingAStaleSessionIsCorrect() {
     asks(0);
     opens(SECOND, "one");
 
@@ -129,11 +129,11 @@ class AgentsInSessionTest {
                     .setSessionId("none")
                     .setError(ControlError.newBuilder().setMessage("session invalid"))));
 
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 
   @Test
-  void aSessionOfAnotherTermOfOfficeIsNone() {
+  void sessionOfAnotherLeaderTermIsInvalid() {
     asks(0);
     opens(SECOND, "one");
 
@@ -152,28 +152,28 @@ class AgentsInSessionTest {
         List.of(
             "m1 accepted a heartbeat from node n1 in session one; it never opened a session for"
                 + " that node"),
-        history.said());
+        history.violations());
   }
 
   @Test
-  void whatAFormerLeaderHeardDoesNotBindTheNextThoughItAppliesTheEntryFirst() {
+  void heartbeatsToAFormerLeaderDoNotBindTheNext() {
     asks(0);
     opens(SECOND, "one");
-    answers(29 * SECOND, "one");
+    replies(29 * SECOND, "one");
 
     takenForDead(30 * SECOND, 2);
 
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 
   @Test
-  void anAgentThatAskedTwiceIsHeardInTheSecondOfItsSessions() {
+  void agentThatRegisteredTwiceUsesItsSecondSession() {
     asks(SECOND);
     asks(2 * SECOND);
     opens(3 * SECOND, "first");
     opens(3 * SECOND, "second");
-    answers(4 * SECOND, "second");
+    replies(4 * SECOND, "second");
 
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 }

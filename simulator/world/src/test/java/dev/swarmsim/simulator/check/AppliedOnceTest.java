@@ -16,7 +16,7 @@ class AppliedOnceTest {
   private final Writes writes = new Writes(history);
 
   @Test
-  void whatHappensOnceIsFine() {
+  void singleApplicationPasses() {
     writes.shows("m1", 2, CREATE, config("a", 1));
     writes.acknowledgesCreation(config("a", 1));
     writes.shows("m1", 3, UPDATE, config("a", 2));
@@ -26,11 +26,11 @@ class AppliedOnceTest {
     Config again = config("b", 4);
     writes.shows("m1", 5, CREATE, again.toBuilder().setSpec(config("a", 1).getSpec()).build());
 
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 
   @Test
-  void aTransactionThatIsInTheLogTwiceIsNamed() {
+  void transactionThatIsInTheLogTwiceIsReported() {
     writes.shows("m1", 2, CREATE, config("a", 1));
     writes.shows("m1", 3, UPDATE, config("a", 2));
     writes.shows("m1", 4, UPDATE, config("a", 2));
@@ -39,30 +39,32 @@ class AppliedOnceTest {
         List.of(
             "version 2 of config a is written over version 2: a transaction is applied again"
                 + " (entry 4)"),
-        history.said());
+        history.violations());
   }
 
   @Test
-  void aCreationThatIsInTheLogTwiceIsNamed() {
+  void creationThatIsInTheLogTwiceIsReported() {
     writes.shows("m1", 2, CREATE, config("a", 1));
     writes.shows("m1", 3, DELETE, config("a", 1));
     writes.shows("m1", 4, CREATE, config("a", 1));
 
     assertEquals(
-        List.of("config a is created with the id of a removed object (entry 4)"), history.said());
+        List.of("config a is created with the id of a removed object (entry 4)"),
+        history.violations());
   }
 
   @Test
-  void aRequestThatMakesTwoObjectsIsNamed() {
+  void requestThatMakesTwoObjectsIsReported() {
     writes.shows("m1", 2, CREATE, config("a", 1));
     writes.shows(
         "m1", 3, CREATE, config("b", 2).toBuilder().setSpec(config("a", 1).getSpec()).build());
 
-    assertEquals(List.of("a and config b are both called name-of-a (entry 3)"), history.said());
+    assertEquals(
+        List.of("a and config b are both called name-of-a (entry 3)"), history.violations());
   }
 
   @Test
-  void twoAcknowledgedChangesOfOneVersionAreNamed() {
+  void twoAcknowledgedChangesOfOneVersionAreReported() {
     writes.shows("m1", 2, CREATE, config("a", 1));
     writes.shows("m1", 3, UPDATE, config("a", 2));
     writes.acknowledgesUpdate(1, config("a", 2));
@@ -71,16 +73,17 @@ class AppliedOnceTest {
 
     assertEquals(
         List.of("m1 and m1 both acknowledged a change of version 1 of config name-of-a"),
-        history.said());
+        history.violations());
   }
 
   @Test
-  void oneCreationThatIsAcknowledgedToTwoIsNamed() {
+  void creationAcknowledgedToTwoClientsIsReported() {
     writes.shows("m1", 2, CREATE, config("a", 1));
     writes.acknowledgesCreation(config("a", 1));
     writes.acknowledgesCreation(config("a", 1));
 
     assertEquals(
-        List.of("m1 and m1 both acknowledged the creation of config name-of-a"), history.said());
+        List.of("m1 and m1 both acknowledged the creation of config name-of-a"),
+        history.violations());
   }
 }

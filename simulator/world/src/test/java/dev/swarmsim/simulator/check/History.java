@@ -34,7 +34,7 @@ final class History {
   private final Checks checks;
   private final TreeMap<String, RaftNode> nodes = new TreeMap<>();
   private final MemberFactory members;
-  private final DurableState founding;
+  private final DurableState initialState;
   private long nowNanos;
 
   /** A history told to that check alone; all three members have just started. */
@@ -55,12 +55,12 @@ final class History {
     this(check, members, DurableState.founding(ALL));
   }
 
-  private History(String check, MemberFactory members, DurableState founding) {
+  private History(String check, MemberFactory members, DurableState initialState) {
     this.members = members;
-    this.founding = founding;
+    this.initialState = initialState;
     checks = new Checks(List.of(check), breaches::add);
     for (String name : List.of("m1", "m2", "m3")) {
-      checks.started(new MemberStart(nowNanos, name, id(name), GROUP, founding));
+      checks.started(new MemberStart(nowNanos, name, id(name), GROUP, initialState));
       nodes.put(name, fresh(name));
       step(name, new Input.Woken());
     }
@@ -75,7 +75,8 @@ final class History {
   }
 
   private RaftNode fresh(String name) {
-    return members.make(id(name), RaftConfig.docker(), founding, new SplittableRandom(1), nowNanos);
+    return members.make(
+        id(name), RaftConfig.docker(), initialState, new SplittableRandom(1), nowNanos);
   }
 
   History at(long timeNanos) {
@@ -87,7 +88,7 @@ final class History {
   List<Effect> step(String name, Input input) {
     RaftNode node = nodes.get(name);
     List<Effect> effects = node.step(nowNanos, input);
-    tell(name, input, effects);
+    deliver(name, input, effects);
     for (Effect effect : effects) {
       if (effect instanceof Effect.Persist persist) {
         step(name, new Input.Persisted(persist.number()));
@@ -108,7 +109,7 @@ final class History {
 
   /** A member is said to have written entries, whether it did or not. */
   void writes(String name, Entry... entries) {
-    tell(
+    deliver(
         name,
         new Input.Woken(),
         List.of(new Effect.Persist(9, Optional.empty(), Optional.empty(), List.of(entries), true)));
@@ -116,7 +117,7 @@ final class History {
 
   /** A member is said to have finished the write of {@link #writes}. */
   void syncs(String name) {
-    tell(name, new Input.Persisted(9), List.of());
+    deliver(name, new Input.Persisted(9), List.of());
   }
 
   /** A member is said to go on from its first state, as if it had forgotten everything. */
@@ -156,24 +157,24 @@ final class History {
   }
 
   /** An Engine is said to have answered. */
-  void answers(ControlCall call) {
+  void replies(ControlCall call) {
     checks.controlled(call);
   }
 
   /** A member starts again with its first state. */
   void restarts(String name) {
-    checks.started(new MemberStart(nowNanos, name, id(name), GROUP, founding));
+    checks.started(new MemberStart(nowNanos, name, id(name), GROUP, initialState));
     forgets(name);
   }
 
   /** A manager that was demoted is promoted again: its new member knows nothing yet. */
-  void sitsAnew(String name) {
+  void rejoins(String name) {
     var another = new MemberId(id(name).value() + 10);
     checks.started(new MemberStart(nowNanos, name, another, GROUP, DurableState.EMPTY));
   }
 
   /** What the check said. */
-  List<String> said() {
+  List<String> violations() {
     return breaches.stream().map(Violation::text).toList();
   }
 
@@ -181,7 +182,7 @@ final class History {
     return new Entry(index, term, new Entry.Command(ByteString.copyFromUtf8(text)));
   }
 
-  private void tell(String name, Input input, List<Effect> effects) {
+  private void deliver(String name, Input input, List<Effect> effects) {
     checks.stepped(new MemberStep(nowNanos, name, GROUP, nodes.get(name), input, effects));
   }
 }

@@ -17,14 +17,14 @@ class RaftChecksTest {
   // ---- one-leader-per-term
 
   @Test
-  void twoLeadersOfOneTermAreNamed() {
+  void twoLeadersOfOneTermAreReported() {
     var history = new History("one-leader-per-term");
 
     history.elect("m1", "m3");
     history.elect("m2", "m3");
 
     assertEquals(
-        List.of("m1 and m2 both lead term 2"), history.said().stream().distinct().toList());
+        List.of("m1 and m2 both lead term 2"), history.violations().stream().distinct().toList());
   }
 
   @Test
@@ -36,13 +36,13 @@ class RaftChecksTest {
     history.elect("m2", "m3");
 
     assertEquals(3, history.node("m2").term());
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 
   // ---- log-matching
 
   @Test
-  void equalEntriesOverDifferentOnesDoNotMatch() {
+  void equalEntriesAfterDifferentOnesDoNotMatch() {
     var history = new History("log-matching");
 
     history.writes("m1", entry(2, 1, "a"), entry(3, 3, "c"));
@@ -50,7 +50,7 @@ class RaftChecksTest {
 
     assertEquals(
         List.of("m1 and m2 both hold entry 3 of term 3, but their logs differ at or before it"),
-        history.said());
+        history.violations());
   }
 
   @Test
@@ -62,7 +62,7 @@ class RaftChecksTest {
 
     assertEquals(
         List.of("m1 and m2 both hold entry 2 of term 1, but their logs differ at or before it"),
-        history.said());
+        history.violations());
   }
 
   @Test
@@ -73,13 +73,13 @@ class RaftChecksTest {
     history.writes("m2", entry(2, 2, "b"));
     history.writes("m2", entry(2, 1, "a"), entry(3, 3, "c"));
 
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 
   // ---- committed-on-majority
 
   @Test
-  void anEntryThatOneOfThreeHoldsIsNotCommitted() {
+  void entryThatOneOfThreeHoldsIsNotCommitted() {
     var history = new History("committed-on-majority");
 
     history.append("m1", "m2", entry(2, 1, "a"), 1);
@@ -87,11 +87,11 @@ class RaftChecksTest {
 
     assertEquals(
         List.of("m1 committed entry 2, which 1 of 3 managers hold; a majority is 2"),
-        history.said());
+        history.violations());
   }
 
   @Test
-  void anEntryThatTwoOfThreeHoldIsCommitted() {
+  void entryThatTwoOfThreeHoldIsCommitted() {
     var history = new History("committed-on-majority");
 
     history.append("m3", "m2", entry(2, 1, "a"), 1);
@@ -99,7 +99,7 @@ class RaftChecksTest {
     history.append("m1", "m2", entry(3, 1, "next"), 2);
 
     assertEquals(2, history.node("m1").commitIndex());
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 
   @Test
@@ -112,11 +112,11 @@ class RaftChecksTest {
 
     assertEquals(
         List.of("m1 committed entry 2, which 1 of 3 managers hold; a majority is 2"),
-        history.said());
+        history.violations());
   }
 
   @Test
-  void anEntryThatIsNotYetOnADiskIsNotHeld() {
+  void entryThatIsNotYetOnADiskIsNotHeld() {
     var history = new History("committed-on-majority");
 
     history.append("m3", "m2", entry(2, 1, "a"), 1);
@@ -125,7 +125,7 @@ class RaftChecksTest {
 
     assertEquals(
         List.of("m1 committed entry 2, which 1 of 3 managers hold; a majority is 2"),
-        history.said());
+        history.violations());
   }
 
   // ---- state-machine-safety and leader-completeness
@@ -139,7 +139,7 @@ class RaftChecksTest {
 
     assertEquals(
         List.of("two histories: m1 committed entry 2 in term 1, m3 committed another in term 2"),
-        history.said());
+        history.violations());
   }
 
   @Test
@@ -149,63 +149,65 @@ class RaftChecksTest {
     history.append("m1", "m2", entry(2, 1, "a"), 2);
     history.append("m3", "m2", entry(2, 1, "a"), 2);
 
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 
   @Test
-  void aGroupThatBeginsWithASnapshotHasOneHistoryToo() {
+  void groupThatBeginsWithASnapshotHasOneHistoryToo() {
     var history = History.behindASnapshot("state-machine-safety");
 
     history.append("m1", "m2", entry(11, 1, "a"), 11);
     history.append("m2", "m3", entry(11, 1, "a"), 11);
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
 
     history.append("m3", "m2", entry(11, 2, "b"), 11);
 
     assertEquals(
         List.of("two histories: m1 committed entry 11 in term 1, m3 committed another in term 2"),
-        history.said());
+        history.violations());
   }
 
   @Test
-  void aLeaderBehindASnapshotHasWhatEarlierTermsCommitted() {
+  void leaderBehindASnapshotHasWhatEarlierTermsCommitted() {
     var history = History.behindASnapshot("leader-completeness");
 
     history.elect("m1", "m2");
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
 
     history.append("m2", "m1", entry(11, 1, "a"), 11);
     history.elect("m3", "m2");
 
     assertEquals(
-        List.of("m3 leads term 2 without entry 11, which m2 committed in term 1"), history.said());
+        List.of("m3 leads term 2 without entry 11, which m2 committed in term 1"),
+        history.violations());
   }
 
   @Test
-  void aLeaderHasWhatEarlierTermsCommitted() {
+  void leaderHasWhatEarlierTermsCommitted() {
     var history = new History("leader-completeness");
 
     history.append("m1", "m2", entry(2, 1, "a"), 2);
     history.elect("m3", "m2");
 
     assertEquals(
-        List.of("m3 leads term 2 without entry 2, which m1 committed in term 1"), history.said());
+        List.of("m3 leads term 2 without entry 2, which m1 committed in term 1"),
+        history.violations());
   }
 
   @Test
-  void aLeaderMayLackWhatWasNotCommitted() {
+  void leaderMayLackWhatWasNotCommitted() {
     var history = new History("leader-completeness");
 
     history.append("m1", "m2", entry(2, 1, "a"), 1);
     history.elect("m3", "m2");
 
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 
   // ---- monotonic-state
 
   @Test
-  void aRunningMemberForgetsNothing() {
+  void runningMemberForgetsNothing() {
     var history = new History("monotonic-state");
 
     history.append("m1", "m2", entry(2, 2, "a"), 2);
@@ -216,43 +218,44 @@ class RaftChecksTest {
             "the term of m1 went back from 2 to 1",
             "the commit index of m1 went back from 2 to 1",
             "the applied index of m1 went back from 2 to 1"),
-        history.said());
+        history.violations());
   }
 
   @Test
-  void aMemberThatStartsAgainLearnsAnewWhatIsCommitted() {
+  void restartedMemberRelearnsItsCommitIndex() {
     var history = new History("monotonic-state");
 
     history.append("m1", "m2", entry(2, 2, "a"), 2);
     history.restarts("m1");
 
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 
   // ---- raft-steps
 
   @Test
-  void aMemberThatBreaksARuleIsNamedWithTheRule() {
+  void memberThatBreaksARuleIsReportedWithTheRule() {
     var history = new History("raft-steps", FollowersCommittingAhead.make());
 
-    hearsOfACommitBeyondWhatIsCovered(history);
+    receivesCommitBeyondRequest(history);
 
     assertEquals(
-        List.of("m1 commits up to entry 3 by a request that covers 2 (figure 2)"), history.said());
+        List.of("m1 commits up to entry 3 by a request that covers 2 (figure 2)"),
+        history.violations());
   }
 
   @Test
-  void aMemberThatKeepsTheRulesIsNotNamed() {
+  void memberThatKeepsTheRulesIsNotReported() {
     var history = new History("raft-steps");
 
-    hearsOfACommitBeyondWhatIsCovered(history);
+    receivesCommitBeyondRequest(history);
     history.elect("m3", "m2");
 
     assertEquals(2, history.node("m1").commitIndex());
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 
-  private static void hearsOfACommitBeyondWhatIsCovered(History history) {
+  private static void receivesCommitBeyondRequest(History history) {
     history.append("m1", "m2", entry(2, 2, "a"), 1);
     history.append("m1", "m2", entry(3, 2, "b"), 1);
     var covers2 = new Message.AppendRequest(2, new LogPosition(2, 2), List.of(), 3);

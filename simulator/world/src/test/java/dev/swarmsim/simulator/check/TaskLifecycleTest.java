@@ -39,12 +39,12 @@ class TaskLifecycleTest {
     return RUNNING.toBuilder().setStatus(TaskStatus.newBuilder().setState(state)).build();
   }
 
-  private void assertSaid(String what) {
-    assertEquals(List.of("task t1 of web, slot 1, " + what + " (entry 7)"), history.said());
+  private void assertReported(String what) {
+    assertEquals(List.of("task t1 of web, slot 1, " + what + " (entry 7)"), history.violations());
   }
 
   @Test
-  void aTaskThatGoesForwardIsFine() {
+  void taskThatAdvancesPasses() {
     commit(new StoreEvent<>(ObjectKind.TASK, Optional.empty(), Optional.of(in(TaskState.NEW))));
     becomes(in(TaskState.NEW), in(TaskState.PENDING));
     becomes(in(TaskState.PENDING).toBuilder().clearNodeId().build(), in(TaskState.ASSIGNED));
@@ -52,48 +52,48 @@ class TaskLifecycleTest {
     becomes(RUNNING, RUNNING.toBuilder().setDesiredState(TaskState.SHUTDOWN).build());
     commit(new StoreEvent<>(ObjectKind.TASK, Optional.of(RUNNING), Optional.empty()));
 
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 
   @Test
-  void anObservedStateDoesNotGoBack() {
+  void observedStateDoesNotGoBack() {
     becomes(in(TaskState.FAILED), RUNNING);
 
-    assertSaid("went back from FAILED to RUNNING");
+    assertReported("went back from FAILED to RUNNING");
   }
 
   @Test
-  void aDesiredStateDoesNotGoBack() {
+  void desiredStateDoesNotGoBack() {
     becomes(RUNNING.toBuilder().setDesiredState(TaskState.SHUTDOWN).build(), RUNNING);
 
-    assertSaid("is desired to be RUNNING after SHUTDOWN");
+    assertReported("is desired to be RUNNING after SHUTDOWN");
   }
 
   @Test
-  void aTaskDoesNotMove() {
+  void taskDoesNotMove() {
     becomes(RUNNING, RUNNING.toBuilder().setNodeId("n2").build());
 
-    assertSaid("moved from one node to another");
+    assertReported("moved from one node to another");
   }
 
   @Test
-  void aTaskDoesNotLoseItsNode() {
+  void taskDoesNotLoseItsNode() {
     becomes(RUNNING, RUNNING.toBuilder().clearNodeId().build());
 
-    assertSaid("moved from one node to another");
+    assertReported("moved from one node to another");
   }
 
   @Test
-  void aTaskKeepsItsService() {
+  void taskKeepsItsService() {
     becomes(RUNNING, RUNNING.toBuilder().setServiceId("s2").build());
 
-    assertSaid("changed its service or slot");
+    assertReported("changed its service or slot");
   }
 
   @Test
-  void aRemovedTaskIsGoneAndNotObserved() {
+  void removedTaskIsGoneAndNotObserved() {
     becomes(RUNNING, in(TaskState.REMOVE));
 
-    assertSaid("is observed as removed");
+    assertReported("is observed as removed");
   }
 }

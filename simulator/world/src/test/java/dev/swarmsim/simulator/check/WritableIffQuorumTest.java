@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** The quorum oracle, in both directions. */
 class WritableIffQuorumTest {
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
-  private static final long MOMENT = TimeUnit.MILLISECONDS.toNanos(1);
+  private static final long SHORT_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
   private static final List<String> ALL = List.of("m1", "m2", "m3");
 
   private final History history = new History("writable-iff-quorum");
@@ -59,42 +59,42 @@ class WritableIffQuorumTest {
   }
 
   @Test
-  void aConnectedMajorityThatFindsNoLeaderInTimeIsReported() {
+  void connectedMajorityThatFindsNoLeaderInTimeIsReported() {
     look(0, ALL);
 
-    look(320 * SECOND + MOMENT, ALL);
+    look(320 * SECOND + SHORT_NANOS, ALL);
 
     assertEquals(
         List.of("a majority of the managers has been connected for 320 s, and there is no leader"),
-        history.said());
+        history.violations());
   }
 
   @Test
-  void aConnectedMajorityHasItsTimeToFindALeader() {
+  void connectedMajorityGetsTimeToElectALeader() {
     look(0, ALL);
     look(320 * SECOND, ALL);
     history.elect("m1", "m3");
 
     look(history.nowNanos() + 320 * SECOND, ALL);
 
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 
   @Test
-  void aManagerWhoseDiskHangsHasItsTimeAfterwards() {
+  void managerWithAHungDiskGetsTimeAfterItRecovers() {
     look(0, ALL);
     history.writes("m2");
     look(500 * SECOND, ALL);
     history.at(600 * SECOND).syncs("m2");
     look(920 * SECOND, ALL);
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
 
-    look(920 * SECOND + MOMENT, ALL);
-    assertEquals(1, history.said().size());
+    look(920 * SECOND + SHORT_NANOS, ALL);
+    assertEquals(1, history.violations().size());
   }
 
   @Test
-  void aCandidateThatCannotWinExtendsTheTimeUnderEtcdRules() {
+  void candidateThatCannotWinExtendsTheTimeUnderEtcdRules() {
     var etcd =
         new History(
             "writable-iff-quorum",
@@ -109,62 +109,62 @@ class WritableIffQuorumTest {
     var outdated = new Message.VoteRequest(7, LogPosition.ORIGIN, false);
     etcd.at(SECOND).step("m1", new Input.Received(History.id("m3"), outdated));
     etcd.world(new World(1600 * SECOND, ALL));
-    assertEquals(List.of(), etcd.said());
+    assertEquals(List.of(), etcd.violations());
 
-    etcd.world(new World(1600 * SECOND + MOMENT, ALL));
-    assertEquals(1, etcd.said().size());
+    etcd.world(new World(1600 * SECOND + SHORT_NANOS, ALL));
+    assertEquals(1, etcd.violations().size());
   }
 
   @Test
-  void theTimeBeginsAnewWhenTheMajorityComesBack() {
+  void deadlineRestartsWhenTheMajorityReturns() {
     look(0, ALL);
     look(100 * SECOND, List.of("m2"));
     look(170 * SECOND, List.of("m2", "m3"));
 
     look(330 * SECOND, ALL);
 
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 
   @Test
-  void aMinorityNeedNotFindALeader() {
+  void minorityNeedNotFindALeader() {
     look(0, List.of("m1"));
 
     look(1000 * SECOND, List.of("m1"));
 
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 
   @Test
-  void anEntryWrittenAfterTheMajorityWentIsNotCommitted() {
+  void entryWrittenAfterQuorumLossIsNotCommitted() {
     look(10 * SECOND, ALL);
     look(20 * SECOND, List.of("m1"));
 
-    history.at(20 * SECOND + MOMENT).append("m1", "m2", entry(2, 1, "a"), 2);
+    history.at(20 * SECOND + SHORT_NANOS).append("m1", "m2", entry(2, 1, "a"), 2);
 
     assertEquals(
         List.of(
             "m1 committed entry 2, but since that was written only 1 of 3 managers have been up"
                 + " and connected to it; a majority is 2"),
-        history.said());
+        history.violations());
   }
 
   @Test
-  void anEntryWrittenAfterAllLinksWereCutIsNotCommitted() {
+  void entryWrittenAfterAllLinksWereCutIsNotCommitted() {
     look(10 * SECOND, ALL);
     history.at(20 * SECOND).world(new Scattered(20 * SECOND));
 
-    history.at(20 * SECOND + MOMENT).append("m1", "m2", entry(2, 1, "a"), 2);
+    history.at(20 * SECOND + SHORT_NANOS).append("m1", "m2", entry(2, 1, "a"), 2);
 
     assertEquals(
         List.of(
             "m1 committed entry 2, but since that was written only 1 of 3 managers have been up"
                 + " and connected to it; a majority is 2"),
-        history.said());
+        history.violations());
   }
 
   @Test
-  void whatWasWrittenBeforeTheMajorityWentMayBeCommittedAfterwards() {
+  void entryWrittenBeforeQuorumLossMayBeCommittedLater() {
     look(10 * SECOND, ALL);
     history.at(15 * SECOND).append("m1", "m2", entry(2, 1, "a"), 1);
     look(20 * SECOND, List.of("m1"));
@@ -172,11 +172,11 @@ class WritableIffQuorumTest {
     history.at(90 * SECOND).append("m1", "m2", entry(3, 2, "b"), 2);
 
     assertEquals(2, history.node("m1").commitIndex());
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 
   @Test
-  void aQuestionAndItsAnswerMayPassOneAfterTheOther() {
+  void requestAndReplyMayPassAtDifferentTimes() {
     look(10 * SECOND, ALL);
     history.at(20 * SECOND).world(new OneWay(20 * SECOND, true));
     history.at(21 * SECOND).append("m1", "m2", entry(2, 1, "a"), 1);
@@ -184,21 +184,21 @@ class WritableIffQuorumTest {
 
     history.at(23 * SECOND).append("m1", "m2", entry(3, 1, "b"), 2);
 
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 
   @Test
-  void aQuestionWithoutAnAnswerIsNoAgreement() {
+  void requestWithoutAReplyIsNotAnAcknowledgement() {
     look(10 * SECOND, ALL);
     history.at(20 * SECOND).world(new OneWay(20 * SECOND, true));
 
     history.at(21 * SECOND).append("m1", "m2", entry(2, 1, "a"), 2);
 
-    assertEquals(1, history.said().size());
+    assertEquals(1, history.violations().size());
   }
 
   @Test
-  void theMajorityNeedNotHaveBeenUpAllAtOnce() {
+  void majorityNeedNotBeUpAtTheSameTime() {
     look(10 * SECOND, List.of("m1"));
     history.at(15 * SECOND).append("m1", "m2", entry(2, 1, "a"), 1);
     look(20 * SECOND, List.of("m2"));
@@ -206,11 +206,11 @@ class WritableIffQuorumTest {
 
     history.at(22 * SECOND).append("m1", "m2", entry(3, 2, "b"), 2);
 
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 
   @Test
-  void aMemberThatLearnsLateOfAnOldCommitCommitsNothingNew() {
+  void memberThatLearnsLateOfAnOldCommitCommitsNothingNew() {
     look(0, ALL);
     history.at(SECOND).append("m1", "m2", entry(2, 1, "a"), 2);
     look(10 * SECOND, List.of("m3"));
@@ -218,6 +218,6 @@ class WritableIffQuorumTest {
     history.at(30 * SECOND).append("m3", "m2", entry(2, 1, "a"), 2);
     history.step("m3", new Input.Woken());
 
-    assertEquals(List.of(), history.said());
+    assertEquals(List.of(), history.violations());
   }
 }

@@ -93,7 +93,7 @@ final class Writes {
   }
 
   private void acknowledges(ControlRequest.Builder request, ControlReply.Builder reply) {
-    history.answers(
+    history.replies(
         new ControlCall(
             history.nowNanos(),
             history.nowNanos(),

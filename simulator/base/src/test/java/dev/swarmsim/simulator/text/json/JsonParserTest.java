@@ -18,22 +18,22 @@ class JsonParserTest {
   }
 
   @Test
-  void malformedTextIsRefusedInTheWordsOfTheEngine() {
-    refused("not json", "invalid character 'o' in literal null (expecting 'u')");
-    refused("bad", "invalid character 'b' looking for beginning of value");
-    refused("", "EOF");
-    refused("{", "unexpected EOF");
-    refused("{a", "invalid character 'a' looking for beginning of object key string");
-    refused("{\"a\" 1}", "invalid character '1' after object key");
-    refused("{\"a\":1 2}", "invalid character '2' after object key:value pair");
-    refused("[1 2]", "invalid character '2' after array element");
-    refused("{\"a\":1,}", "invalid character '}' looking for beginning of object key string");
+  void malformedTextGetsTheEnginesError() {
+    rejected("not json", "invalid character 'o' in literal null (expecting 'u')");
+    rejected("bad", "invalid character 'b' looking for beginning of value");
+    rejected("", "EOF");
+    rejected("{", "unexpected EOF");
+    rejected("{a", "invalid character 'a' looking for beginning of object key string");
+    rejected("{\"a\" 1}", "invalid character '1' after object key");
+    rejected("{\"a\":1 2}", "invalid character '2' after object key:value pair");
+    rejected("[1 2]", "invalid character '2' after array element");
+    rejected("{\"a\":1,}", "invalid character '}' looking for beginning of object key string");
   }
 
   @Test
-  void whatIsNestedTooDeeplyIsRefusedBeforeItFillsTheStack() {
-    refused("[".repeat(9_999), "exceeded max depth");
-    refused("{\"a\":".repeat(9_999), "exceeded max depth");
+  void deepNestingIsRejectedBeforeItOverflowsTheStack() {
+    rejected("[".repeat(9_999), "exceeded max depth");
+    rejected("{\"a\":".repeat(9_999), "exceeded max depth");
     assertEquals(nested(200), Json.compact(Json.parse(nested(200))));
   }
 
@@ -41,7 +41,7 @@ class JsonParserTest {
     return "[".repeat(levels) + "]".repeat(levels);
   }
 
-  private static void refused(String text, String message) {
+  private static void rejected(String text, String message) {
     assertEquals(message, assertThrows(JsonException.class, () -> Json.parse(text)).getMessage());
   }
 }

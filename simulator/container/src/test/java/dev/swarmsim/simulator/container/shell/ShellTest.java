@@ -16,9 +16,9 @@ final class ShellTest {
       new ProcessContext("h-1", Map.of("NAME", "web"), Map.of("/run/secrets/s", "hush"), 0);
 
   @Test
-  void aLoopPrintsAsOftenAsItsSleepsAllow() {
+  void loopPrintsAsOftenAsItsSleepsAllow() {
     var shell =
-        walk(
+        execute(
             "i=0; while :; do echo \"line $i\"; echo \"err $i\" >&2; i=$((i+1)); sleep 1; done",
             3 * SECOND / 2);
 
@@ -33,15 +33,15 @@ final class ShellTest {
   }
 
   @Test
-  void anEndlessLoopIsSeenToBeEndless() {
-    var shell = walk("while true; do sleep 1; done; echo never", FOR_EVER);
+  void endlessLoopIsDetected() {
+    var shell = execute("while true; do sleep 1; done; echo never", FOR_EVER);
 
     assertFalse(shell.ended());
     assertFalse(shell.unknown());
   }
 
   @Test
-  void aLoopWithAWayOutIsWalkedThrough() {
+  void loopWithAnExitIsExecuted() {
     assertEnds(3 * SECOND, 4, "n=0; while :; do n=$((n+1)); sleep 1; [ $n -ge 3 ] && exit 4; done");
     assertEnds(2 * SECOND, 0, "for s in 1 1; do sleep $s; done");
     assertEnds(2 * SECOND, 0, "until [ -e /f ]; do sleep 2; touch /f; done");
@@ -56,7 +56,7 @@ final class ShellTest {
   }
 
   @Test
-  void listsGoOnDependingOnHowTheCommandBeforeEnded() {
+  void listsBranchOnThePreviousExitCode() {
     assertPrints("yes", "true && echo yes || echo no");
     assertPrints("no", "! true && echo yes || echo no");
     assertEnds(0, 3, "(exit 3)");
@@ -65,7 +65,7 @@ final class ShellTest {
   }
 
   @Test
-  void wordsAreFilledInAndSplitWhereNothingIsQuoted() {
+  void unquotedWordsAreExpandedAndSplit() {
     assertPrints("a web-1 h-1", "echo a   ${NAME}-1 $(hostname)");
     assertPrints("x  y", "v='x  y'; echo \"$v\"");
     assertPrints("x y", "v='x  y'; echo $v");
@@ -74,7 +74,7 @@ final class ShellTest {
   }
 
   @Test
-  void filesAreMadeReadAndRemoved() {
+  void filesAreCreatedReadAndRemoved() {
     assertPrints("hush", "cat /run/secrets/s");
     assertPrints("one two", "echo -n 'one ' > /f; echo two >> /f; cat /f");
     assertEnds(0, 1, "touch /f; rm -f /f; test -e /f");
@@ -82,15 +82,15 @@ final class ShellTest {
   }
 
   @Test
-  void whatIsNotKnownStandsWhereItIs() {
-    var shell = walk("sleep 1; ./server; echo never", FOR_EVER);
+  void unknownCommandBlocksAtItsPosition() {
+    var shell = execute("sleep 1; ./server; echo never", FOR_EVER);
 
     assertTrue(shell.unknown());
     assertEquals(SECOND, shell.nanos());
   }
 
   @Test
-  void whatIsNotUnderstoodIsRefusedAsAWhole() {
+  void unsupportedSyntaxRejectsTheWholeScript() {
     for (String script :
         List.of("echo a |", "sleep 1 & wait", "echo 'open", "case a in a) ;; esac", "if true")) {
       assertThrows(IllegalArgumentException.class, () -> ShellReader.read(script), script);
@@ -98,25 +98,25 @@ final class ShellTest {
   }
 
   @Test
-  void aScriptThatNeverSleepsIsLeftStanding() {
-    assertFalse(walk("i=0; while [ $i -ge 0 ]; do i=$((i+1)); done", FOR_EVER).ended());
+  void scriptThatNeverSleepsIsSuspended() {
+    assertFalse(execute("i=0; while [ $i -ge 0 ]; do i=$((i+1)); done", FOR_EVER).ended());
   }
 
   private static void assertPrints(String expected, String script) {
-    List<String> lines = walk(script, FOR_EVER).lines().stream().map(Printed::text).toList();
+    List<String> lines = execute(script, FOR_EVER).lines().stream().map(Printed::text).toList();
 
     assertEquals(expected, String.join("\n", lines), script);
   }
 
   private static void assertEnds(long afterNanos, int status, String script) {
-    Shell shell = walk(script, FOR_EVER);
+    Shell shell = execute(script, FOR_EVER);
 
     assertTrue(shell.ended(), script);
     assertEquals(afterNanos, shell.nanos(), script);
     assertEquals(status, shell.status(), script);
   }
 
-  private static Shell walk(String script, long untilNanos) {
+  private static Shell execute(String script, long untilNanos) {
     return Shell.evaluate(ShellReader.read(script), AROUND, untilNanos, Long.MAX_VALUE);
   }
 }

@@ -102,7 +102,7 @@ class LessonPlayTest {
   }
 
   @Test
-  void aCheckThatBreaksWhileTheLearnerReadsIsAProblem() throws ScenarioException {
+  void checkThatBreaksWhileTheLearnerReadsIsAProblem() throws ScenarioException {
     Lesson lesson =
         LessonReader.read(
             "x",

@@ -43,7 +43,7 @@ final class ConditionTest {
         "writable or writable and not writable",
         "(writable or writable) and (term == 7)",
       })
-  void thisHolds(String text) throws ExpressionException {
+  void trueConditionsHold(String text) throws ExpressionException {
     assertEquals(true, parse(text).holds(facts), text);
   }
 
@@ -59,7 +59,7 @@ final class ConditionTest {
         "running(other) > 0",
         "false",
       })
-  void thisDoesNotHold(String text) throws ExpressionException {
+  void falseConditionsDoNotHold(String text) throws ExpressionException {
     assertFalse(parse(text).holds(facts), text);
   }
 
@@ -71,7 +71,7 @@ final class ConditionTest {
   }
 
   @Test
-  void aConditionExplainsItselfByTheValuesOfItsFacts() throws ExpressionException {
+  void conditionExplainsItselfByTheValuesOfItsFacts() throws ExpressionException {
     assertEquals(
         "running(web) == 6 and leader == none: running(web) is 4, leader is m2",
         parse("running(web) == 6 and leader == none").explain(facts));
@@ -85,18 +85,18 @@ final class ConditionTest {
   }
 
   @Test
-  void aFactAskedTwiceIsExplainedOnce() throws ExpressionException {
+  void factAskedTwiceIsExplainedOnce() throws ExpressionException {
     assertEquals("term > 3 and term < 5: term is 7", parse("term > 3 and term < 5").explain(facts));
   }
 
   @Test
-  void aMistakeSaysWhereItIs() {
-    var mistake = assertThrows(ExpressionException.class, () -> parse("writable and trem > 3"));
+  void errorHasAPosition() {
+    var error = assertThrows(ExpressionException.class, () -> parse("writable and trem > 3"));
 
-    assertEquals(13, mistake.offset());
-    assertEquals(4, mistake.length());
-    assertEquals("unknown name \"trem\"", mistake.getMessage());
-    assertEquals(Optional.of("term"), mistake.suggestion());
+    assertEquals(13, error.offset());
+    assertEquals(4, error.length());
+    assertEquals("unknown name \"trem\"", error.getMessage());
+    assertEquals(Optional.of("term"), error.suggestion());
   }
 
   @Test
@@ -106,8 +106,8 @@ final class ConditionTest {
     String quorums = "quorum(".repeat(100) + "3" + ")".repeat(100) + " == 1";
 
     for (String text : List.of(deep, negations, quorums)) {
-      var mistake = assertThrows(ExpressionException.class, () -> parse(text));
-      assertEquals("nested more than 40 deep", mistake.getMessage());
+      var error = assertThrows(ExpressionException.class, () -> parse(text));
+      assertEquals("nested more than 40 deep", error.getMessage());
     }
     assertThrows(ExpressionException.class, () -> parse("writable or ".repeat(200) + "writable"));
   }

@@ -48,7 +48,7 @@ final class ExpressionParserProperties {
 
   /** Whatever stands there, it is a claim that can be evaluated and explained, or a mistake. */
   @Property(tries = 2_000, seed = "20260101")
-  void anyTextIsAClaimOrAMistakeWithinTheText(@ForAll long seed) {
+  void anyTextParsesOrHasAnErrorWithinTheText(@ForAll long seed) {
     var random = new SplittableRandom(seed);
     var text = new StringBuilder();
     for (int i = random.nextInt(1, 14); i > 0; i--) {
@@ -60,9 +60,9 @@ final class ExpressionParserProperties {
       Condition condition = ExpressionParser.parse(text.toString(), VOCABULARY);
       boolean holds = condition.holds(new FakeFacts());
       assertTrue(condition.explain(new FakeFacts()).startsWith(text.toString()), () -> "" + holds);
-    } catch (ExpressionException mistake) {
-      assertFalse(mistake.getMessage().isBlank());
-      assertTrue(mistake.offset() >= 0 && mistake.offset() <= text.length());
+    } catch (ExpressionException error) {
+      assertFalse(error.getMessage().isBlank());
+      assertTrue(error.offset() >= 0 && error.offset() <= text.length());
     }
   }
 }

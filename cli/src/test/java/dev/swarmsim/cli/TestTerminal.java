@@ -1,0 +1,89 @@
+package dev.swarmsim.cli;
+
+import dev.swarmsim.cli.text.LineFeedWriter;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+
+/** Somebody who types command lines and reads what comes of them. */
+final class TestTerminal {
+  /** Folders of scenarios; tests run in the module's folder. */
+  static final String SCENARIOS = "src/test/resources/dev/swarmsim/cli/stories";
+
+  static final String ONE = SCENARIOS + "/one.yaml";
+  static final String MISTAKEN = "src/test/resources/dev/swarmsim/cli/mistaken/mistaken.yaml";
+
+  private final Simulator simulator;
+  private final SortedMap<String, String> environment = new TreeMap<>();
+  private boolean terminal;
+  private BooleanSupplier interrupted = () -> false;
+  private String command = "swarmsim";
+  private String typed = "";
+
+  /** A shell in which failing runs are not kept, unless a test says where. */
+  TestTerminal(Simulator simulator) {
+    this.simulator = simulator;
+    environment.put("SWARMSIM_FAILURES", "off");
+  }
+
+  /** In a terminal that knows colours. */
+  TestTerminal inTerminal() {
+    terminal = true;
+    return with("TERM", "xterm");
+  }
+
+  TestTerminal with(String variable, String value) {
+    environment.put(variable, value);
+    return this;
+  }
+
+  TestTerminal interruptedWhen(BooleanSupplier pressed) {
+    interrupted = pressed;
+    return this;
+  }
+
+  /** Somebody types that into the program's standard input. */
+  TestTerminal typing(String text) {
+    typed = text;
+    return this;
+  }
+
+  /** The program is started with that word. */
+  TestTerminal calling(String word) {
+    command = word;
+    return this;
+  }
+
+  CommandResult type(String... arguments) {
+    var out = new StringWriter();
+    var err = new StringWriter();
+    var context =
+        new CliContext(
+            environment,
+            terminal,
+            terminal,
+            terminal,
+            new StringReader(typed),
+            interrupted,
+            command);
+    int exitCode =
+        new Swarmsim(simulator, context)
+            .execute(new LineFeedWriter(out), new LineFeedWriter(err), arguments);
+    return new CommandResult(exitCode, out.toString(), err.toString());
+  }
+
+  /** What came of a command line. */
+  record CommandResult(int exitCode, String out, String err) {
+    /** The line of the output that begins so; empty if there is none. */
+    String line(String start) {
+      return out.lines().filter(line -> line.startsWith(start)).findFirst().orElse("");
+    }
+
+    /** The last line of the output. */
+    String lastLine() {
+      return out.lines().reduce("", (earlier, later) -> later);
+    }
+  }
+}

@@ -1,0 +1,176 @@
+package dev.swarmsim.architecture;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Which way imports may point, and what the cores must not touch. */
+class DependencyRulesTest {
+  private static final SliceAssignment BY_PACKAGE =
+      new SliceAssignment() {
+        @Override
+        public SliceIdentifier getIdentifierOf(JavaClass one) {
+          // A deprecated shim keeps an old name working, and may have to point upwards for it.
+          return one.isAnnotatedWith(Deprecated.class)
+              ? SliceIdentifier.ignore()
+              : SliceIdentifier.of(one.getPackageName());
+        }
+
+        @Override
+        public String getDescription() {
+          return "packages";
+        }
+      };
+
+  private static JavaClasses classes;
+
+  @BeforeAll
+  static void read() {
+    classes =
+        new ClassFileImporter()
+            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+            .importPackages("dev.swarmsim");
+  }
+
+  @Test
+  void rulesSeeAllModules() {
+    assertTrue(classes.size() > 300, "saw only " + classes.size() + " classes");
+  }
+
+  @Test
+  void raftDoesNotImportSwarm() {
+    noClasses()
+        .that()
+        .resideInAPackage("dev.swarmsim.raft..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            "dev.swarmsim.scheduler..",
+            "dev.swarmsim.simulator..",
+            "dev.swarmsim.server..",
+            "dev.swarmsim.cli..")
+        .check(classes);
+  }
+
+  @Test
+  void schedulerDoesNotImportRaft() {
+    noClasses()
+        .that()
+        .resideInAPackage("dev.swarmsim.scheduler..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            "dev.swarmsim.raft..",
+            "dev.swarmsim.simulator..",
+            "dev.swarmsim.server..",
+            "dev.swarmsim.cli..",
+            "io.netty..")
+        .check(classes);
+  }
+
+  @Test
+  void simulatorImportsNeitherCliNorServer() {
+    noClasses()
+        .that()
+        .resideInAPackage("dev.swarmsim.simulator..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("dev.swarmsim.server..", "dev.swarmsim.cli..")
+        .check(classes);
+  }
+
+  @Test
+  void serverImportsNeitherCliNorRaft() {
+    noClasses()
+        .that()
+        .resideInAPackage("dev.swarmsim.server..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("dev.swarmsim.cli..", "dev.swarmsim.raft..")
+        .check(classes);
+  }
+
+  @Test
+  void httpDoesNotImportSwarm() {
+    noClasses()
+        .that()
+        .resideInAPackage("dev.swarmsim.server.http..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            "dev.swarmsim.scheduler..",
+            "dev.swarmsim.simulator..",
+            "dev.swarmsim.server.api..",
+            "dev.swarmsim.server.live..")
+        .check(classes);
+  }
+
+  @Test
+  void onlyNetworkCodeImportsNetty() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(
+            "dev.swarmsim.raft.transport..",
+            "dev.swarmsim.raft.host..",
+            "dev.swarmsim.raft.kv..",
+            "dev.swarmsim.simulator.net..",
+            "dev.swarmsim.simulator.world..",
+            "dev.swarmsim.server.http..",
+            "dev.swarmsim.cli.remote..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("io.netty..")
+        .check(classes);
+  }
+
+  @Test
+  void coresPerformNoIo() {
+    ArchitectureRules.CORES_PERFORM_NO_IO.check(classes);
+  }
+
+  @Test
+  void simulationReadsNoRealClock() {
+    ArchitectureRules.NO_REAL_CLOCK.check(classes);
+  }
+
+  @Test
+  void simulationUsesNoUnseededRandomness() {
+    ArchitectureRules.NO_UNSEEDED_RANDOMNESS.check(classes);
+  }
+
+  @Test
+  void simulationStartsNoThreads() {
+    ArchitectureRules.NO_THREADS.check(classes);
+  }
+
+  @Test
+  void coresUseNoHashOrderedCollections() {
+    ArchitectureRules.NOTHING_IS_KEPT_IN_AN_ORDER_THAT_HASHING_DECIDES.check(classes);
+  }
+
+  @Test
+  void modulesHaveNoCycles() {
+    slices().matching("dev.swarmsim.(*)..").should().beFreeOfCycles().check(classes);
+  }
+
+  @Test
+  void packagesHaveNoCycles() {
+    slices().assignedFrom(BY_PACKAGE).should().beFreeOfCycles().check(classes);
+  }
+
+  @Test
+  void noRingOfClassesInTheWorldIsLargerThan15() {
+    var ring = ClassCycles.largest(classes, "dev.swarmsim.simulator.world");
+
+    assertTrue(ring.size() > 1 && ring.size() <= 15, ring.size() + " classes: " + ring);
+  }
+}

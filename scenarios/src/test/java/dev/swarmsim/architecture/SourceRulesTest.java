@@ -1,0 +1,76 @@
+package dev.swarmsim.architecture;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+class SourceRulesTest {
+  private static final int LONGEST_FILE = 600;
+
+  @Test
+  void everyMainPackageHasAPackageInfo() {
+    var silent = new TreeSet<String>();
+    var introduced = new TreeSet<String>();
+
+    for (Path source : SourceTree.javaSources()) {
+      String[] parts = source.getParent().toString().split("/src/main/java/", 2);
+      if (parts.length == 2) {
+        (source.endsWith("package-info.java") ? introduced : silent).add(parts[1]);
+      }
+    }
+    silent.removeAll(introduced);
+
+    assertEquals(new TreeSet<>(), silent, "packages without a package-info");
+  }
+
+  @Test
+  void sourcesContainNoTodoMarkers() throws IOException {
+    List<String> marks = List.of("TO" + "DO", "FIX" + "ME", "X" + "XX");
+    var found = new ArrayList<String>();
+
+    for (Path source : SourceTree.javaSources()) {
+      String text = Files.readString(source);
+      for (String mark : marks) {
+        if (text.contains(mark)) {
+          found.add(SourceTree.root().relativize(source) + " says " + mark);
+        }
+      }
+    }
+
+    assertEquals(List.of(), found);
+  }
+
+  @Test
+  void noSourceFileIsTooLong() throws IOException {
+    var tooLong = new ArrayList<String>();
+
+    for (Path source : SourceTree.javaSources()) {
+      long lines = Files.readString(source).lines().count();
+      if (lines > LONGEST_FILE) {
+        tooLong.add(SourceTree.root().relativize(source) + " has " + lines + " lines");
+      }
+    }
+
+    assertEquals(List.of(), tooLong);
+  }
+
+  @Test
+  void onlyPublishedClassesShareASimpleName() {
+    var seen = new TreeSet<String>();
+
+    List<String> repeated =
+        SourceTree.mainSources().stream()
+            .map(source -> source.getFileName().toString().replace(".java", ""))
+            .filter(name -> !name.equals("package-info") && !seen.add(name))
+            .sorted()
+            .toList();
+
+    assertEquals(List.of("Limits", "Member", "Verdict"), repeated);
+  }
+}

@@ -1,0 +1,74 @@
+package dev.swarmsim.architecture;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The sources of all modules. */
+final class SourceTree {
+  private static final List<String> MODULES =
+      List.of(
+          "raft",
+          "scheduler",
+          "simulator/base",
+          "simulator/scenario",
+          "simulator/engine",
+          "simulator/container",
+          "simulator/docker",
+          "simulator/machine",
+          "simulator/world",
+          "simulator/runner",
+          "simulator/report",
+          "simulator/operations",
+          "simulator/lessons",
+          "server",
+          "cli",
+          "testkit",
+          "scenarios");
+
+  private SourceTree() {}
+
+  /** The project's folder: tests run in a module's. */
+  static Path root() {
+    return Path.of("").toAbsolutePath().getParent();
+  }
+
+  /** Every Java source, main and test, in order of path. */
+  static List<Path> javaSources() {
+    return MODULES.stream().flatMap(SourceTree::javaSources).sorted().toList();
+  }
+
+  /** Returns the Java sources without tests. */
+  static List<Path> mainSources() {
+    return javaSources().stream()
+        .filter(file -> root().relativize(file).toString().contains("/src/main/"))
+        .toList();
+  }
+
+  /** Returns the Markdown pages of the manual. */
+  static List<Path> pages() throws IOException {
+    Stream<Path> top =
+        Stream.of("README", "ARCHITECTURE", "CONTRIBUTING", "CHANGELOG", "scenarios/README")
+            .map(name -> root().resolve(name + ".md"));
+    try (Stream<Path> docs = Files.walk(root().resolve("docs"))) {
+      return Stream.concat(top, docs.filter(file -> file.toString().endsWith(".md")))
+          .sorted()
+          .toList();
+    }
+  }
+
+  private static Stream<Path> javaSources(String module) {
+    Path sources = root().resolve(module).resolve("src");
+    if (!Files.exists(sources)) {
+      return Stream.empty();
+    }
+    try (Stream<Path> files = Files.walk(sources)) {
+      return files.filter(file -> file.toString().endsWith(".java")).toList().stream();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,66 @@
+package dev.swarmsim.scenarios;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.swarmsim.simulator.report.Report;
+import dev.swarmsim.simulator.report.ReportPage;
+import dev.swarmsim.simulator.report.TimelineRecorder;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.scenario.NetworkModel;
+import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.testkit.ScenarioTests;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/** Every story can be drawn, small enough to send, and being looked at changes none of them. */
+class ScenarioReportsTest {
+  private static final RunOptions QUICK = RunOptions.DEFAULT.withWire(NetworkModel.Wire.DIRECT);
+  private static final int LARGEST_PAGE = 5_000_000;
+
+  /** Every so many stories are run without a camera too, to compare. */
+  private static final int COMPARED = 4;
+
+  @TestFactory
+  Stream<DynamicTest> everyScenarioGivesASelfContainedPageOfBoundedSize() {
+    List<Path> files = ShippedScenarios.files();
+    return files.stream()
+        .map(
+            file ->
+                DynamicTest.dynamicTest(
+                    file.getFileName().toString(),
+                    () -> draw(file, files.indexOf(file) % COMPARED == 0)));
+  }
+
+  private static void draw(Path file, boolean compared) throws IOException {
+    Scenario scenario = ScenarioTests.read(file);
+    var recorder = new TimelineRecorder(scenario);
+    RunResult result = ScenarioRunner.run(scenario, recorder.on(QUICK), line -> {});
+    var page = new StringBuilder();
+
+    ReportPage.write(
+        new Report(
+            scenario,
+            result,
+            recorder.timeline(),
+            "swarmsim run",
+            "1",
+            "test",
+            "",
+            Optional.empty()),
+        page);
+
+    assertTrue(page.length() < LARGEST_PAGE, page.length() + " characters");
+    if (compared) {
+      String without = ScenarioRunner.run(scenario, QUICK, line -> {}).traceHash();
+      assertEquals(without, result.traceHash(), "the trace with a camera");
+    }
+  }
+}

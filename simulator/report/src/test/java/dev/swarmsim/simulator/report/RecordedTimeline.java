@@ -1,0 +1,80 @@
+package dev.swarmsim.simulator.report;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.text.json.Json;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A run that a camera looked at.
+ *
+ * @param scenario what was run
+ * @param result what came of it
+ * @param timeline what was seen
+ */
+record RecordedTimeline(Scenario scenario, RunResult result, RunTimeline timeline) {
+
+  /** Runs what happens to a cluster, for two minutes. */
+  static RecordedTimeline of(String cluster, String steps) {
+    return run(scenario(cluster, steps));
+  }
+
+  static Scenario scenario(String cluster, String steps) {
+    String text =
+        """
+        scenario: 1
+        name: filmed
+        cluster: {%s}
+        steps:
+        %s  - {at: 2m, on: m1, docker: version}
+        """
+            .formatted(cluster, steps);
+    try {
+      return ScenarioRunner.reader().read("filmed.yaml", text);
+    } catch (ScenarioException error) {
+      throw new IllegalArgumentException(error.getMessage(), error);
+    }
+  }
+
+  static RecordedTimeline run(Scenario scenario) {
+    var recorder = new TimelineRecorder(scenario);
+    RunResult result = ScenarioRunner.run(scenario, recorder.on(RunOptions.DEFAULT), line -> {});
+    return new RecordedTimeline(scenario, result, recorder.timeline());
+  }
+
+  String page() {
+    return page("swarmsim run filmed.yaml --seed 42");
+  }
+
+  String page(String repeat) {
+    var page = new StringBuilder();
+    try {
+      ReportPage.write(
+          new Report(scenario, result, timeline, repeat, "42", "test", "", Optional.empty()), page);
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+    return page.toString();
+  }
+
+  /** The data inside a page. */
+  static Map<?, ?> data(String page) {
+    String opening = "<script type=\"application/json\" id=\"film\">";
+    int from = page.indexOf(opening) + opening.length();
+    assertTrue(from > opening.length(), "the page holds no film");
+    return (Map<?, ?>) Json.parse(page.substring(from, page.indexOf("</script>", from)));
+  }
+
+  TimelineFrame at(long seconds) {
+    return new TimelineFrame(timeline, TimeUnit.SECONDS.toNanos(seconds));
+  }
+}
