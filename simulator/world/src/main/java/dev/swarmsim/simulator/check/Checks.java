@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.check;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -112,17 +111,7 @@ public final class Checks {
   private static final class Group {
     private final SharedHistory history = new SharedHistory();
     private final StepReaders ofSteps = new StepReaders();
-    private final Map<CheckInput, List<Check>> readers = new EnumMap<>(CheckInput.class);
-
-    Group() {
-      for (CheckInput input : CheckInput.values()) {
-        readers.put(input, new ArrayList<>());
-      }
-    }
-
-    List<Check> readersOf(CheckInput input) {
-      return readers.get(input);
-    }
+    private final List<Check> checks = new ArrayList<>();
   }
 
   /** In order of creation. */
@@ -191,13 +180,13 @@ public final class Checks {
     groupByNode.put(start.node(), start.group());
     Group group = groups.computeIfAbsent(start.group(), unused -> newGroup());
     group.history.started(start);
-    group.readersOf(CheckInput.STARTS).forEach(check -> check.started(start));
+    group.checks.forEach(check -> check.started(start));
   }
 
   /** Dispatches a Raft step to each {@link StepCheck} that reads its kind. */
   public void stepped(MemberStep step) {
     Group group = group(step.group());
-    // Tried without gain: a call site for each check.
+
     for (StepCheck check : group.ofSteps.of(group.history.stepped(step))) {
       check.stepped(step);
     }
@@ -221,7 +210,7 @@ public final class Checks {
 
   /** Dispatches a transaction when the first manager applies it. */
   public void committed(String groupName, StoreCommit commit) {
-    for (Check check : group(groupName).readersOf(CheckInput.COMMITS)) {
+    for (Check check : group(groupName).checks) {
       check.committed(commit);
     }
   }
@@ -235,7 +224,7 @@ public final class Checks {
   public void controlled(ControlCall call) {
     Group group = group(call.group());
     if (group != null) {
-      for (Check check : group.readersOf(CheckInput.CONTROL_CALLS)) {
+      for (Check check : group.checks) {
         check.controlled(call);
       }
     }
@@ -245,7 +234,7 @@ public final class Checks {
   public void talked(AgentTalk talk) {
     Group group = group(talk.group());
     if (group != null) {
-      for (Check check : group.readersOf(CheckInput.AGENT_TALKS)) {
+      for (Check check : group.checks) {
         check.talked(talk);
       }
     }
@@ -261,7 +250,7 @@ public final class Checks {
               groups.size() == 1
                   ? connectivity
                   : new GroupConnectivity(connectivity, groupByNode, name);
-          group.readersOf(CheckInput.WORLD_CHANGES).forEach(check -> check.worldChanged(own));
+          group.checks.forEach(check -> check.worldChanged(own));
         });
   }
 
@@ -301,7 +290,7 @@ public final class Checks {
             "check \"%s\" is registered as \"%s\" in Checks.ALL; use the same name in both"
                 .formatted(check.name(), kind.name()));
       }
-      CheckInput.readBy(check).forEach(input -> group.readersOf(input).add(check));
+      group.checks.add(check);
       if (check instanceof StepCheck steps) {
         group.ofSteps.add(steps);
       }
