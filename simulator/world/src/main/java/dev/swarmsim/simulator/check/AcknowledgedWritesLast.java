@@ -3,6 +3,9 @@ package dev.swarmsim.simulator.check;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.scheduler.store.StoreView;
+import dev.swarmsim.simulator.machine.check.Fingerprints;
+import dev.swarmsim.simulator.machine.check.PerNode;
+import dev.swarmsim.simulator.machine.check.RaftHistory;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -62,7 +65,7 @@ final class AcknowledgedWritesLast implements StepCheck {
   private Map.Entry<Long, AcknowledgedEntry> newestKept;
 
   AcknowledgedWritesLast(SharedHistory shared, Consumer<Violation> violations) {
-    this.committed = shared.perNode();
+    this.committed = shared.raft().perNode();
     this.shared = shared;
     this.violations = violations;
     this.diskLosses = new DiskLosses(shared);
@@ -88,7 +91,7 @@ final class AcknowledgedWritesLast implements StepCheck {
   @Override
   public void stepped(MemberStep step) {
     diskLosses.stepped(step);
-    if (step.electsLeader()) {
+    if (step.withoutGroup().electsLeader()) {
       elected(step);
       newLeaders.add(step.node());
     } else if (step.roleChange().isPresent()) {
@@ -112,7 +115,7 @@ final class AcknowledgedWritesLast implements StepCheck {
       newest = kept.lowerEntry(newest.getKey());
     }
     if (newest != null && newest.getKey() >= step.raft().log().firstIndex()) {
-      Fingerprints log = shared.log(step.node());
+      Fingerprints log = shared.raft().log(step.node());
       long index = newest.getKey();
       if (!log.covers(index) || log.print(index) != newest.getValue().print()) {
         lost(
@@ -130,7 +133,7 @@ final class AcknowledgedWritesLast implements StepCheck {
     }
     Map.Entry<Long, AcknowledgedEntry> newest =
         newestKept.getKey() <= commit ? newestKept : kept.floorEntry(commit);
-    Fingerprints log = shared.log(step.node());
+    Fingerprints log = shared.raft().log(step.node());
     if (newest != null && newest.getKey() > before && log.covers(newest.getKey())) {
       long index = newest.getKey();
       if (log.print(index) != newest.getValue().print()) {
@@ -250,7 +253,7 @@ final class AcknowledgedWritesLast implements StepCheck {
       acknowledged.add(object);
     }
     object.acknowledge(index.getAsLong(), what);
-    SharedHistory.Committed entry = shared.committedAt(index.getAsLong());
+    RaftHistory.Committed entry = shared.raft().committedAt(index.getAsLong());
     if (entry != null) {
       kept.putIfAbsent(entry.index(), new AcknowledgedEntry(entry.print(), entry.inTerm(), what));
       newestKept = kept.lastEntry();

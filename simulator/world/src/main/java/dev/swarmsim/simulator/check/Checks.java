@@ -1,5 +1,9 @@
 package dev.swarmsim.simulator.check;
 
+import dev.swarmsim.simulator.machine.check.GroupLinks;
+import dev.swarmsim.simulator.machine.check.RaftRule;
+import dev.swarmsim.simulator.machine.check.RaftStart;
+import dev.swarmsim.simulator.machine.check.StepReaders;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -7,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -24,40 +29,9 @@ public final class Checks {
    */
   public record Kind(String name, String about, Check.Factory factory) {}
 
-  /** The built-in checks, in report order. Add a row here to register a new check. */
-  public static final List<Kind> ALL =
+  /** The checks of Swarm's objects, in report order. Add a row here to register a new check. */
+  private static final List<Kind> OF_SWARM =
       List.of(
-          new Kind(
-              "one-leader-per-term",
-              "at most one leader is elected in a term (Raft: election safety)",
-              OneLeaderPerTerm::new),
-          new Kind(
-              "log-matching",
-              "logs with an entry of the same index and term are equal up to it (Raft: log"
-                  + " matching)",
-              LogMatching::new),
-          new Kind(
-              "leader-completeness",
-              "a committed entry is in the log of every later leader (Raft: leader"
-                  + " completeness)",
-              LeaderCompleteness::new),
-          new Kind(
-              "state-machine-safety",
-              "there is one committed history (Raft: state machine safety)",
-              StateMachineSafety::new),
-          new Kind(
-              "committed-on-majority",
-              "an entry is committed only when more than half of the managers hold it",
-              CommittedOnMajority::new),
-          new Kind(
-              "monotonic-state",
-              "a manager's term, commit index and applied index never decrease",
-              MonotonicState::new),
-          new Kind("raft-steps", "every step of a manager follows Raft's rules", RaftSteps::new),
-          new Kind(
-              "writable-iff-quorum",
-              "the swarm can be written to if and only if N/2+1 managers are up and connected",
-              WritableIffQuorum::new),
           new Kind(
               "acknowledged-writes-last",
               "acknowledged writes survive crashes and elections",
@@ -108,9 +82,13 @@ public final class Checks {
               "a node is marked down only after its heartbeat timeout; stale sessions are rejected",
               AgentsInSession::new));
 
+  /** The built-in checks, in report order: Raft's, then Swarm's. */
+  public static final List<Kind> ALL =
+      Stream.concat(Stream.of(RaftRule.values()).map(Checks::row), OF_SWARM.stream()).toList();
+
   private static final class Group {
     private final SharedHistory history = new SharedHistory();
-    private final StepReaders ofSteps = new StepReaders();
+    private final StepReaders<StepCheck> ofSteps = new StepReaders<>();
     private final List<Check> checks = new ArrayList<>();
   }
 
@@ -121,6 +99,7 @@ public final class Checks {
   private final Map<String, String> groupByNode = new HashMap<>();
 
   private final List<Kind> kinds;
+  private final List<String> enabled;
   private final Consumer<Violation> violations;
 
   // The group of the last event, which is almost always that of the next.
@@ -140,6 +119,7 @@ public final class Checks {
 
   /** Creates the checks of a run, where {@code names} may also name the given custom checks. */
   public Checks(Collection<String> names, List<Kind> custom, Consumer<Violation> violations) {
+    this.enabled = List.copyOf(names);
     this.kinds =
         Stream.concat(ALL.stream(), custom.stream())
             .filter(
@@ -153,6 +133,23 @@ public final class Checks {
             violations.accept(violation);
           }
         };
+  }
+
+  /** The group's {@link RaftChecks} dispatch to a rule, so its {@link Check} has only a name. */
+  private static Kind row(RaftRule rule) {
+    return new Kind(
+        rule.checkName(),
+        rule.about(),
+        (shared, violations) -> {
+          shared
+              .raftChecks()
+              .enable(
+                  rule,
+                  failure ->
+                      violations.accept(
+                          new Violation(failure.check(), failure.timeNanos(), failure.text())));
+          return rule::checkName;
+        });
   }
 
   private static boolean first(Kind kind) {
@@ -175,11 +172,19 @@ public final class Checks {
     return available().stream().map(Kind::name).toList();
   }
 
+  /** Returns the names of the enabled checks, in the order in which they were given. */
+  public List<String> enabled() {
+    return enabled;
+  }
+
   /** Dispatches the start of a member. */
   public void started(MemberStart start) {
     groupByNode.put(start.node(), start.group());
     Group group = groups.computeIfAbsent(start.group(), unused -> newGroup());
-    group.history.started(start);
+    group
+        .history
+        .raftChecks()
+        .started(new RaftStart(start.timeNanos(), start.node(), start.durable()));
     group.checks.forEach(check -> check.started(start));
   }
 
@@ -187,8 +192,10 @@ public final class Checks {
   public void stepped(MemberStep step) {
     Group group = group(step.group());
 
-    for (StepCheck check : group.ofSteps.of(group.history.stepped(step))) {
-      check.stepped(step);
+    List<StepCheck> readers =
+        group.ofSteps.of(group.history.raftChecks().stepped(step.withoutGroup()));
+    for (int i = 0; i < readers.size(); i++) {
+      readers.get(i).stepped(step);
     }
   }
 
@@ -205,7 +212,7 @@ public final class Checks {
    * Records that a member's writes up to {@code number} are durable, even if it is never notified.
    */
   public void synced(String group, String node, long number) {
-    group(group).history.synced(node, number);
+    group(group).history.raftChecks().synced(node, number);
   }
 
   /** Dispatches a transaction when the first manager applies it. */
@@ -246,17 +253,27 @@ public final class Checks {
   public void worldChanged(Connectivity connectivity) {
     groups.forEach(
         (name, group) -> {
-          Connectivity own =
-              groups.size() == 1
-                  ? connectivity
-                  : new GroupConnectivity(connectivity, groupByNode, name);
+          var own =
+              new GroupConnectivity(
+                  connectivity, node -> groups.size() == 1 || name.equals(groupByNode.get(node)));
+          group.history.raftChecks().changed(own);
           group.checks.forEach(check -> check.worldChanged(own));
         });
   }
 
   /** Connectivity restricted to the managers of one Raft group. */
-  private record GroupConnectivity(
-      Connectivity world, Map<String, String> groupByNode, String group) implements Connectivity {
+  private record GroupConnectivity(Connectivity world, Predicate<String> inGroup)
+      implements Connectivity, GroupLinks {
+    @Override
+    public List<String> liveMembers() {
+      return liveManagers();
+    }
+
+    @Override
+    public boolean connected(String one, String other) {
+      return world.connected(one, other);
+    }
+
     @Override
     public long nowNanos() {
       return world.nowNanos();
@@ -269,9 +286,7 @@ public final class Checks {
 
     @Override
     public List<String> liveManagers() {
-      return world.liveManagers().stream()
-          .filter(name -> group.equals(groupByNode.get(name)))
-          .toList();
+      return world.liveManagers().stream().filter(inGroup).toList();
     }
 
     @Override
@@ -292,7 +307,7 @@ public final class Checks {
       }
       group.checks.add(check);
       if (check instanceof StepCheck steps) {
-        group.ofSteps.add(steps);
+        group.ofSteps.add(steps, steps.readsSteps().stream().map(StepKind::trait).toList());
       }
     }
     return group;

@@ -4,6 +4,8 @@ import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.Input;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.quorum.QuorumRule;
+import dev.swarmsim.simulator.machine.check.Fingerprints;
+import dev.swarmsim.simulator.machine.check.PerNode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -50,7 +52,7 @@ final class DiskLosses {
   private final PerNode<Disk> current;
 
   DiskLosses(SharedHistory shared) {
-    this.current = shared.perNode();
+    this.current = shared.raft().perNode();
     this.shared = shared;
   }
 
@@ -58,7 +60,7 @@ final class DiskLosses {
   void started(MemberStart start) {
     Disk disk = disks.computeIfAbsent(start.member(), member -> new Disk());
     current.put(start.node(), disk);
-    Fingerprints found = shared.log(start.node());
+    Fingerprints found = shared.raft().log(start.node());
     if (disk.log != null) {
       long promised = disk.promisedIndex();
       disk.safeIndex = recoveredIndex(disk.log, found, promised);
@@ -87,9 +89,9 @@ final class DiskLosses {
     if (step.input() instanceof Input.Persisted persisted) {
       safe(current.get(step.node()), persisted.number());
     }
-    List<Entry> entries = step.entries();
+    List<Entry> entries = step.withoutGroup().entries();
     if (!entries.isEmpty()) {
-      long number = step.write().orElseThrow().number();
+      long number = step.withoutGroup().write().orElseThrow().number();
       current
           .get(step.node())
           .underway

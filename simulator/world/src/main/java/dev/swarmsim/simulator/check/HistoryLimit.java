@@ -67,7 +67,7 @@ final class HistoryLimit extends StoreCheck implements StepCheck {
 
   @Override
   public void stepped(MemberStep step) {
-    if (step.electsLeader()) {
+    if (step.withoutGroup().electsLeader()) {
       // A new leader only reaps slots in which it creates tasks.
       pending.clear();
       written.clear();
@@ -81,9 +81,9 @@ final class HistoryLimit extends StoreCheck implements StepCheck {
       if (step.input() instanceof Input.Persisted) {
         diskSyncedNanos = step.timeNanos();
       }
-      if (!step.entries().isEmpty()) {
+      if (!step.withoutGroup().entries().isEmpty()) {
         var now = new Written(step.node(), step.timeNanos(), diskSyncedNanos);
-        step.entries().forEach(entry -> written.put(entry.index(), now));
+        step.withoutGroup().entries().forEach(entry -> written.put(entry.index(), now));
       }
     }
   }

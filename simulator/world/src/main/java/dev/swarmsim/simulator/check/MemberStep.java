@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.check;
 
 import dev.swarmsim.raft.Effect;
-import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.Input;
 import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.simulator.machine.check.RaftStep;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,35 +30,11 @@ public record MemberStep(
   /** Creates a step and finds its role change once, for all observers. */
   public MemberStep(
       long timeNanos, String node, String group, RaftNode raft, Input input, List<Effect> effects) {
-    this(timeNanos, node, group, raft, input, effects, roleChange(effects));
+    this(timeNanos, node, group, raft, input, effects, RaftStep.roleChange(effects));
   }
 
-  private static Optional<Effect.RoleChanged> roleChange(List<Effect> effects) {
-    // Hot path: an iterator would cost more than the scan.
-    for (int i = 0; i < effects.size(); i++) {
-      if (effects.get(i) instanceof Effect.RoleChanged changed) {
-        return Optional.of(changed);
-      }
-    }
-    return Optional.empty();
-  }
-
-  /** Returns the step's write, if any. There is at most one, and it is the first effect. */
-  Optional<Effect.Persist> write() {
-    return !effects.isEmpty() && effects.getFirst() instanceof Effect.Persist persist
-        ? Optional.of(persist)
-        : Optional.empty();
-  }
-
-  /** Returns the entries to persist; empty in most steps. */
-  List<Entry> entries() {
-    return !effects.isEmpty() && effects.getFirst() instanceof Effect.Persist persist
-        ? persist.entries()
-        : List.of();
-  }
-
-  /** Returns whether the member became leader in this step. */
-  boolean electsLeader() {
-    return roleChange.isPresent() && roleChange.get().role() == Effect.Role.LEADER;
+  /** Returns the step without its group. */
+  RaftStep withoutGroup() {
+    return new RaftStep(timeNanos, node, raft, input, effects, roleChange);
   }
 }

@@ -59,7 +59,7 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
 
   @Override
   public void stepped(MemberStep step) {
-    if (step.electsLeader()) {
+    if (step.withoutGroup().electsLeader()) {
       leaderTerm = step.raft().term();
       backlog = new LeaderBacklog();
       discrepancies.restart(0, step.timeNanos());

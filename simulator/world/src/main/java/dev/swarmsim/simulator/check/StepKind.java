@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.check;
 
+import dev.swarmsim.simulator.machine.check.StepTrait;
+
 /**
  * What a Raft step did, so that a {@link StepCheck} receives only the steps that concern it. A step
  * can be of several kinds. The first step after a member's start is of all kinds.
@@ -24,12 +26,7 @@ public enum StepKind {
   /** It received a request for its vote. */
   VOTE_REQUEST;
 
-  /** The number of sets of kinds. */
-  static final int SETS = 1 << values().length;
-
-  /** Returns this kind as a bit of a set, or 0 if it does not apply. */
-  @SuppressWarnings("EnumOrdinal") // The sets are never stored.
-  int bitIf(boolean applies) {
-    return applies ? 1 << ordinal() : 0;
+  StepTrait trait() {
+    return StepTrait.valueOf(name());
   }
 }

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.check;
+package dev.swarmsim.simulator.machine.check;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ final class Reachability {
   /** When each direction was last open; on the diagonal, when each manager was last up. */
   private long[][] lastNanos = {};
 
-  private Connectivity world;
+  private GroupLinks world;
   private long firstChangeNanos = NEVER;
 
   /** Returns whether any connectivity change has been recorded. */
@@ -30,12 +30,12 @@ final class Reachability {
   }
 
   /** Records a connectivity change. */
-  void changed(Connectivity now) {
+  void changed(GroupLinks now) {
     if (world == null) {
       firstChangeNanos = now.nowNanos();
     }
     world = now;
-    List<String> live = now.liveManagers();
+    List<String> live = now.liveMembers();
     for (String name : live) {
       if (!managers.contains(name)) {
         managers.add(name);
@@ -64,7 +64,7 @@ final class Reachability {
     int to = managers.indexOf(other);
     if (from < 0 || to < 0) {
       // Not seen at any change: it joined after the last one, or the first one took it down.
-      boolean now = world.liveManagers().contains(other) && world.connected(node, other);
+      boolean now = world.liveMembers().contains(other) && world.connected(node, other);
       return now || firstChangeNanos >= timeNanos;
     }
     return lastNanos[to][to] >= timeNanos

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.check;
+package dev.swarmsim.simulator.machine.check;
 
 import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.Member;
@@ -11,19 +11,19 @@ import java.util.function.Consumer;
  * so every later majority includes one of them. Counts durable copies, using the previously
  * committed membership.
  */
-final class CommittedOnMajority implements StepCheck {
-  private final SharedHistory shared;
-  private final Consumer<Violation> violations;
+final class CommittedOnMajority implements RaftCheck {
+  private final RaftHistory history;
+  private final Consumer<CheckFailure> failures;
   private long checked;
 
-  CommittedOnMajority(SharedHistory shared, Consumer<Violation> violations) {
-    this.shared = shared;
-    this.violations = violations;
+  CommittedOnMajority(RaftHistory history, Consumer<CheckFailure> failures) {
+    this.history = history;
+    this.failures = failures;
   }
 
   @Override
-  public List<StepKind> readsSteps() {
-    return List.of(StepKind.COMMIT);
+  public List<StepTrait> readsSteps() {
+    return List.of(StepTrait.COMMIT);
   }
 
   @Override
@@ -32,34 +32,34 @@ final class CommittedOnMajority implements StepCheck {
   }
 
   @Override
-  public void started(MemberStart start) {
+  public void started(RaftStart start) {
     // The initial state is committed by definition, and recovered entries were already checked.
     checked = Math.max(checked, start.durable().hardState().commit());
   }
 
   @Override
-  public void stepped(MemberStep step) {
-    while (checked < shared.committedIndex()) {
+  public void stepped(RaftStep step) {
+    while (checked < history.committedIndex()) {
       checked++;
       count(step, checked);
     }
   }
 
-  private boolean holds(Member voter, SharedHistory.Committed entry) {
+  private boolean holds(Member voter, RaftHistory.Committed entry) {
     // An unsynced copy does not count: a crash could lose it.
-    return shared.durableIndex(voter.id()) >= entry.index()
-        && shared
+    return history.durableIndex(voter.id()) >= entry.index()
+        && history
             .logOf(voter.id())
             .filter(log -> log.covers(entry.index()) && log.print(entry.index()) == entry.print())
             .isPresent();
   }
 
-  private void count(MemberStep step, long index) {
-    Configuration configuration = shared.configuration();
+  private void count(RaftStep step, long index) {
+    Configuration configuration = history.configuration();
     if (configuration.joint() || configuration.voters().isEmpty()) {
       return;
     }
-    SharedHistory.Committed entry = shared.committedAt(index);
+    RaftHistory.Committed entry = history.committedAt(index);
     List<Member> voters = configuration.voters();
     int holders = 0;
     for (Member voter : voters) {
@@ -71,8 +71,8 @@ final class CommittedOnMajority implements StepCheck {
     int needed = QuorumRule.MAJORITY.quorum(voters.size());
     boolean changing = step.raft().configuration().voters().size() != voters.size();
     if (holders < needed && !changing) {
-      violations.accept(
-          new Violation(
+      failures.accept(
+          new CheckFailure(
               name(),
               step.timeNanos(),
               "%s committed entry %d, which %d of %d managers hold; a majority is %d"

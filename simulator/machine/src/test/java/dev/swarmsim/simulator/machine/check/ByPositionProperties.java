@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.check;
+package dev.swarmsim.simulator.machine.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

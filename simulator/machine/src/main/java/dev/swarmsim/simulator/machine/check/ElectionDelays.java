@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.check;
+package dev.swarmsim.simulator.machine.check;
 
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.ElectionRules;
@@ -21,15 +21,15 @@ final class ElectionDelays {
   private long diskWaitNanos = -1;
   private long timerRestartedNanos = -1;
 
-  ElectionDelays(SharedHistory shared) {
-    this.unfinished = shared.perNode();
+  ElectionDelays(RaftHistory history) {
+    this.unfinished = history.perNode();
   }
 
   void started(String node) {
     unfinished.put(node, null);
   }
 
-  void stepped(MemberStep step) {
+  void stepped(RaftStep step) {
     RaftNode raft = step.raft();
     long slowNanos = step.timeNanos() + raft.config().tickNanos();
     if (step.input() instanceof Input.Persisted(long number)) {
@@ -57,9 +57,9 @@ final class ElectionDelays {
   }
 
   /** Returns when a manager last waited for a slow or stalled disk; -1 if none did. */
-  long lastDiskWaitNanos(long nowNanos, List<String> liveManagers) {
+  long lastDiskWaitNanos(long nowNanos, List<String> liveMembers) {
     boolean waiting =
-        liveManagers.stream()
+        liveMembers.stream()
             .map(unfinished::get)
             .anyMatch(writes -> writes != null && writes.slowNanos() < nowNanos);
     if (waiting) {

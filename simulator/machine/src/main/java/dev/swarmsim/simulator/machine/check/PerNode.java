@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.check;
+package dev.swarmsim.simulator.machine.check;
 
 import java.util.Arrays;
 
@@ -6,7 +6,7 @@ import java.util.Arrays;
  * A check's value for each node of a Raft group. All checks of a step ask for the same node, so its
  * name is looked up once for all of them.
  */
-final class PerNode<T> {
+public final class PerNode<T> {
   /** Numbers the nodes of a group in the order of their first use. */
   static final class Positions {
     private String[] names = {};
@@ -48,13 +48,13 @@ final class PerNode<T> {
 
   /** Returns the value of a node; null if it has none. */
   @SuppressWarnings("unchecked") // Only put() stores values.
-  T get(String node) {
+  public T get(String node) {
     int position = positions.of(node);
     return position < values.length ? (T) values[position] : null;
   }
 
   /** Sets the value of a node; null removes it. */
-  void put(String node, T value) {
+  public void put(String node, T value) {
     int position = positions.of(node);
     if (position >= values.length) {
       values = Arrays.copyOf(values, 2 * position + 1);

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.check;
+package dev.swarmsim.simulator.machine.check;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -7,7 +7,7 @@ import java.util.function.Consumer;
  * Checks that a running member's term, commit index and applied index never decrease, and that it
  * applies only committed entries. A restarted member begins from its durable state.
  */
-final class MonotonicState implements StepCheck {
+final class MonotonicState implements RaftCheck {
   private static final class Last {
     private long term;
     private long commit;
@@ -15,16 +15,16 @@ final class MonotonicState implements StepCheck {
   }
 
   private final PerNode<Last> members;
-  private final Consumer<Violation> violations;
+  private final Consumer<CheckFailure> failures;
 
-  MonotonicState(SharedHistory shared, Consumer<Violation> violations) {
-    this.members = shared.perNode();
-    this.violations = violations;
+  MonotonicState(RaftHistory history, Consumer<CheckFailure> failures) {
+    this.members = history.perNode();
+    this.failures = failures;
   }
 
   @Override
-  public List<StepKind> readsSteps() {
-    return List.of(StepKind.ROLE, StepKind.COMMIT);
+  public List<StepTrait> readsSteps() {
+    return List.of(StepTrait.ROLE, StepTrait.COMMIT);
   }
 
   @Override
@@ -33,7 +33,7 @@ final class MonotonicState implements StepCheck {
   }
 
   @Override
-  public void started(MemberStart start) {
+  public void started(RaftStart start) {
     var last = new Last();
     // A restart may lose unsynced state; other checks cover what had to be durable.
     last.term = start.durable().hardState().term();
@@ -41,14 +41,14 @@ final class MonotonicState implements StepCheck {
   }
 
   @Override
-  public void stepped(MemberStep step) {
+  public void stepped(RaftStep step) {
     Last last = members.get(step.node());
     last.term = grown(step, "term", last.term, step.raft().term());
     last.commit = grown(step, "commit index", last.commit, step.raft().commitIndex());
     last.applied = grown(step, "applied index", last.applied, step.raft().appliedIndex());
     if (last.applied > last.commit) {
-      violations.accept(
-          new Violation(
+      failures.accept(
+          new CheckFailure(
               name(),
               step.timeNanos(),
               "%s applied entry %d although only entries up to %d are committed"
@@ -56,10 +56,10 @@ final class MonotonicState implements StepCheck {
     }
   }
 
-  private long grown(MemberStep step, String what, long before, long now) {
+  private long grown(RaftStep step, String what, long before, long now) {
     if (now < before) {
-      violations.accept(
-          new Violation(
+      failures.accept(
+          new CheckFailure(
               name(),
               step.timeNanos(),
               "the %s of %s went back from %d to %d".formatted(what, step.node(), before, now)));

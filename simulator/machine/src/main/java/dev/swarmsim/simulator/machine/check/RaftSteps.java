@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.check;
+package dev.swarmsim.simulator.machine.check;
 
 import dev.swarmsim.raft.watch.StepWatch;
 import java.util.function.Consumer;
@@ -7,14 +7,14 @@ import java.util.function.Consumer;
  * Checks every step of a member against Raft's rules. This finds a broken rule even in a run where
  * it causes no damage.
  */
-final class RaftSteps implements StepCheck {
+final class RaftSteps implements RaftCheck {
   private final PerNode<StepWatch> members;
-  private final Consumer<Violation> violations;
-  private MemberStep present;
+  private final Consumer<CheckFailure> failures;
+  private RaftStep present;
 
-  RaftSteps(SharedHistory shared, Consumer<Violation> violations) {
-    this.members = shared.perNode();
-    this.violations = violations;
+  RaftSteps(RaftHistory history, Consumer<CheckFailure> failures) {
+    this.members = history.perNode();
+    this.failures = failures;
   }
 
   @Override
@@ -23,17 +23,17 @@ final class RaftSteps implements StepCheck {
   }
 
   @Override
-  public void started(MemberStart start) {
+  public void started(RaftStart start) {
     members.put(start.node(), new StepWatch(this::report));
   }
 
   @Override
-  public void stepped(MemberStep step) {
+  public void stepped(RaftStep step) {
     present = step;
     members.get(step.node()).stepped(step.raft(), step.input(), step.effects());
   }
 
   private void report(String what) {
-    violations.accept(new Violation(name(), present.timeNanos(), present.node() + " " + what));
+    failures.accept(new CheckFailure(name(), present.timeNanos(), present.node() + " " + what));
   }
 }

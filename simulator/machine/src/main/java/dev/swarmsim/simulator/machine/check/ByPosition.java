@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.check;
+package dev.swarmsim.simulator.machine.check;
 
 import java.util.ArrayList;
 import java.util.Collections;

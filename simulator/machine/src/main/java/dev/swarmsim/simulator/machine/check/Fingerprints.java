@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.check;
+package dev.swarmsim.simulator.machine.check;
 
 import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.DurableState;
@@ -13,7 +13,7 @@ import java.util.List;
  * One member's log as a hash chain. The fingerprint at an index covers that entry and all earlier
  * ones, so two logs are compared by one number.
  */
-final class Fingerprints {
+public final class Fingerprints {
   /** Fingerprint of the empty log. */
   static final long NOTHING = 0x5DEECE66DL;
 
@@ -29,21 +29,21 @@ final class Fingerprints {
     this.checksums = checksums;
   }
 
-  void load(DurableState durable, SharedHistory history) {
+  void load(DurableState durable, RaftHistory history) {
     rebase(LogPosition.ORIGIN, NOTHING, true);
     durable.snapshot().ifPresent(snapshot -> install(snapshot.last(), history));
     appendAll(durable.entries());
   }
 
   /** Applies the snapshot and entries that a step persists. */
-  void write(Effect.Persist persist, SharedHistory history) {
+  void write(Effect.Persist persist, RaftHistory history) {
     if (persist.snapshot().isPresent()) {
       install(persist.snapshot().get().last(), history);
     }
     appendAll(persist.entries());
   }
 
-  private void install(LogPosition last, SharedHistory history) {
+  private void install(LogPosition last, RaftHistory history) {
     if (last.index() <= lastIndex() && last.index() > base && term(last.index()) == last.term()) {
       return;
     }
@@ -86,24 +86,24 @@ final class Fingerprints {
   }
 
   /** Returns the index before the first retained fingerprint. */
-  long baseIndex() {
+  public long baseIndex() {
     return base;
   }
 
-  long lastIndex() {
+  public long lastIndex() {
     return base + length;
   }
 
   /** Returns whether the fingerprint at an index is known. */
-  boolean covers(long index) {
+  public boolean covers(long index) {
     return baseKnown && index > base && index <= lastIndex();
   }
 
-  long print(long index) {
+  public long print(long index) {
     return prints[(int) (index - base - 1)];
   }
 
-  long term(long index) {
+  public long term(long index) {
     return terms[(int) (index - base - 1)];
   }
 

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.check;
+package dev.swarmsim.simulator.machine.check;
 
 import dev.swarmsim.raft.Entry;
 import java.util.List;
@@ -8,21 +8,21 @@ import java.util.function.Consumer;
  * Checks log matching (Raft, figure 3): two logs that hold an entry with the same index and term
  * are identical up to that entry.
  */
-final class LogMatching implements StepCheck {
+final class LogMatching implements RaftCheck {
   private record Seen(long print, String node) {}
 
   private final ByPosition<Seen> seen = new ByPosition<>();
-  private final SharedHistory shared;
-  private final Consumer<Violation> violations;
+  private final RaftHistory history;
+  private final Consumer<CheckFailure> failures;
 
-  LogMatching(SharedHistory shared, Consumer<Violation> violations) {
-    this.shared = shared;
-    this.violations = violations;
+  LogMatching(RaftHistory history, Consumer<CheckFailure> failures) {
+    this.history = history;
+    this.failures = failures;
   }
 
   @Override
-  public List<StepKind> readsSteps() {
-    return List.of(StepKind.ENTRIES);
+  public List<StepTrait> readsSteps() {
+    return List.of(StepTrait.ENTRIES);
   }
 
   @Override
@@ -31,15 +31,15 @@ final class LogMatching implements StepCheck {
   }
 
   @Override
-  public void stepped(MemberStep step) {
-    Fingerprints log = shared.log(step.node());
+  public void stepped(RaftStep step) {
+    Fingerprints log = history.log(step.node());
     List<Entry> entries = step.entries();
     for (int i = 0; i < entries.size(); i++) {
       compare(step, log, entries.get(i));
     }
   }
 
-  private void compare(MemberStep step, Fingerprints log, Entry entry) {
+  private void compare(RaftStep step, Fingerprints log, Entry entry) {
     if (!log.covers(entry.index()) || log.term(entry.index()) != entry.term()) {
       return;
     }
@@ -48,8 +48,8 @@ final class LogMatching implements StepCheck {
     if (first == null) {
       seen.add(entry.index(), entry.term(), new Seen(print, step.node()));
     } else if (first.print() != print) {
-      violations.accept(
-          new Violation(
+      failures.accept(
+          new CheckFailure(
               name(),
               step.timeNanos(),
               "%s and %s both hold entry %d of term %d, but their logs differ at or before it"

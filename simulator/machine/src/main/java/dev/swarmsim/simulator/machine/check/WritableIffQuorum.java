@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.check;
+package dev.swarmsim.simulator.machine.check;
 
 import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.Effect;
@@ -14,47 +14,48 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Checks the swarm against the quorum formula: it is writable if and only if ⌊N/2⌋+1 of its N
+ * Checks a group against the quorum formula: it is writable if and only if ⌊N/2⌋+1 of its N
  * managers are up and connected.
  *
- * <p>If: a connected majority with responsive disks has a leader within {@link #RECOVERY_NANOS}.
+ * <p>If: a connected majority with responsive disks has a leader within {@link #RECOVERY_TIMEOUTS}.
  * Only if: an entry is committed only when, since it was first written, a majority has been up and
  * connected to the committing manager. They need not be connected simultaneously: an
  * acknowledgement still counts after its sender crashes, and a reply may wait a long time in a
  * paused process or on a blocked link.
  */
-final class WritableIffQuorum implements StepCheck {
+final class WritableIffQuorum implements RaftCheck {
   /**
-   * Time allowed for a connected majority to elect a leader: 16 times Docker's longest election
-   * timeout (20 s). Votes may split, and without pre-vote a returning manager with a higher term
-   * forces another election. At 20% message loss most elections fail, and only the manager with the
-   * longest log can win.
+   * Time allowed for a connected majority to elect a leader, in longest election timeouts. Votes
+   * may split, and without pre-vote a returning manager with a higher term forces another election.
+   * At 20% message loss most elections fail, and only the manager with the longest log can win.
    */
-  static final long RECOVERY_NANOS = TimeUnit.SECONDS.toNanos(320);
+  private static final long RECOVERY_TIMEOUTS = 16;
 
   /**
-   * Time allowed once a candidate that cannot win has restarted the others' timers, as etcd's rules
-   * let it. The manager with the longest log must then also time out first, which among five
-   * happens in one round of five.
+   * Factor on that time once a candidate that cannot win has restarted the others' timers, as
+   * etcd's rules let it. The manager with the longest log must then also time out first, which
+   * among five happens in one round of five.
    */
-  static final long DISRUPTED_RECOVERY_NANOS = 5 * RECOVERY_NANOS;
+  private static final long DISRUPTED_FACTOR = 5;
 
-  private final SharedHistory shared;
-  private final Consumer<Violation> violations;
+  private final RaftHistory history;
+  private final Consumer<CheckFailure> failures;
   // Each member uses the latest membership in its log, committed or not.
   private final Map<String, RaftNode> members = new TreeMap<>();
   private final Reachability reachability = new Reachability();
   private final ElectionDelays delays;
+  private final long recoveryNanos;
   private final ByPosition<Long> writtenNanos = new ByPosition<>();
-  private Optional<Connectivity> world = Optional.empty();
+  private Optional<GroupLinks> world = Optional.empty();
   private long majoritySinceNanos = -1;
   private long leaderSeenNanos;
   private long seenCommit;
 
-  WritableIffQuorum(SharedHistory shared, Consumer<Violation> violations) {
-    this.delays = new ElectionDelays(shared);
-    this.shared = shared;
-    this.violations = violations;
+  WritableIffQuorum(RaftHistory history, Consumer<CheckFailure> failures) {
+    this.delays = new ElectionDelays(history);
+    this.history = history;
+    this.recoveryNanos = RECOVERY_TIMEOUTS * history.electionTimeoutNanos();
+    this.failures = failures;
   }
 
   @Override
@@ -63,26 +64,26 @@ final class WritableIffQuorum implements StepCheck {
   }
 
   @Override
-  public List<StepKind> readsSteps() {
+  public List<StepTrait> readsSteps() {
     return List.of(
-        StepKind.BY_LEADER,
-        StepKind.ROLE,
-        StepKind.COMMIT,
-        StepKind.ENTRIES,
-        StepKind.SYNCED_WRITE,
-        StepKind.PERSISTED,
-        StepKind.VOTE_REQUEST);
+        StepTrait.BY_LEADER,
+        StepTrait.ROLE,
+        StepTrait.COMMIT,
+        StepTrait.ENTRIES,
+        StepTrait.SYNCED_WRITE,
+        StepTrait.PERSISTED,
+        StepTrait.VOTE_REQUEST);
   }
 
   @Override
-  public void started(MemberStart start) {
+  public void started(RaftStart start) {
     delays.started(start.node());
   }
 
   @Override
-  public void stepped(MemberStep step) {
+  public void stepped(RaftStep step) {
     delays.stepped(step);
-    if (shared.configurationIsNew()) {
+    if (history.configurationIsNew()) {
       members.put(step.node(), step.raft());
       if (world.isPresent()) {
         lookForMajority(world.get());
@@ -99,15 +100,15 @@ final class WritableIffQuorum implements StepCheck {
       overdue(step.timeNanos());
       leaderSeenNanos = step.timeNanos();
     }
-    if (shared.committedIndex() > seenCommit) {
-      seenCommit = shared.committedIndex();
+    if (history.committedIndex() > seenCommit) {
+      seenCommit = history.committedIndex();
       committed(step);
     }
   }
 
   /** Checks the newest committed entry, which had the least time to reach a majority. */
-  private void committed(MemberStep step) {
-    SharedHistory.Committed entry = shared.committedAt(seenCommit);
+  private void committed(RaftStep step) {
+    RaftHistory.Committed entry = history.committedAt(seenCommit);
     if (entry == null) {
       // The entry is part of the group's initial snapshot.
       return;
@@ -128,8 +129,8 @@ final class WritableIffQuorum implements StepCheck {
     int voters = configuration.voters().size();
     int needed = QuorumRule.MAJORITY.quorum(voters);
     if (reached < needed) {
-      violations.accept(
-          new Violation(
+      failures.accept(
+          new CheckFailure(
               name(),
               step.timeNanos(),
               "%s committed entry %d, but since that was written only %d of %d managers have been up and connected to it; a majority is %d"
@@ -138,14 +139,14 @@ final class WritableIffQuorum implements StepCheck {
   }
 
   @Override
-  public void worldChanged(Connectivity world) {
+  public void worldChanged(GroupLinks world) {
     overdue(world.nowNanos());
     reachability.changed(world);
     this.world = Optional.of(world);
     lookForMajority(world);
   }
 
-  private void lookForMajority(Connectivity world) {
+  private void lookForMajority(GroupLinks world) {
     if (connectedMajority(world)) {
       majoritySinceNanos = majoritySinceNanos < 0 ? world.nowNanos() : majoritySinceNanos;
     } else {
@@ -154,17 +155,18 @@ final class WritableIffQuorum implements StepCheck {
   }
 
   private void overdue(long now) {
-    if (majoritySinceNanos < 0 || now - leaderSeenNanos <= RECOVERY_NANOS) {
+    if (majoritySinceNanos < 0 || now - leaderSeenNanos <= recoveryNanos) {
       return;
     }
     // Certificates expire without a change of connectivity.
     long rejectedNanos = world.orElseThrow().certificateRejectedNanos();
     long waiting = now - Math.max(rejectedNanos, Math.max(majoritySinceNanos, leaderSeenNanos));
-    long allowed = delays.disruptedSince(now - waiting) ? DISRUPTED_RECOVERY_NANOS : RECOVERY_NANOS;
+    long allowed =
+        delays.disruptedSince(now - waiting) ? DISRUPTED_FACTOR * recoveryNanos : recoveryNanos;
     if (waiting > allowed
-        && now - delays.lastDiskWaitNanos(now, world.orElseThrow().liveManagers()) > allowed) {
-      violations.accept(
-          new Violation(
+        && now - delays.lastDiskWaitNanos(now, world.orElseThrow().liveMembers()) > allowed) {
+      failures.accept(
+          new CheckFailure(
               name(),
               now,
               "a majority of the managers has been connected for %d s, and there is no leader"
@@ -176,8 +178,8 @@ final class WritableIffQuorum implements StepCheck {
    * Returns whether some live manager and its connected peers form a quorum. A membership change
    * may be in progress, so they must be a majority in each of their configurations.
    */
-  private boolean connectedMajority(Connectivity world) {
-    List<String> live = new ArrayList<>(world.liveManagers());
+  private boolean connectedMajority(GroupLinks world) {
+    List<String> live = new ArrayList<>(world.liveMembers());
     live.retainAll(members.keySet());
     for (String centre : live) {
       Configuration voters = members.get(centre).configuration();

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.check;
+package dev.swarmsim.simulator.machine.check;
 
 import dev.swarmsim.raft.RaftNode;
 import java.util.List;
@@ -6,24 +6,24 @@ import java.util.function.Consumer;
 
 /**
  * Checks state machine safety (Raft, figure 3): no two members commit different entries at the same
- * index. Also records the committed entries in {@link SharedHistory}.
+ * index. Also records the committed entries in {@link RaftHistory}.
  */
-final class StateMachineSafety implements StepCheck {
+final class StateMachineSafety implements RaftCheck {
   /** The commit index of each member, in a mutable one-element array. */
   private final PerNode<long[]> checked;
 
-  private final SharedHistory shared;
-  private final Consumer<Violation> violations;
+  private final RaftHistory history;
+  private final Consumer<CheckFailure> failures;
 
-  StateMachineSafety(SharedHistory shared, Consumer<Violation> violations) {
-    this.checked = shared.perNode();
-    this.shared = shared;
-    this.violations = violations;
+  StateMachineSafety(RaftHistory history, Consumer<CheckFailure> failures) {
+    this.checked = history.perNode();
+    this.history = history;
+    this.failures = failures;
   }
 
   @Override
-  public List<StepKind> readsSteps() {
-    return List.of(StepKind.COMMIT);
+  public List<StepTrait> readsSteps() {
+    return List.of(StepTrait.COMMIT);
   }
 
   @Override
@@ -32,12 +32,12 @@ final class StateMachineSafety implements StepCheck {
   }
 
   @Override
-  public void started(MemberStart start) {
+  public void started(RaftStart start) {
     checked.put(start.node(), new long[1]);
   }
 
   @Override
-  public void stepped(MemberStep step) {
+  public void stepped(RaftStep step) {
     long[] known = checked.get(step.node());
     long from = known[0];
     long commit = step.raft().commitIndex();
@@ -45,10 +45,10 @@ final class StateMachineSafety implements StepCheck {
       return;
     }
     known[0] = commit;
-    Fingerprints log = shared.log(step.node());
+    Fingerprints log = history.log(step.node());
     // Fingerprints are chained, so one that matches covers all before it.
-    long recorded = Math.min(commit, shared.committedIndex());
-    SharedHistory.Committed last = shared.committedAt(recorded);
+    long recorded = Math.min(commit, history.committedIndex());
+    RaftHistory.Committed last = history.committedAt(recorded);
     if (last != null && log.covers(recorded) && log.print(recorded) == last.print()) {
       from = Math.max(from, recorded);
     }
@@ -57,27 +57,27 @@ final class StateMachineSafety implements StepCheck {
     }
   }
 
-  private void compare(MemberStep step, Fingerprints log, long index) {
+  private void compare(RaftStep step, Fingerprints log, long index) {
     if (!log.covers(index)) {
       return;
     }
-    SharedHistory.Committed known = shared.committedAt(index);
+    RaftHistory.Committed known = history.committedAt(index);
     if (known != null && known.print() != log.print(index)) {
-      violations.accept(
-          new Violation(
+      failures.accept(
+          new CheckFailure(
               name(),
               step.timeNanos(),
               "two histories: %s committed entry %d in term %d, %s committed another in term %d"
                   .formatted(known.by(), index, known.term(), step.node(), log.term(index))));
     }
-    if (known == null && index == shared.committedIndex() + 1) {
-      shared.commit(committed(step, index, log), step.raft());
+    if (known == null && index == history.committedIndex() + 1) {
+      history.commit(committed(step, index, log), step.raft());
     }
   }
 
-  private static SharedHistory.Committed committed(MemberStep step, long index, Fingerprints log) {
+  private static RaftHistory.Committed committed(RaftStep step, long index, Fingerprints log) {
     RaftNode raft = step.raft();
-    return new SharedHistory.Committed(
+    return new RaftHistory.Committed(
         index, log.term(index), log.print(index), step.node(), raft.term());
   }
 }

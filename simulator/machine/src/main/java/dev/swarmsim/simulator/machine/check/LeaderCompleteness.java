@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.check;
+package dev.swarmsim.simulator.machine.check;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -7,18 +7,18 @@ import java.util.function.Consumer;
  * Checks leader completeness (Raft, figure 3): an entry committed in a term is in the log of every
  * leader of a later term.
  */
-final class LeaderCompleteness implements StepCheck {
-  private final SharedHistory shared;
-  private final Consumer<Violation> violations;
+final class LeaderCompleteness implements RaftCheck {
+  private final RaftHistory history;
+  private final Consumer<CheckFailure> failures;
 
-  LeaderCompleteness(SharedHistory shared, Consumer<Violation> violations) {
-    this.shared = shared;
-    this.violations = violations;
+  LeaderCompleteness(RaftHistory history, Consumer<CheckFailure> failures) {
+    this.history = history;
+    this.failures = failures;
   }
 
   @Override
-  public List<StepKind> readsSteps() {
-    return List.of(StepKind.ROLE);
+  public List<StepTrait> readsSteps() {
+    return List.of(StepTrait.ROLE);
   }
 
   @Override
@@ -27,28 +27,28 @@ final class LeaderCompleteness implements StepCheck {
   }
 
   @Override
-  public void stepped(MemberStep step) {
+  public void stepped(RaftStep step) {
     if (step.electsLeader()) {
       compare(step);
     }
   }
 
-  private void compare(MemberStep step) {
+  private void compare(RaftStep step) {
     long term = step.raft().term();
-    long index = shared.committedIndex();
-    SharedHistory.Committed newest = shared.committedAt(index);
+    long index = history.committedIndex();
+    RaftHistory.Committed newest = history.committedAt(index);
     while (newest != null && newest.inTerm() >= term) {
       index--;
-      newest = shared.committedAt(index);
+      newest = history.committedAt(index);
     }
-    Fingerprints log = shared.log(step.node());
+    Fingerprints log = history.log(step.node());
     boolean complete =
         newest == null
             || index < step.raft().log().firstIndex()
             || (log.covers(index) && log.print(index) == newest.print());
     if (!complete) {
-      violations.accept(
-          new Violation(
+      failures.accept(
+          new CheckFailure(
               name(),
               step.timeNanos(),
               "%s leads term %d without entry %d, which %s committed in term %d"

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.check;
+package dev.swarmsim.simulator.machine.check;
 
 import com.google.protobuf.ByteString;
 import java.util.zip.CRC32C;

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.check;
+package dev.swarmsim.simulator.machine.check;
 
 import dev.swarmsim.raft.Effect;
 import java.util.List;
@@ -6,17 +6,17 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Checks election safety (Raft, figure 3): at most one leader is elected in a term. */
-final class OneLeaderPerTerm implements StepCheck {
+final class OneLeaderPerTerm implements RaftCheck {
   private final TreeMap<Long, String> leaders = new TreeMap<>();
-  private final Consumer<Violation> violations;
+  private final Consumer<CheckFailure> failures;
 
-  OneLeaderPerTerm(SharedHistory shared, Consumer<Violation> violations) {
-    this.violations = violations;
+  OneLeaderPerTerm(RaftHistory history, Consumer<CheckFailure> failures) {
+    this.failures = failures;
   }
 
   @Override
-  public List<StepKind> readsSteps() {
-    return List.of(StepKind.ROLE);
+  public List<StepTrait> readsSteps() {
+    return List.of(StepTrait.ROLE);
   }
 
   @Override
@@ -25,15 +25,15 @@ final class OneLeaderPerTerm implements StepCheck {
   }
 
   @Override
-  public void stepped(MemberStep step) {
+  public void stepped(RaftStep step) {
     if (step.raft().role() != Effect.Role.LEADER) {
       return;
     }
     long term = step.raft().term();
     String first = leaders.putIfAbsent(term, step.node());
     if (first != null && !first.equals(step.node())) {
-      violations.accept(
-          new Violation(
+      failures.accept(
+          new CheckFailure(
               name(),
               step.timeNanos(),
               "%s and %s both lead term %d".formatted(first, step.node(), term)));
