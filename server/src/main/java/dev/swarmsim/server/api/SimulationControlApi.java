@@ -122,13 +122,7 @@ public final class SimulationControlApi implements HttpHandler {
           try {
             steps++;
             var step = reader.step(cluster, body, "live-" + steps, stage.nowNanos());
-            stage.faults().aim();
-            Optional<String> wrong =
-                stage
-                    .act(step)
-                    .or(
-                        () ->
-                            stage.faults().missed().map(why -> "the fault had no effect: " + why));
+            Optional<String> wrong = stage.actStrictly(step);
             world.recorder().poll();
             return wrong
                 .map(problem -> text(409, problem))

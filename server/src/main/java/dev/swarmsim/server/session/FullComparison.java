@@ -2,9 +2,9 @@ package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.simulator.machine.TraceHash;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.world.Trace;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +65,7 @@ final class FullComparison implements Journal, JournalReplayer.Comparison {
         if (expected == null || diverged()) {
           return;
         }
-        if (expected.equals(Trace.hash(hash))) {
+        if (expected.equals(TraceHash.hash(hash))) {
           equalEvents = number;
         } else {
           divergence = Optional.of(new SessionReplayResult.EventRange(equalEvents, number));

@@ -2,6 +2,7 @@ package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.simulator.machine.TraceHash;
 import dev.swarmsim.simulator.record.Track;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.Observer;
@@ -11,7 +12,6 @@ import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.stored.Checksum;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
-import dev.swarmsim.simulator.world.Trace;
 import java.io.Closeable;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -221,7 +221,7 @@ public final class SessionJournal implements Journal, Observer, Closeable {
       long number, long timeNanos, String node, String what, long detail, long hash) {
     if (number % Track.EVERY == 0) {
       var line = new JsonObject().put("passed", number);
-      put(new TracePosition(timeNanos, number, Trace.hash(hash)).into(line).build());
+      put(new TracePosition(timeNanos, number, TraceHash.hash(hash)).into(line).build());
     }
   }
 

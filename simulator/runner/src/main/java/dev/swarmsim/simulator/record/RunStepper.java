@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.record;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.inspect.NodePage;
+import dev.swarmsim.simulator.machine.TraceHash;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunOptions;
@@ -11,7 +12,6 @@ import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.world.Inspector;
-import dev.swarmsim.simulator.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -119,7 +119,7 @@ public final class RunStepper {
 
   /** Returns the final trace hash; empty until the run has finished. */
   public Optional<String> endHash() {
-    return over() ? Optional.of(Trace.hash(trace.hash())) : Optional.empty();
+    return over() ? Optional.of(TraceHash.hash(trace.hash())) : Optional.empty();
   }
 
   /** Returns the names of all machines. */

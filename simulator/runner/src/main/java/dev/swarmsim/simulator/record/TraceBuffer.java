@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.record;
 
+import dev.swarmsim.simulator.machine.TraceHash;
 import dev.swarmsim.simulator.run.Observer;
-import dev.swarmsim.simulator.world.Trace;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,7 +20,7 @@ public final class TraceBuffer implements Observer, Track {
   private final ArrayDeque<Chunk> spare = new ArrayDeque<>();
   private long[] checkpoints = new long[16];
   private long length;
-  private long hash = Trace.START;
+  private long hash = TraceHash.START;
   private long firstKept = 1;
   private Chunk open;
 

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.record;
 
-import dev.swarmsim.simulator.world.Trace;
+import dev.swarmsim.simulator.machine.TraceHash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +16,7 @@ public final class TraceFile implements Track {
 
   private final List<TraceRecord> records = new ArrayList<>();
   private final List<Long> checkpoints = new ArrayList<>();
-  private long running = Trace.START;
+  private long running = TraceHash.START;
   private long number;
   private long length = -1;
   private final TraceSum sum = new TraceSum();
@@ -107,7 +107,7 @@ public final class TraceFile implements Track {
     String node = parts.group(4).equals("-") ? "" : parts.group(4);
     String what = parts.group(5);
     long detail = Long.parseLong(parts.group(6));
-    running = Trace.next(running, timeNanos, node, what, detail);
+    running = TraceHash.next(running, timeNanos, node, what, detail);
     records.add(new TraceRecord(number, timeNanos, node, what, detail, running));
   }
 
@@ -125,7 +125,7 @@ public final class TraceFile implements Track {
       throw new TraceException(
           lines,
           "the trace was changed: up to here it has %d events with the hash %s, not %d with %s"
-              .formatted(number, Trace.hash(running), at, parts.group(3)));
+              .formatted(number, TraceHash.hash(running), at, parts.group(3)));
     }
     if (parts.group(1).equals("end")) {
       length = at;

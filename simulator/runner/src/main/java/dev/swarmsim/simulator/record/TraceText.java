@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.record;
 
+import dev.swarmsim.simulator.machine.TraceHash;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.stored.Checksum;
-import dev.swarmsim.simulator.world.Trace;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
@@ -107,7 +107,7 @@ public final class TraceText {
 
   /** Formats a checkpoint line. */
   public static String checkpointLine(long number, long hash) {
-    return "= " + number + " " + Trace.hash(hash);
+    return "= " + number + " " + TraceHash.hash(hash);
   }
 
   /** Formats the build line. */
@@ -121,7 +121,7 @@ public final class TraceText {
    * @param sum checksum of all earlier lines, including their line feeds
    */
   public static List<String> end(long length, long hash, Checksum sum) {
-    String end = "end " + length + " " + Trace.hash(hash);
+    String end = "end " + length + " " + TraceHash.hash(hash);
     return List.of(SUM + sum.add(end).add("\n"), end);
   }
 

@@ -62,9 +62,8 @@ final class HistoryWatch {
       List<ClientOperation> seen = clients.end();
       if (seen.isEmpty() && history.linearizable() != History.Linearizable.CONTROL) {
         world
-            .faults()
-            .ongoing()
-            .find(
+            .infrastructure()
+            .addFinding(
                 RunResult.NOT_CHECKED + "history: no client ran an operation; it needs a workload");
       }
       Verdict verdict =

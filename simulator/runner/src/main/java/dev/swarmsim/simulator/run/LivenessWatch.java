@@ -70,7 +70,7 @@ final class LivenessWatch {
     // A manager with a damaged log is right not to start.
     List<String> intact =
         world.targets().managers().stream()
-            .filter(name -> !world.faults().disks().damaged(name))
+            .filter(name -> !world.injectors().disks().damaged(name))
             .toList();
     // Healing repairs neither addresses nor certificates, so prefer a core that needs no such
     // repair.
@@ -98,7 +98,7 @@ final class LivenessWatch {
         };
     var healed = new ArrayList<>(managers);
     world.targets().workers().stream().filter(node -> !healed.contains(node)).forEach(healed::add);
-    world.faults().revive(healed);
+    world.injectors().revive(healed);
     separate(healed);
     poll();
   }
@@ -110,7 +110,7 @@ final class LivenessWatch {
   private void separate(List<String> healed) {
     List<String> outside = world.names().stream().filter(name -> !healed.contains(name)).toList();
     if (!outside.isEmpty()) {
-      world.faults().partition(NAME, List.of(healed, outside));
+      world.injectors().links().partition(NAME, List.of(healed, outside), true, true);
     }
   }
 

@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.check.SwarmObserver;
 import dev.swarmsim.simulator.history.ClientOperation;
 import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.WorldObserver;
+import dev.swarmsim.simulator.world.WorldObserver.Topic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -16,7 +17,7 @@ import java.util.function.Consumer;
  * Dispatches a world's events to its observers in order of registration. The log consumer receives
  * each line last.
  */
-public final class Observers implements WorldObserver {
+public final class Observers implements WorldObserver, RunEvents {
   private final SimWorld world;
   private final Consumer<StoryLine> logConsumer;
   private final List<Observer> all = new ArrayList<>();
@@ -116,6 +117,7 @@ public final class Observers implements WorldObserver {
     log(new StoryLine(world.nowNanos(), kind, node, text));
   }
 
+  @Override
   public void log(StoryLine line) {
     broadcast.told(line);
     logConsumer.accept(line);
@@ -125,11 +127,13 @@ public final class Observers implements WorldObserver {
     broadcast.clientEnded(operation);
   }
 
-  void faultBegan(FaultBegan fault) {
+  @Override
+  public void faultBegan(FaultBegan fault) {
     broadcast.faultBegan(fault);
   }
 
-  void dockerEnded(DockerEnd end) {
+  @Override
+  public void dockerEnded(DockerEnd end) {
     broadcast.dockerEnded(end);
   }
 

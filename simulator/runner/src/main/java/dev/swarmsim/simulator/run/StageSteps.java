@@ -1,46 +1,41 @@
 package dev.swarmsim.simulator.run;
 
-import dev.swarmsim.simulator.docker.Workspace;
-import dev.swarmsim.simulator.explain.Explanations;
+import dev.swarmsim.simulator.machine.Injection;
 import dev.swarmsim.simulator.scenario.Passwords;
 import dev.swarmsim.simulator.scenario.Step;
-import dev.swarmsim.simulator.world.SimWorld;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 /** Runs scenario steps on a {@link Stage}. */
 final class StageSteps {
-  private final SimWorld world;
-  private final Observers observers;
-  private final Explanations explanations;
-  private final Workspace files;
+  private final StepContext context;
 
-  StageSteps(SimWorld world, Observers observers, Explanations explanations, Workspace files) {
-    this.world = world;
-    this.observers = observers;
-    this.explanations = explanations;
-    this.files = files;
+  StageSteps(StepContext context) {
+    this.context = context;
   }
 
   /**
    * Runs a step immediately.
    *
    * @param settle executes the events that are due
+   * @param injections receives the result of a fault
    * @return the error; empty if the step ran. The error of a command that ends later is logged
    */
-  Optional<String> now(Step step, Runnable settle) {
+  Optional<String> now(Step step, Runnable settle, Consumer<Injection> injections) {
     var ledger = new Ledger();
     var settled = new AtomicBoolean();
-    new StepRunner(world, observers, ledger, explanations, files)
-        .schedule(
-            List.of(step),
-            (failed, error) -> {
-              if (settled.get()) {
-                logFailure(failed, error);
-              }
-            });
+    var runner = new StepRunner(context, ledger);
+    runner.onInjection(injections);
+    runner.schedule(
+        List.of(step),
+        (failed, error) -> {
+          if (settled.get()) {
+            logFailure(failed, error);
+          }
+        });
     settle.run();
     settled.set(true);
     return error(ledger, 0);
@@ -54,14 +49,14 @@ final class StageSteps {
   void later(List<Step> steps, long originNanos) {
     var shifted = new ArrayList<Step>();
     for (Step step : steps) {
-      shifted.add(step.at(Math.max(originNanos + step.atNanos(), world.nowNanos())));
+      shifted.add(
+          step.at(Math.max(originNanos + step.atNanos(), context.infrastructure().nowNanos())));
     }
-    new StepRunner(world, observers, new Ledger(), explanations, files)
-        .schedule(shifted, this::logFailure);
+    new StepRunner(context, new Ledger()).schedule(shifted, this::logFailure);
   }
 
   private void logFailure(Step step, String error) {
-    observers.log(
+    context.log(
         StoryLine.Kind.CHECK, "", Passwords.hide(step.action().toString()) + " failed: " + error);
   }
 

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.run;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.world.SimWorld;
+import dev.swarmsim.simulator.world.SwarmClient;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,11 +25,7 @@ public final class StepSequence {
     world = stage.world();
     runner =
         new StepRunner(
-            world,
-            stage.observers(),
-            ledger,
-            stage.explanations(),
-            new ScenarioWorkspace(files, (path, text) -> {}));
+            stage.stepContext(new SwarmClient(world, files, (path, text) -> {})), ledger);
   }
 
   /** Schedules a step for the current time. */

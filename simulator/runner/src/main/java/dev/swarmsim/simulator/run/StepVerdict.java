@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.run;
 
+import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.Passwords;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.text.Durations;
-import dev.swarmsim.simulator.world.SimWorld;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  * expectation that could not be evaluated becomes a finding.
  */
 final class StepVerdict {
-  private final SimWorld world;
+  private final Infrastructure infrastructure;
   private final Ledger ledger;
   private final Step step;
   private final String name;
@@ -28,8 +28,8 @@ final class StepVerdict {
   /**
    * @param problems receives each failure, and each expectation that is not checked
    */
-  StepVerdict(SimWorld world, Ledger ledger, Step step, Consumer<String> problems) {
-    this.world = world;
+  StepVerdict(Infrastructure infrastructure, Ledger ledger, Step step, Consumer<String> problems) {
+    this.infrastructure = infrastructure;
     this.ledger = ledger;
     this.step = step;
     this.problems = problems;
@@ -54,7 +54,7 @@ final class StepVerdict {
   void checked(Optional<String> mismatch) {
     running--;
     if (mismatch.isPresent()) {
-      ledger.fail(number, world.nowNanos(), mismatch.get());
+      ledger.fail(number, infrastructure.nowNanos(), mismatch.get());
       problems.accept(mismatch.get());
     } else {
       hold("");
@@ -103,13 +103,13 @@ final class StepVerdict {
     hold(why);
     if (unchecked) {
       String reason = why.lines().findFirst().orElse("");
-      world.faults().ongoing().find(RunResult.NOT_CHECKED + name + ": " + reason);
+      infrastructure.addFinding(RunResult.NOT_CHECKED + name + ": " + reason);
       problems.accept(RunResult.NOT_CHECKED + reason);
     }
   }
 
   private void hold(String detail) {
-    ledger.decide(number, CheckResult.Outcome.HELD, world.nowNanos(), detail);
+    ledger.decide(number, CheckResult.Outcome.HELD, infrastructure.nowNanos(), detail);
   }
 
   private boolean expectsOutput() {

@@ -8,6 +8,10 @@ public final class SwarmFormationException extends IllegalStateException {
    * @param reason what happened, and what to change
    */
   SwarmFormationException(String reason) {
-    super("the swarm did not form: " + reason);
+    super(message(reason));
+  }
+
+  static String message(String reason) {
+    return "the swarm did not form: " + reason;
   }
 }

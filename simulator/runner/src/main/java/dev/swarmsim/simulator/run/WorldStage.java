@@ -9,11 +9,13 @@ import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.check.SwarmObserver;
 import dev.swarmsim.simulator.container.Route;
-import dev.swarmsim.simulator.docker.Workspace;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.explain.ExplainRecorder;
 import dev.swarmsim.simulator.explain.Explanations;
 import dev.swarmsim.simulator.imported.SwarmFile;
+import dev.swarmsim.simulator.machine.Bootstrap;
+import dev.swarmsim.simulator.machine.CommandClient;
+import dev.swarmsim.simulator.machine.Injection;
 import dev.swarmsim.simulator.run.Stage.Printed;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.NodePlan;
@@ -24,17 +26,20 @@ import dev.swarmsim.simulator.world.Answer;
 import dev.swarmsim.simulator.world.Faults;
 import dev.swarmsim.simulator.world.Obstacles;
 import dev.swarmsim.simulator.world.SimWorld;
+import dev.swarmsim.simulator.world.SwarmClient;
 import dev.swarmsim.simulator.world.World;
 import dev.swarmsim.simulator.world.WorldCapture;
 import dev.swarmsim.simulator.world.WorldFacts;
 import dev.swarmsim.simulator.world.WorldPlan;
 import dev.swarmsim.simulator.world.node.ControlQuota;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * A {@link Stage} with its own world, in which all invariants are checked. A violation throws,
@@ -50,8 +55,7 @@ public final class WorldStage implements Stage {
 
   private final SimWorld world;
   private final Observers observers;
-  private final Workspace files;
-  private final DockerLauncher launcher;
+  private final SwarmClient client;
   private final Facts facts;
   private final BreachDesk breaches;
   private final ExplainRecorder explainRecorder;
@@ -106,8 +110,7 @@ public final class WorldStage implements Stage {
         .filter(one -> !(one instanceof AddedCheck))
         .forEach(observers::add);
     this.facts = new WorldFacts(world);
-    this.files = new ScenarioWorkspace(scenario.files(), (path, text) -> {});
-    this.launcher = new DockerLauncher(world, files);
+    this.client = new SwarmClient(world, scenario.files(), (path, text) -> {});
   }
 
   /** Returns all control loops. They report placement decisions to the recorder, if one is kept. */
@@ -139,34 +142,27 @@ public final class WorldStage implements Stage {
     var stage = poweredOff(scenario, scenario.cluster().nodes(), options, log);
     stage.world.queue().advanceTo(beginsNanos);
     stage.beganNanos = beginsNanos;
-    Optional<SwarmFile> imported = SwarmFile.of(scenario);
-    if (imported.isPresent()) {
-      stage.await(
-          ImportedSwarm.start(stage.world, stage.observers, imported.get()),
-          ImportedSwarm.MAX_WAIT_NANOS);
-      return stage;
-    }
-    stage.world.boot();
-    if (scenario.cluster().managers().count() == 0) {
-      return stage;
-    }
     if (!scenario.settings().raft().quorumRule().equals(QuorumRule.MAJORITY)) {
       // An unsafe rule breaks a check as soon as the second manager joins, before a caller can
       // listen.
       stage.breaches.listen(expected -> {});
     }
-    var formation = new InitialSwarm(stage.world, scenario.settings(), scenario.cluster().nodes());
-    CompletableFuture<Void> formed = formation.form().thenCompose(done -> formation.ready());
-    if (!stage.await(formed, formation.timeoutNanos())) {
-      throw formation.timedOut(formation.timeoutNanos());
-    }
-    if (formed.isCompletedExceptionally()
-        && formed.exceptionNow() instanceof SwarmFormationException unformed) {
-      throw unformed;
-    }
-    formed.join();
+    stage.awaitReady(stage.world.infrastructure().software().bootstrap(scenario));
     stage.breaches.throwing();
     return stage;
+  }
+
+  private void awaitReady(Bootstrap bootstrap) {
+    CompletableFuture<Void> ready = bootstrap.ready();
+    if (!await(ready, bootstrap.timeoutNanos())) {
+      throw new SwarmFormationException(
+          bootstrap.missingAfter(bootstrap.timeoutNanos()).orElse("it timed out"));
+    }
+    if (ready.isCompletedExceptionally()
+        && ready.exceptionNow() instanceof Bootstrap.Failed failed) {
+      throw new SwarmFormationException(failed.getMessage());
+    }
+    ready.join();
   }
 
   /**
@@ -209,13 +205,13 @@ public final class WorldStage implements Stage {
    * @return its exit code and output
    */
   public Printed docker(String node, List<String> args, long interruptNanos) {
-    DockerLauncher.Started command = launcher.start(node, args);
+    SwarmClient.Started command = client.start(node, args);
     long deadline = nowNanos() + interruptNanos;
-    if (!await(command.printed(), interruptNanos)) {
+    if (!await(command.result(), interruptNanos)) {
       runTo(Math.max(deadline, nowNanos()));
       command.interrupt().run();
     }
-    return command.printed().join();
+    return printed(command.result().join());
   }
 
   /**
@@ -226,7 +222,26 @@ public final class WorldStage implements Stage {
    * @return a future for its exit code and output
    */
   public CompletableFuture<Printed> type(String node, String line, long timeoutNanos) {
-    return launcher.startWithTimeout(node, line, timeoutNanos);
+    SwarmClient.Started command = client.start(node, DockerCommandLine.parse(line));
+    world
+        .queue()
+        .after(
+            timeoutNanos,
+            () -> {
+              if (!command.result().isDone()) {
+                command.interrupt().run();
+              }
+            });
+    return command.result().thenApply(WorldStage::printed);
+  }
+
+  private static Printed printed(CommandClient.Result result) {
+    return new Printed(result.exitCode(), result.stdout(), result.stderr());
+  }
+
+  /** Returns what steps act on, with a client for their commands. */
+  StepContext stepContext(CommandClient commands) {
+    return StepContext.of(world, observers, explanations(), commands);
   }
 
   /** Returns the underlying world. */
@@ -297,8 +312,8 @@ public final class WorldStage implements Stage {
   @Override
   public Printed docker(String node, String line, long timeoutNanos) {
     runFor(DOCKER_STARTS_NANOS);
-    DockerLauncher.Started command = launcher.start(node, DockerCommandLine.parse(line));
-    if (!await(command.printed(), timeoutNanos)) {
+    SwarmClient.Started command = client.start(node, DockerCommandLine.parse(line));
+    if (!await(command.result(), timeoutNanos)) {
       command.interrupt().run();
       return new Printed(
           TIMED_OUT,
@@ -306,7 +321,7 @@ public final class WorldStage implements Stage {
           "docker %s: timed out after %d s of virtual time%n"
               .formatted(line, TimeUnit.NANOSECONDS.toSeconds(timeoutNanos)));
     }
-    return command.printed().join();
+    return printed(command.result().join());
   }
 
   @Override
@@ -367,8 +382,31 @@ public final class WorldStage implements Stage {
    * @return the error, such as a target that matches no machine; empty if the step ran
    */
   public Optional<String> act(Step step) {
-    return new StageSteps(world, observers, explanations(), files)
-        .now(step, () -> runTo(nowNanos()));
+    return act(step, injection -> {});
+  }
+
+  private Optional<String> act(Step step, Consumer<Injection> injections) {
+    return new StageSteps(stepContext(client)).now(step, () -> runTo(nowNanos()), injections);
+  }
+
+  /**
+   * Like {@link #act}, but it is also an error if a fault misses all its targets, such as a crash
+   * of a machine that is off.
+   */
+  public Optional<String> actStrictly(Step step) {
+    var injections = new ArrayList<Injection>();
+    return act(step, injections::add)
+        .or(
+            () ->
+                injections.stream()
+                    .filter(Injection::missed)
+                    .findFirst()
+                    .map(
+                        missed ->
+                            missed.misses().stream()
+                                .map(Injection.Miss::reason)
+                                .collect(
+                                    Collectors.joining("; ", "the fault had no effect: ", ""))));
   }
 
   /**
@@ -377,7 +415,7 @@ public final class WorldStage implements Stage {
    * @param steps a step whose target matches no node is reported in the log
    */
   public void schedule(List<Step> steps) {
-    new StageSteps(world, observers, explanations(), files).later(steps, beganNanos);
+    new StageSteps(stepContext(client)).later(steps, beganNanos);
   }
 
   /** Returns a future that completes after a virtual delay. */

@@ -7,9 +7,10 @@
  * dev.swarmsim.simulator.run.WorldStage}, which tests, lessons and the server also drive directly.
  * An {@link dev.swarmsim.simulator.run.Observer} receives the events of either.
  *
- * <p>{@code InitialSwarm} forms the initial swarm. {@code StepRunner} schedules the steps: faults,
- * docker commands, requests and explanations. {@code ExpectationWatch}, {@code HistoryWatch} and
- * {@code LivenessWatch} evaluate the expectations, and {@code Ledger} collects their results.
+ * <p>{@link dev.swarmsim.simulator.run.ScenarioRun} is the part that does not know Swarm: {@code
+ * StepRunner} schedules faults and commands, {@code ExpectationWatch} evaluates conditions, and
+ * {@code Ledger} collects the results. {@code SwarmQueries}, {@code HistoryWatch} and {@code
+ * LivenessWatch} add the steps and expectations that only a swarm has.
  *
  * <p>This package neither prints nor stores results, and uses no threads or real time. The
  * invariants are in {@code simulator.check}.

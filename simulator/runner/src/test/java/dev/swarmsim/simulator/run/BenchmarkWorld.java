@@ -19,6 +19,7 @@ import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.Settings;
 import dev.swarmsim.simulator.world.Faults;
+import dev.swarmsim.simulator.world.InitialSwarm;
 import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.WorldPlan;
 import java.util.ArrayList;
@@ -90,7 +91,7 @@ final class BenchmarkWorld {
     var made = new BenchmarkWorld(cluster, lane, seed);
     made.world.boot();
     CompletableFuture<Void> formed =
-        new InitialSwarm(made.world, Settings.docker(), cluster.nodes()).form();
+        new InitialSwarm(made.world, Settings.docker(), cluster.nodes()).formed();
     made.runUntil(formed::isDone);
     formed.join();
     return made;

@@ -13,8 +13,10 @@ import dev.swarmsim.simulator.explain.Explanations;
 import dev.swarmsim.simulator.scenario.Behaviours;
 import dev.swarmsim.simulator.scenario.DiskModel;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.world.InitialSwarm;
 import dev.swarmsim.simulator.world.MemberFactory;
 import dev.swarmsim.simulator.world.SimWorld;
+import dev.swarmsim.simulator.world.SwarmClient;
 import dev.swarmsim.simulator.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,11 +89,12 @@ final class ChaosRun {
   private Outcome play() {
     form();
     new StepRunner(
-            world,
-            new Observers(world, line -> {}),
-            new Ledger(),
-            new Explanations(new ExplainRecorder()),
-            Workspace.EMPTY)
+            StepContext.of(
+                world,
+                new Observers(world, line -> {}),
+                new Explanations(new ExplainRecorder()),
+                new SwarmClient(world, Workspace.EMPTY)),
+            new Ledger())
         .schedule(plan.steps());
     runTo(plan.faultsEndNanos());
     endFaults();
@@ -103,7 +106,7 @@ final class ChaosRun {
   private void form() {
     world.boot();
     CompletableFuture<Void> formed =
-        new InitialSwarm(world, plan.settings(), plan.cluster().nodes()).form();
+        new InitialSwarm(world, plan.settings(), plan.cluster().nodes()).formed();
     while (!formed.isDone() && world.queue().nextNanos() <= FORMATION_NANOS) {
       step();
     }

@@ -13,6 +13,7 @@ import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.Settings;
+import dev.swarmsim.simulator.world.InitialSwarm;
 import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.WorldPlan;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ final class SwarmTrial {
                 bug.loops()),
             new Checks(Checks.names(), breaches::add));
     world.boot();
-    await(new InitialSwarm(world, Settings.docker(), cluster.nodes()).form());
+    await(new InitialSwarm(world, Settings.docker(), cluster.nodes()).formed());
     run(1);
   }
 

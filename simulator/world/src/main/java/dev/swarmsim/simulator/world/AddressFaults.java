@@ -1,36 +1,25 @@
 package dev.swarmsim.simulator.world;
 
-import dev.swarmsim.simulator.world.node.Machine;
-import java.util.Optional;
+import dev.swarmsim.simulator.machine.fault.Injectors;
+import dev.swarmsim.simulator.scenario.NodeFault;
+import dev.swarmsim.simulator.scenario.Target;
+import java.util.List;
 
 /**
- * Changes the IP addresses of machines. A worker reconnects from its new address. A manager becomes
- * unreachable, because SwarmKit never updates the address of a Raft member ({@code
- * reportNewAddress} in {@code raft.go} is unused).
+ * Changes of IP addresses, with their effects as texts.
+ *
+ * @deprecated run the fault as a step, with {@code WorldStage.act}
  */
+@Deprecated
 public final class AddressFaults {
-  private final SimWorld world;
+  private final Injectors faults;
 
-  AddressFaults(SimWorld world) {
-    this.world = world;
+  AddressFaults(Injectors faults) {
+    this.faults = faults;
   }
 
-  /**
-   * Gives a machine an unused address and resets its connections.
-   *
-   * @return a description of the effect; empty for none
-   */
   public String change(String name, String ip) {
-    Optional<Machine> owner = world.machines().resolve(ip);
-    if (owner.isPresent()) {
-      world.faults().miss("%s already has the address %s".formatted(owner.get().hostname(), ip));
-      return "";
-    }
-    world.machine(name).ip().change(ip);
-    String effect = "%s has the address %s".formatted(name, ip);
-    world.faults().log(effect);
-    world.changed();
-    world.names().forEach(other -> world.network().reset(name, other));
-    return effect;
+    return Faults.text(
+        faults.intoSoftware(new NodeFault.Readdress(Target.named(List.of(name)), ip)));
   }
 }

@@ -18,6 +18,7 @@ import dev.swarmsim.scheduler.store.Store;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.host.TaskContainers;
 import dev.swarmsim.simulator.imported.SwarmFile;
+import dev.swarmsim.simulator.machine.NodeSoftware;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.world.daemon.Daemon;
 import dev.swarmsim.simulator.world.daemon.SecretAndConfigFiles;
@@ -82,10 +83,9 @@ final class ImportedStart {
     file.objects().getNodesList().forEach(this::prepare);
     for (String name : world.names()) {
       if (file.node(name).map(file::isUp).orElse(true)) {
-        world.boot(world.machine(name), 0);
+        world.infrastructure().start(name, NodeSoftware.Start.CLEAN);
       } else {
         var unused = world.machine(name).containers().powerOff();
-        world.wires().crash(name);
       }
     }
     world.changed();

@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.world;
 
+import dev.swarmsim.simulator.net.LinkId;
+import dev.swarmsim.simulator.net.LinkSet;
 import java.util.AbstractList;
 import java.util.Iterator;
 import java.util.Objects;
@@ -25,17 +27,28 @@ final class LinkList extends AbstractList<DirectedLink> {
 
   @Override
   public boolean contains(Object object) {
-    return object instanceof DirectedLink link && links.contains(link);
+    return object instanceof DirectedLink link
+        && links.contains(new LinkId(link.from(), link.to()));
   }
 
   @Override
   public Iterator<DirectedLink> iterator() {
-    return links.iterator();
+    return links.stream().map(LinkList::of).iterator();
   }
 
   @Override
   public DirectedLink get(int index) {
-    return links.get(Objects.checkIndex(index, size));
+    return of(links.get(Objects.checkIndex(index, size)));
+  }
+
+  private static DirectedLink of(LinkId link) {
+    return new DirectedLink(link.from(), link.to());
+  }
+
+  /** Returns this list if it shows that very set, otherwise a new one. */
+  @SuppressWarnings("ReferenceEquality") // The injector returns the same set until it changes.
+  LinkList refreshed(LinkSet now) {
+    return now == links ? this : new LinkList(now);
   }
 
   /** Compares two sets by their bits, without creating links. */

@@ -1,79 +1,31 @@
 package dev.swarmsim.simulator.world;
 
-import java.util.ArrayList;
-import java.util.HashMap;
+import dev.swarmsim.simulator.machine.FaultHolds;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Tracks overlapping faults of the same kind on a machine. The newest active fault applies, and the
- * machine recovers when the last one ends.
+ * Tracks overlapping faults of the same kind on a machine; see {@link FaultHolds}.
+ *
+ * @deprecated run the fault as a step, with {@code WorldStage.act}
  */
+@Deprecated
 public final class Overlaps {
-  private record Held(Class<?> kind, String machine) {}
+  private final FaultHolds holds;
 
-  /** One fault's hold. Compared by identity, because two faults may be equal. */
-  private static final class Hold {
-    private final Consumer<List<String>> reapply;
-
-    Hold(Consumer<List<String>> reapply) {
-      this.reapply = reapply;
-    }
+  public Overlaps() {
+    this(new FaultHolds());
   }
 
-  private final Map<Held, List<Hold>> holds = new HashMap<>();
+  Overlaps(FaultHolds holds) {
+    this.holds = holds;
+  }
 
-  /**
-   * Registers a fault on machines.
-   *
-   * @param kind faults of the same kind overlap
-   * @param reapply reapplies this fault when a newer one ends
-   * @param restore restores machines when their last fault ends
-   * @return the action that ends the fault
-   */
   public Runnable hold(
       Class<?> kind,
       List<String> machines,
       Consumer<List<String>> reapply,
       Consumer<List<String>> restore) {
-    Hold hold = new Hold(reapply);
-    for (String machine : machines) {
-      holds.computeIfAbsent(new Held(kind, machine), unused -> new ArrayList<>()).add(hold);
-    }
-    return () -> {
-      List<String> free =
-          machines.stream().filter(machine -> end(new Held(kind, machine), hold)).toList();
-      if (!free.isEmpty()) {
-        restore.accept(free);
-      }
-    };
-  }
-
-  /** Drops the holds of one kind, after an explicit recovery such as {@code restart}. */
-  void release(Class<?> kind, List<String> machines) {
-    machines.forEach(machine -> holds.remove(new Held(kind, machine)));
-  }
-
-  /** Drops all holds on these machines. */
-  void release(List<String> machines) {
-    holds.keySet().removeIf(held -> machines.contains(held.machine()));
-  }
-
-  /** Returns whether that was the last hold on the machine. */
-  private boolean end(Held held, Hold hold) {
-    List<Hold> all = holds.getOrDefault(held, new ArrayList<>());
-    boolean newest = !all.isEmpty() && all.getLast().equals(hold);
-    if (!all.remove(hold)) {
-      return false;
-    }
-    if (all.isEmpty()) {
-      holds.remove(held);
-      return true;
-    }
-    if (newest) {
-      all.getLast().reapply.accept(List.of(held.machine()));
-    }
-    return false;
+    return holds.hold(kind, machines, reapply, restore);
   }
 }

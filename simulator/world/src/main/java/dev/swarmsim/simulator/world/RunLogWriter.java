@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Writes the readable log of a run: faults, elections, and state changes of nodes and tasks. */
+/** Writes the readable log of a run: elections, and state changes of nodes and tasks. */
 final class RunLogWriter {
   private final Listener listener;
   private final TreeMap<String, Effect.Role> roles = new TreeMap<>();
@@ -27,11 +27,6 @@ final class RunLogWriter {
 
   RunLogWriter(Listener listener) {
     this.listener = listener;
-  }
-
-  /** Logs the start or end of a fault. */
-  void fault(long timeNanos, String text) {
-    log(timeNanos, Topic.FAULT, "", text);
   }
 
   private void log(long timeNanos, Topic topic, String node, String text) {

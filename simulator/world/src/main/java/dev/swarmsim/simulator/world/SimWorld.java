@@ -11,10 +11,11 @@ import dev.swarmsim.simulator.check.Connectivity;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.imported.SwarmFile;
+import dev.swarmsim.simulator.machine.Infrastructure;
+import dev.swarmsim.simulator.machine.fault.Injectors;
 import dev.swarmsim.simulator.net.SimNetwork;
 import dev.swarmsim.simulator.net.Wires;
 import dev.swarmsim.simulator.scenario.ClusterFacts;
-import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Settings;
 import dev.swarmsim.simulator.time.EventQueue;
 import dev.swarmsim.simulator.time.RandomStreams;
@@ -40,62 +41,55 @@ import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
 /**
- * The root of a simulation: machines, network, virtual clock and event queue.
+ * A Docker Swarm on simulated machines: the state that all daemons share, and queries about them.
  *
- * <p>All events run from one queue, ordered by time and then insertion, and each use of randomness
- * has its own stream derived from the seed. This makes a run repeatable. Events are published
- * through {@link WorldEvents}.
+ * <p>Time, network and machines belong to its {@link Infrastructure}, which sees the swarm as a
+ * {@link SwarmSoftware}. Events are published through {@link WorldEvents}.
  */
 public class SimWorld implements Connectivity, Environment {
-  private final EventQueue queue = new EventQueue();
+  private final Infrastructure infrastructure;
+  private final Injectors injectors;
   private final Machines machines = new Machines();
   private final TransactionCache transactions = new TransactionCache();
   private final SnapshotCache snapshots = new SnapshotCache();
   private final IssuedCertificates issuedCertificates = new IssuedCertificates();
-  private final RandomStreams streams;
+
   private final RaftGroups groups;
   private final Daemons daemons = new Daemons();
   private final Gossip gossip;
   private final Settings settings;
-  private final SimNetwork network;
-  private final Wires wires;
-  private final boolean datagrams;
+
   private final MemberFactory members;
   private final List<LoopFactory> loops;
   private final WorldEvents events;
   private final Faults faults;
   private final Mesh mesh;
-  private final List<String> names;
+
   private ControlQuota quota = ControlQuota.NONE;
   private TieBreak tieBreak = TieBreak.BY_ID;
-  private Throwable failure;
+
   private Optional<SwarmFile> imported = Optional.empty();
 
   @SuppressWarnings("this-escape") // The parts only store the reference.
   SimWorld(WorldPlan plan, Checks checks) {
-    this.streams = new RandomStreams(plan.seed());
-    this.groups = new RaftGroups(streams.stream("member-ids"));
+    this.infrastructure = new Infrastructure(plan.infrastructure());
+    this.injectors = new Injectors(infrastructure);
+    this.groups = new RaftGroups(streams().stream("member-ids"));
     this.settings = plan.settings();
     this.members = plan.members();
     this.loops = plan.loops();
-    this.network = new SimNetwork(queue, streams);
-    network.usualDelay(plan.delay()::draw);
-    this.datagrams = plan.datagrams().isPresent();
-    this.wires = plan.wires(network);
-    this.events = new WorldEvents(this, checks);
-    this.names = plan.nodes().stream().map(NodePlan::name).toList();
-    this.faults = new Faults(this);
-    this.gossip = new Gossip(machines, network, this);
+    this.events = new WorldEvents(infrastructure, checks);
+    this.faults = new Faults(injectors, new ContainerInjector(machines));
+    this.gossip = new Gossip(machines, network(), this);
     this.mesh = new Mesh(machines, gossip);
-    for (NodePlan node : plan.nodes()) {
-      Machine machine = plan.machine(node, queue, streams);
+    for (String name : names()) {
+      Machine machine = plan.machine(infrastructure.machine(name), queue(), streams());
       machines.add(machine);
       machine.containers().platform().connectTo(new MachineTraffic(this, mesh.router(), machine));
-      long drift = plan.clocks().drift(streams.stream("clock", node.name()));
-      network.clock(node.name()).drift(drift);
     }
-    network.onHandshake(daemons.tls()::handshake);
-    network.onDelivery((timeNanos, from, to, bytes) -> events.delivered(timeNanos, from, to));
+    network().onHandshake(daemons.tls()::handshake);
+    infrastructure.listen(events);
+    infrastructure.install(new SwarmSoftware(this, checks.enabled()));
   }
 
   /**
@@ -105,6 +99,16 @@ public class SimWorld implements Connectivity, Environment {
    */
   public static SimWorld create(WorldPlan plan, Checks checks) {
     return new SimWorld(plan, checks);
+  }
+
+  /** Returns the machines, network and event queue on which the swarm runs. */
+  public Infrastructure infrastructure() {
+    return infrastructure;
+  }
+
+  /** Returns the injectors of faults. */
+  public Injectors injectors() {
+    return injectors;
   }
 
   /** Sets the limit on control requests. */
@@ -138,30 +142,19 @@ public class SimWorld implements Connectivity, Environment {
 
   /** Powers on all machines. */
   public void boot() {
-    for (String name : names) {
-      boot(machine(name), 0);
-    }
+    infrastructure.boot();
     gossip.refresh();
     events.observer().machinesChanged();
   }
 
-  /**
-   * Powers on a machine if necessary and starts its daemon.
-   *
-   * @param lostContainers exit code of containers that ended while the daemon was down
-   */
-  void boot(Machine machine, int lostContainers) {
-    daemons.start(this, machine, lostContainers);
-  }
-
   @Override
   public EventQueue queue() {
-    return queue;
+    return infrastructure.queue();
   }
 
   @Override
   public RandomStreams streams() {
-    return streams;
+    return infrastructure.streams();
   }
 
   @Override
@@ -185,18 +178,18 @@ public class SimWorld implements Connectivity, Environment {
    * @param number selects the continuation; 0 for that of the seed
    */
   public void shuffle(int number) {
-    streams.reroll(number);
-    tieBreak = new TieBreak(streams.seed(), number);
+    streams().reroll(number);
+    tieBreak = new TieBreak(streams().seed(), number);
   }
 
   @Override
   public Wires wires() {
-    return wires;
+    return infrastructure.wires();
   }
 
   @Override
   public SimNetwork network() {
-    return network;
+    return infrastructure.network();
   }
 
   @Override
@@ -243,13 +236,13 @@ public class SimWorld implements Connectivity, Environment {
   @Override
   public void swarmFailed(Machine machine, String reason) {
     log().forget(machine.hostname());
-    faults.log("the swarm component on %s stops: %s".formatted(machine.hostname(), reason));
+    infrastructure.log("the swarm component on %s stops: %s".formatted(machine.hostname(), reason));
     changed();
   }
 
   @Override
   public void swarmRestarts(Machine machine) {
-    faults.log("the swarm component on " + machine.hostname() + " starts");
+    infrastructure.log("the swarm component on " + machine.hostname() + " starts");
   }
 
   /** Returns whether the daemon on a machine runs, but its manager and agent have failed. */
@@ -297,33 +290,29 @@ public class SimWorld implements Connectivity, Environment {
 
   @Override
   public void fail(Throwable thrown) {
-    if (failure == null) {
-      failure = thrown;
-    }
+    infrastructure.fail(thrown);
   }
 
   /** Throws the first internal error of the simulator, if there was one. */
   public void throwFailure() {
-    if (failure != null) {
-      throw new IllegalStateException("the simulation itself failed", failure);
-    }
+    infrastructure.throwFailure();
   }
 
   // ---- Queries and controls
 
   /** Returns the rolling hash of all events so far. */
   public Trace trace() {
-    return events.trace();
+    return new Trace(infrastructure.trace());
   }
 
   /** Returns the names of all machines, in the order of the plan. */
   public List<String> names() {
-    return names;
+    return infrastructure.names();
   }
 
   /** Returns the number of message batches that the network has delivered. */
   public long delivered() {
-    return network.counters().delivered();
+    return network().counters().delivered();
   }
 
   /** Returns the state of a machine. */
@@ -359,10 +348,10 @@ public class SimWorld implements Connectivity, Environment {
 
   /** Returns whether Raft's messages travel as datagrams. */
   public boolean carriesDatagrams() {
-    return datagrams;
+    return infrastructure.carriesDatagrams();
   }
 
-  /** Returns the entry point for injecting faults. */
+  /** Returns the faults with their effects as texts; {@link #injectors} returns values. */
   public Faults faults() {
     return faults;
   }
@@ -404,14 +393,12 @@ public class SimWorld implements Connectivity, Environment {
 
   @Override
   public long nowNanos() {
-    return queue.nowNanos();
+    return queue().nowNanos();
   }
 
   @Override
   public CompletableFuture<Void> sleep(long delayNanos) {
-    var slept = new CompletableFuture<Void>();
-    queue.after(delayNanos, () -> slept.complete(null));
-    return slept;
+    return infrastructure.sleep(delayNanos);
   }
 
   @Override
@@ -421,7 +408,7 @@ public class SimWorld implements Connectivity, Environment {
 
   @Override
   public boolean reaches(String from, String to) {
-    return !network.blocked(from, to) && (from.equals(to) || !machine(to).hasMoved());
+    return !network().blocked(from, to) && (from.equals(to) || !machine(to).hasMoved());
   }
 
   static String hostOf(String address) {

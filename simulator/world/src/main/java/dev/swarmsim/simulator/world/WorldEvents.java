@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.world;
 
-import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.check.AgentTalk;
 import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.check.Connectivity;
@@ -9,29 +8,32 @@ import dev.swarmsim.simulator.check.ControlCall;
 import dev.swarmsim.simulator.check.MemberStart;
 import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.StoreCommit;
+import dev.swarmsim.simulator.machine.FaultEffect;
+import dev.swarmsim.simulator.machine.Infrastructure;
+import dev.swarmsim.simulator.machine.InfrastructureListener;
+import dev.swarmsim.simulator.machine.TraceHash;
+import dev.swarmsim.simulator.machine.raft.RaftTrace;
 import dev.swarmsim.simulator.time.VirtualClock;
 import dev.swarmsim.simulator.world.node.DaemonListener;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Publishes the events of a world to its trace, checks, observer and log. */
-final class WorldEvents implements DaemonListener {
-  private final Trace trace = new Trace();
+final class WorldEvents implements DaemonListener, InfrastructureListener {
+  private final TraceHash trace;
 
   private final VirtualClock clock;
   private final Checks checks;
   private final RunLogWriter log;
   private WorldObserver observer = new WorldObserver() {};
 
-  WorldEvents(VirtualClock clock, Checks checks) {
-    this.clock = clock;
+  WorldEvents(Infrastructure infrastructure, Checks checks) {
+    this.clock = infrastructure;
+    this.trace = infrastructure.trace();
     this.checks = checks;
     this.log =
         new RunLogWriter((time, topic, node, text) -> observer.logged(time, topic, node, text));
-  }
-
-  Trace trace() {
-    return trace;
   }
 
   /** Replaces the observer. */
@@ -47,30 +49,31 @@ final class WorldEvents implements DaemonListener {
     return log;
   }
 
-  /**
-   * Records the delivery of a message batch. Its size is left out, so that the direct wire, which
-   * has no bytes, produces the same trace.
-   */
-  void delivered(long timeNanos, String from, String to) {
-    trace.record(timeNanos, to, from, 0);
+  @Override
+  public void delivered(long timeNanos, String from, String to) {
     observer.delivered(timeNanos, from, to);
   }
 
   @Override
+  public void logged(long timeNanos, String text, boolean missed) {
+    observer.logged(timeNanos, WorldObserver.Topic.FAULT, "", text);
+  }
+
+  @Override
+  public void faultEnded(long timeNanos, String id, List<FaultEffect> effects) {
+    observer.faultEnded(timeNanos, id, FaultEffect.describe(effects));
+  }
+
+  @Override
   public void memberStarted(MemberStart start) {
-    trace.record(start.timeNanos(), start.node(), "starts", start.durable().entries().size());
+    RaftTrace.started(trace, start.timeNanos(), start.node(), start.durable());
     checks.started(start);
     observer.started(start);
   }
 
   @Override
   public void memberStepped(MemberStep step, Supplier<String> leader) {
-    RaftNode raft = step.raft();
-    trace.record(
-        step.timeNanos(),
-        step.node(),
-        RaftTraceWords.of(step.input()),
-        raft.term() * 31 + raft.log().lastIndex());
+    RaftTrace.stepped(trace, step.timeNanos(), step.node(), step.raft(), step.input());
     checks.stepped(step);
     observer.stepped(step);
     if (step.roleChange().isPresent()) {

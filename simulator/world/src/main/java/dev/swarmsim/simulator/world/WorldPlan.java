@@ -1,20 +1,14 @@
 package dev.swarmsim.simulator.world;
 
-import dev.swarmsim.raft.transport.LinkConfig;
 import dev.swarmsim.scheduler.leader.LoopFactory;
 import dev.swarmsim.scheduler.orchestrator.OrchestratorLoops;
-import dev.swarmsim.simulator.disk.SimDisk;
 import dev.swarmsim.simulator.host.ContainerRuntime;
 import dev.swarmsim.simulator.host.LocalNetworks;
 import dev.swarmsim.simulator.host.MachinePlatform;
 import dev.swarmsim.simulator.imported.SwarmFile;
+import dev.swarmsim.simulator.machine.InfrastructurePlan;
+import dev.swarmsim.simulator.machine.SimMachine;
 import dev.swarmsim.simulator.net.DatagramModel;
-import dev.swarmsim.simulator.net.DatagramWires;
-import dev.swarmsim.simulator.net.DirectWires;
-import dev.swarmsim.simulator.net.NettyWires;
-import dev.swarmsim.simulator.net.ProcessWires;
-import dev.swarmsim.simulator.net.SimNetwork;
-import dev.swarmsim.simulator.net.Wires;
 import dev.swarmsim.simulator.scenario.ClockModel;
 import dev.swarmsim.simulator.scenario.Distribution;
 import dev.swarmsim.simulator.scenario.NetworkModel;
@@ -24,7 +18,6 @@ import dev.swarmsim.simulator.scenario.Settings;
 import dev.swarmsim.simulator.time.EventQueue;
 import dev.swarmsim.simulator.time.RandomStreams;
 import dev.swarmsim.simulator.world.node.Machine;
-import dev.swarmsim.simulator.world.node.NodeMessage;
 import java.util.List;
 import java.util.Optional;
 
@@ -117,42 +110,23 @@ public record WorldPlan(
         scenario.disk().sync(),
         workload,
         scenario.clocks(),
-        scenario
-            .network()
-            .datagrams()
-            .map(given -> new DatagramModel(given.loss(), given.duplicate(), given.reorder())),
+        InfrastructurePlan.datagrams(scenario.network()),
         members,
         SwarmFile.of(scenario).isPresent()
             ? loops.stream().map(ImportedOrchestrator::wrapping).toList()
             : loops);
   }
 
-  /** Builds one of the machines, powered off. */
-  Machine machine(NodePlan node, EventQueue queue, RandomStreams streams) {
-    var containers = new ContainerRuntime(new MachinePlatform(queue, workload, streams, node));
-    var networks = new LocalNetworks(streams.stream("networks", node.name()));
+  InfrastructurePlan infrastructure() {
+    return new InfrastructurePlan(seed, nodes, delay, wire, sync, clocks, datagrams);
+  }
+
+  /** Installs Docker on one of the machines. */
+  Machine machine(SimMachine host, EventQueue queue, RandomStreams streams) {
+    var containers =
+        new ContainerRuntime(new MachinePlatform(queue, workload, streams, host.plan()));
+    var networks = new LocalNetworks(streams.stream("networks", host.name()));
     containers.platform().checkNetworksWith(networks::checkInstanceOf);
-    return new Machine(
-        node, new SimDisk(sync::draw, streams.stream("disk", node.name())), containers, networks);
-  }
-
-  Wires wires(SimNetwork network) {
-    ProcessWires streams = streams(network);
-    return datagrams
-        .<Wires>map(
-            model ->
-                new DatagramWires(streams, model, message -> message instanceof NodeMessage.Raft)
-                    .skippingBytesOf(
-                        message ->
-                            wire == NetworkModel.Wire.DIRECT
-                                && ((NodeMessage.Raft) message).isSmall()))
-        .orElse(streams);
-  }
-
-  private ProcessWires streams(SimNetwork network) {
-    return switch (wire) {
-      case NETTY -> new NettyWires(network, LinkConfig.DEFAULT);
-      case DIRECT -> new DirectWires(network, LinkConfig.DEFAULT);
-    };
+    return new Machine(host, containers, networks);
   }
 }

@@ -1,13 +1,13 @@
 /**
- * The simulated swarm: machines, the daemon and containers on each, the network between them, and
- * faults.
+ * Docker Swarm on simulated machines: the daemon and containers on each.
  *
- * <p>Start with {@link SimWorld}. It owns the virtual clock, the event queue and the machines, and
- * is configured by a {@link WorldPlan}. The ownership tree, with the package of each class:
+ * <p>Start with {@link SimWorld}, which is configured by a {@link WorldPlan}. {@link SwarmSoftware}
+ * and {@link SwarmNode} connect it to the machines of {@code simulator.machine}. The ownership
+ * tree, with the package of each class:
  *
  * <pre>
  * SimWorld
- *   Machine             node        one computer; survives a restart of its daemon
+ *   Machine             node        Docker's state on one computer; survives a restart
  *     ContainerRuntime  (host)      containers, images and volumes
  *     LocalNetworks     (host)      bridges and overlays
  *   Daemon              daemon      one dockerd process, at most one on each machine
@@ -16,13 +16,13 @@
  *     AgentHost         daemon      runs the tasks assigned to this node
  *     ControlGateway    manager     forwards control requests to the leader
  *     Manager           manager     on managers only
- *       RaftHost        manager     the Raft member with its disk, clock and timer
+ *       RaftHost        (machine)   the Raft member with its disk, clock and timer
  *       Replica         manager     its copy of the store
  *       Leadership      manager     on the leader only, one per term: control loops, dispatcher
  * </pre>
  *
- * <p>All are sub-packages, except {@code simulator.host}. None of them depends on this package:
- * they see the world as an {@link dev.swarmsim.simulator.world.node.Environment Environment}.
+ * <p>All are sub-packages, except those in parentheses. None of them depends on this package: they
+ * see the world as an {@link dev.swarmsim.simulator.world.node.Environment Environment}.
  *
  * <p>A request about a swarm object, such as {@code docker service create}, passes four correlation
  * tables. The reply returns through them in reverse order:
@@ -52,8 +52,9 @@
  *       SavedNode}
  *   <li>published ports and DNS: {@link Mesh}; each node learns about tasks on other nodes through
  *       {@link dev.swarmsim.simulator.world.node.Gossip Gossip}
- *   <li>faults: {@link Faults}, with a class for each kind, such as {@link PowerFaults} and {@link
- *       DiskFaults}; {@link OngoingFaults} tracks which are active
+ *   <li>the first swarm of a scenario: {@link InitialSwarm}, or {@link ImportedSwarm}
+ *   <li>faults: {@code simulator.machine.fault}, and {@link ContainerInjector}. {@link Faults} and
+ *       the classes that it returns only keep released methods working
  *   <li>observing a run: {@link WorldEvents} passes every event to the {@link Trace} hash, the
  *       checks, the observers and the {@link RunLogWriter}, which writes the readable log
  *   <li>querying a run: {@link WorldFacts} for the conditions of a scenario, {@link WorldTargets}
@@ -61,8 +62,8 @@
  * </ul>
  *
  * <p>Not in this package: Raft ({@code dev.swarmsim.raft}), scheduling and orchestration ({@code
- * dev.swarmsim.scheduler}), network links ({@code simulator.net}), the behaviour of a single
- * container ({@code simulator.container}), and running a scenario ({@code simulator.run}). Nothing
- * here starts a thread or reads the real clock.
+ * dev.swarmsim.scheduler}), machines, links and disks ({@code simulator.machine}), the behaviour of
+ * a single container ({@code simulator.container}), and running a scenario ({@code simulator.run}).
+ * Nothing here starts a thread or reads the real clock.
  */
 package dev.swarmsim.simulator.world;

@@ -6,6 +6,6 @@
  * RaftHistory} keeps logs as chained {@link Fingerprints}, so a comparison costs a few numbers per
  * entry. No check reads the content of a command.
  *
- * <p>This package is internal.
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.machine.check;

@@ -10,13 +10,13 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.engine.Engine;
+import dev.swarmsim.simulator.machine.SimProcess;
 import dev.swarmsim.simulator.world.engine.EngineHost;
 import dev.swarmsim.simulator.world.manager.ControlGateway;
 import dev.swarmsim.simulator.world.manager.Leadership;
 import dev.swarmsim.simulator.world.manager.Manager;
 import dev.swarmsim.simulator.world.membership.MembershipContext;
 import dev.swarmsim.simulator.world.membership.SwarmMembership;
-import dev.swarmsim.simulator.world.node.DaemonProcess;
 import dev.swarmsim.simulator.world.node.Environment;
 import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.NodeCodec;
@@ -37,25 +37,21 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
 
   private final Environment world;
   private final Machine machine;
-  private final DaemonProcess process;
+  private final SimProcess process;
   private final ControlGateway gateway;
   private final SwarmMembership membership;
   private final NodeEngine engine;
   private final EngineHost host;
   private final CertificateRenewer renewer;
   private Transport<NodeMessage> transport;
-  private final Map<String, DaemonProcess> joinedAtNewAddress = new HashMap<>();
+  private final Map<String, SimProcess> joinedAtNewAddress = new HashMap<>();
   private Optional<Manager> manager = Optional.empty();
   private Optional<AgentHost> agent = Optional.empty();
 
-  Daemon(Environment world, Machine machine, MutualTls tls) {
+  Daemon(Environment world, Machine machine, SimProcess process, MutualTls tls) {
     this.world = world;
     this.machine = machine;
-    this.process =
-        new DaemonProcess(
-            world.queue(),
-            world.network().clock(machine.hostname()),
-            world.wires().start(machine.hostname()));
+    this.process = process;
     this.renewer = new CertificateRenewer(this, () -> tls.requestCertificate(this));
     this.gateway = new ControlGateway(this);
     this.membership = new SwarmMembership(this);
@@ -129,7 +125,7 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
   }
 
   @Override
-  public DaemonProcess process() {
+  public SimProcess process() {
     return process;
   }
 
@@ -250,14 +246,14 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
       return message instanceof NodeMessage.Removed;
     }
     if (swarm.hasJoinRequest() && manager.flatMap(Manager::leadership).isPresent()) {
-      world.machines().at(from).process().ifPresent(caller -> joinedAtNewAddress.put(from, caller));
+      world.machines().at(from).daemon().ifPresent(caller -> joinedAtNewAddress.put(from, caller));
     }
     return hasJoinedAtNewAddress(from);
   }
 
   private boolean hasJoinedAtNewAddress(String peer) {
     return joinedAtNewAddress.containsKey(peer)
-        && world.machines().at(peer).process().equals(Optional.of(joinedAtNewAddress.get(peer)));
+        && world.machines().at(peer).daemon().equals(Optional.of(joinedAtNewAddress.get(peer)));
   }
 
   private void received(String from, SwarmMessage message) {

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.world.daemon;
 
 import dev.swarmsim.raft.Effect;
+import dev.swarmsim.simulator.machine.SimProcess;
 import dev.swarmsim.simulator.world.manager.Manager;
 import dev.swarmsim.simulator.world.node.Environment;
 import dev.swarmsim.simulator.world.node.Machine;
@@ -27,17 +28,16 @@ public final class Daemons {
   }
 
   /**
-   * Powers a machine on, if it is off, and starts its daemon.
+   * Starts the daemon of a machine in a new process.
    *
    * @param lostContainers exit code of containers that ended while the daemon was down
    */
-  public void start(Environment world, Machine machine, int lostContainers) {
-    machine.powered(true);
-    var daemon = new Daemon(world, machine, tls);
+  public void start(Environment world, Machine machine, SimProcess process, int lostContainers) {
+    var daemon = new Daemon(world, machine, process, tls);
     managers.remove(running.put(machine.hostname(), daemon));
     machine.onSaved(() -> noteManager(machine));
     noteManager(machine);
-    machine.process(Optional.of(daemon.process()));
+
     daemon.start(lostContainers);
   }
 
@@ -49,11 +49,10 @@ public final class Daemons {
     }
   }
 
-  /** Kills the daemon on a machine, if one runs. The caller closes its connections. */
+  /** Drops the daemon of a machine, because its process ends. */
   public void kill(Machine machine) {
     on(machine).ifPresent(Daemon::kill);
     managers.remove(running.remove(machine.hostname()));
-    machine.process(Optional.empty());
   }
 
   /** Returns the daemon on a machine, also while it is paused. */

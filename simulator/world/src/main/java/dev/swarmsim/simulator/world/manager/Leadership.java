@@ -21,7 +21,7 @@ import dev.swarmsim.scheduler.model.StoreActions;
 import dev.swarmsim.scheduler.model.SwarmMessage;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.simulator.check.AgentTalk;
-import dev.swarmsim.simulator.world.node.DeadlineTimer;
+import dev.swarmsim.simulator.machine.DeadlineTimer;
 import dev.swarmsim.simulator.world.node.NodeMessage;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -17,7 +17,7 @@ import dev.swarmsim.scheduler.store.Store;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.StoreCommit;
-import dev.swarmsim.simulator.scenario.NodeFault;
+import dev.swarmsim.simulator.machine.raft.RaftHost;
 import dev.swarmsim.simulator.world.node.Environment;
 import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.NodeMessage;
@@ -54,7 +54,7 @@ public final class Manager implements RaftHost.Application, MemberList {
     this.id = opened.id();
     this.group = opened.group();
     this.leaderlessSinceNanos = daemon.nowNanos();
-    this.host = new RaftHost(opened.raft(), opened.log(), machine.disk(), daemon.process(), this);
+    this.host = new RaftHost(opened.raft(), opened.log(), machine.host(), daemon.process(), this);
     this.replica =
         new Replica(
             world.transactions(),
@@ -305,11 +305,6 @@ public final class Manager implements RaftHost.Application, MemberList {
   @Override
   public void diskFailed(DiskException failure) {
     daemon.fail(failure.getMessage());
-  }
-
-  @Override
-  public boolean passes(NodeFault.Point point) {
-    return machine.crashPoint().passes(point);
   }
 
   private void roleChanged(Effect.RoleChanged changed) {

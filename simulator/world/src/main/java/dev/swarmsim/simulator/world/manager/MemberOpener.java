@@ -121,7 +121,12 @@ public final class MemberOpener {
     }
   }
 
+  /** Returns the directory of a member's log on its disk. */
+  public static String logDirectory(MemberId id) {
+    return "raft-" + id;
+  }
+
   private static WriteAheadLog.Opened openLog(Machine machine, MemberId id) {
-    return WriteAheadLog.open(machine.disk(), "raft-" + id, WriteAheadLog.Options.DEFAULT);
+    return WriteAheadLog.open(machine.disk(), logDirectory(id), WriteAheadLog.Options.DEFAULT);
   }
 }

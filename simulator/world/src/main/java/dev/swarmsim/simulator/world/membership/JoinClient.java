@@ -7,8 +7,8 @@ import dev.swarmsim.scheduler.model.SwarmMessage;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.Refusals;
 import dev.swarmsim.simulator.engine.SwarmJoin;
+import dev.swarmsim.simulator.machine.SimProcess;
 import dev.swarmsim.simulator.world.manager.Manager;
-import dev.swarmsim.simulator.world.node.DaemonProcess;
 import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.NodeCertificate;
 import dev.swarmsim.simulator.world.node.NodeMessage;
@@ -138,7 +138,7 @@ final class JoinClient {
   private boolean responds(Machine target) {
     return target.powered()
         && daemon.world().gossip().attempt(daemon.machine(), target)
-        && target.process().filter(DaemonProcess::paused).isEmpty();
+        && target.daemon().filter(SimProcess::paused).isEmpty();
   }
 
   private void fail(Join join, Throwable failure) {

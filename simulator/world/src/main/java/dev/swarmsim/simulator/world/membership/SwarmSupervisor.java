@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.world.membership;
 
-import dev.swarmsim.simulator.world.node.DaemonProcess;
+import dev.swarmsim.simulator.machine.SimProcess;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -15,14 +15,14 @@ final class SwarmSupervisor {
   private static final long FIRST_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
   private static final long MAX_DELAY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  private final DaemonProcess process;
+  private final SimProcess process;
   private final Runnable start;
   private Optional<String> error = Optional.empty();
   private long delayNanos = FIRST_DELAY_NANOS;
   private boolean wasReady;
   private int failures;
 
-  SwarmSupervisor(DaemonProcess process, Runnable start) {
+  SwarmSupervisor(SimProcess process, Runnable start) {
     this.process = process;
     this.start = start;
   }

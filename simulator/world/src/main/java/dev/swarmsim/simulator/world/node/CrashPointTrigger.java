@@ -1,47 +1,34 @@
 package dev.swarmsim.simulator.world.node;
 
+import dev.swarmsim.simulator.machine.CrashTrigger;
 import dev.swarmsim.simulator.scenario.NodeFault;
-import java.util.Optional;
 
-/** Fires when a machine's manager reaches a crash point for the n-th time. */
+/**
+ * Fires when a machine's manager reaches a crash point for the n-th time.
+ *
+ * @deprecated use the fault {@code crash-at}
+ */
+@Deprecated
 public final class CrashPointTrigger {
-  private record Armed(NodeFault.Point point, int nth, Runnable action) {}
+  private final CrashTrigger trigger;
 
-  private Optional<Armed> armed = Optional.empty();
-  private int passed;
+  public CrashPointTrigger() {
+    this(new CrashTrigger());
+  }
 
-  /** Arms the trigger, replacing any previous setting. */
+  CrashPointTrigger(CrashTrigger trigger) {
+    this.trigger = trigger;
+  }
+
   public void set(NodeFault.Point point, int nth, Runnable action) {
-    armed = Optional.of(new Armed(point, nth, action));
-    passed = 0;
+    trigger.set(point, nth, action);
   }
 
-  /** Disarms the trigger. */
   public void clear() {
-    armed = Optional.empty();
+    trigger.clear();
   }
 
-  /** Returns how often the point was reached since the trigger was armed. */
-  int passed() {
-    return passed;
-  }
-
-  /**
-   * Counts a visit to a crash point.
-   *
-   * @return true if the trigger fired and the manager must stop
-   */
   public boolean passes(NodeFault.Point point) {
-    if (armed.isEmpty() || armed.get().point() != point) {
-      return false;
-    }
-    passed++;
-    if (passed < armed.get().nth()) {
-      return false;
-    }
-    Runnable action = armed.get().action();
-    armed = Optional.empty();
-    action.run();
-    return true;
+    return trigger.passes(point);
   }
 }

@@ -1,107 +1,81 @@
 package dev.swarmsim.simulator.world.node;
 
+import dev.swarmsim.simulator.machine.SimProcess;
 import dev.swarmsim.simulator.net.NodeGate;
 import dev.swarmsim.simulator.time.EventQueue;
 import dev.swarmsim.simulator.time.LocalClock;
 import dev.swarmsim.simulator.time.VirtualClock;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Schedules all work of one daemon process, so that it waits while the process is paused and is
- * dropped when the process is killed. Times refer to the machine's monotonic clock.
+ * The process of a daemon.
+ *
+ * @deprecated an internal type; it delegates to {@link SimProcess}
  */
+@Deprecated
 public final class DaemonProcess implements VirtualClock {
-  private final EventQueue queue;
-  private final LocalClock clock;
-  private final NodeGate gate;
-  private final List<DeadlineTimer> timers = new ArrayList<>();
+  private final SimProcess process;
 
   public DaemonProcess(EventQueue queue, LocalClock clock, NodeGate gate) {
-    this.queue = queue;
-    this.clock = clock;
-    this.gate = gate;
+    this(new SimProcess(Machine.DAEMON, queue, clock, gate));
+  }
+
+  DaemonProcess(SimProcess process) {
+    this.process = process;
+  }
+
+  SimProcess process() {
+    return process;
   }
 
   @Override
   public long nowNanos() {
-    return clock.nowNanos();
+    return process.nowNanos();
   }
 
   @Override
   public long wallNanos() {
-    return clock.wallNanos();
+    return process.wallNanos();
   }
 
-  /** Returns how far the wall clock is ahead of the monotonic one. */
   public long wallOffsetNanos() {
-    return wallNanos() - nowNanos();
+    return process.wallOffsetNanos();
   }
 
   public boolean paused() {
-    return gate.paused();
+    return process.paused();
   }
 
-  /** Registers callbacks for the start and end of each pause. */
   public void onPause(Runnable onStart, Runnable onEnd) {
-    gate.onPause(onStart, onEnd);
+    process.onPause(onStart, onEnd);
   }
 
-  /** Schedules a task at a time; it runs only if the process still exists. */
   public EventQueue.Scheduled at(long timeNanos, Runnable task) {
-    return queue.at(clock.virtualAt(timeNanos), new Gated(gate, task));
+    return process.at(timeNanos, task);
   }
 
-  private record Gated(NodeGate gate, Runnable task) implements Runnable {
-    @Override
-    public void run() {
-      gate.enter(task);
-    }
-  }
-
-  /** Converts a time on the machine's clock to virtual time. */
-  long virtualAt(long timeNanos) {
-    return clock.virtualAt(timeNanos);
-  }
-
-  /** Registers a timer to be rescheduled when the clock changes. */
-  void register(DeadlineTimer timer) {
-    timers.add(timer);
-  }
-
-  /** Reschedules the timers after the machine's clock has changed speed. */
   public void clockChanged() {
-    gate.clockChanged();
-    timers.forEach(DeadlineTimer::clockChanged);
+    process.clockChanged();
   }
 
-  /** Returns the number of tasks that pauses have delayed so far. */
   public long heldUp() {
-    return gate.heldUp();
+    return process.heldUp();
   }
 
-  /** Schedules a task after a delay; it runs only if the process still exists. */
   public EventQueue.Scheduled after(long delayNanos, Runnable task) {
-    return at(clock.nowNanos() + Math.max(0, delayNanos), task);
+    return process.after(delayNanos, task);
   }
 
-  /**
-   * Like {@link #after}, but measures the delay in virtual time instead of on the machine's clock.
-   */
   public EventQueue.Scheduled afterVirtual(long delayNanos, Runnable task) {
-    return queue.after(delayNanos, new Gated(gate, task));
+    return process.afterVirtual(delayNanos, task);
   }
 
-  /** Runs a task now, or on resume if the process is paused; drops it if the process was killed. */
   public void run(Runnable task) {
-    gate.enter(task);
+    process.run(task);
   }
 
   @Override
   public CompletableFuture<Void> sleep(long delayNanos) {
-    var slept = new CompletableFuture<Void>();
-    after(delayNanos, () -> slept.complete(null));
-    return slept;
+    return process.sleep(delayNanos);
   }
 }

@@ -6,6 +6,8 @@ import dev.swarmsim.scheduler.model.Peer;
 import dev.swarmsim.simulator.disk.SimDisk;
 import dev.swarmsim.simulator.host.ContainerRuntime;
 import dev.swarmsim.simulator.host.LocalNetworks;
+import dev.swarmsim.simulator.machine.SimMachine;
+import dev.swarmsim.simulator.machine.SimProcess;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.ArrayList;
@@ -15,24 +17,28 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
-/** One simulated computer. Its disk and containers survive a restart of the daemon. */
+/**
+ * What Docker keeps on a {@link SimMachine}: containers, networks and the state of the swarm node.
+ * All of it survives a restart of the daemon.
+ */
 public final class Machine {
   /** The default port for swarm traffic. */
   public static final int SWARM_PORT = 2377;
 
-  private final NodePlan firstPlan;
-  private NodePlan plan;
-  private final SimDisk disk;
+  /** The name of dockerd among the programs of a machine. */
+  public static final String DAEMON = "Engine";
+
+  private final SimMachine host;
   private final ContainerRuntime containers;
-  private Optional<DaemonProcess> process = Optional.empty();
+
   private Optional<SavedNode> saved = Optional.empty();
   private Optional<Supplier<AgentState>> agentState = Optional.empty();
   private final LocalNetworks networks;
-  private final CrashPointTrigger crashPoint = new CrashPointTrigger();
+
   private Runnable savedChanged = () -> {};
-  private Runnable stateChanged = () -> {};
+
   private Optional<NodeDescription> description = Optional.empty();
-  private boolean powered;
+
   private int swarmsBegun;
   private final MachineAddress ip;
   private Optional<NodeCertificate> certificate = Optional.empty();
@@ -41,32 +47,39 @@ public final class Machine {
   private String address;
 
   public Machine(NodePlan plan, SimDisk disk, ContainerRuntime containers, LocalNetworks networks) {
-    this.networks = networks;
-    this.firstPlan = plan;
-    this.plan = plan;
-    this.ip = new MachineAddress(plan.name(), plan.ip());
-    listensOn(SWARM_PORT);
-    this.disk = disk;
+    this(new SimMachine(plan, disk), containers, networks);
+  }
+
+  public Machine(SimMachine host, ContainerRuntime containers, LocalNetworks networks) {
+    this.host = host;
     this.containers = containers;
+    this.networks = networks;
+    this.ip = new MachineAddress(host.name(), host.plan().ip());
+    listensOn(SWARM_PORT);
+  }
+
+  /** Returns the computer, with its power, disk and processes. */
+  public SimMachine host() {
+    return host;
   }
 
   public String hostname() {
-    return plan.name();
+    return host.name();
   }
 
   /** Returns the machine's configuration as the scenario defines it. */
   public NodePlan firstPlan() {
-    return firstPlan;
+    return host.firstPlan();
   }
 
   /** Returns the current configuration, including any resize. */
   public NodePlan plan() {
-    return plan;
+    return host.plan();
   }
 
   /** Changes the resources; the agent reports them in its next dispatcher session. */
   public void resize(NodePlan changed) {
-    plan = changed;
+    host.resize(changed);
     containers.platform().resize(changed);
   }
 
@@ -125,7 +138,7 @@ public final class Machine {
   public final void listensOn(int newPort) {
     port = newPort;
     // Interned, like the addresses of peers: they are compared for every message.
-    address = (plan.name() + ":" + newPort).intern();
+    address = (hostname() + ":" + newPort).intern();
   }
 
   public int port() {
@@ -138,7 +151,7 @@ public final class Machine {
   }
 
   public SimDisk disk() {
-    return disk;
+    return host.disk();
   }
 
   public ContainerRuntime containers() {
@@ -149,20 +162,40 @@ public final class Machine {
     return networks;
   }
 
-  /** Returns the trigger for crash points in this machine's manager. */
+  /**
+   * Returns the trigger for crash points in this machine's manager.
+   *
+   * @deprecated use the fault {@code crash-at}
+   */
+  @Deprecated
   public CrashPointTrigger crashPoint() {
-    return crashPoint;
+    return new CrashPointTrigger(host.crashTrigger());
   }
 
-  /** Returns the daemon process; empty while none runs. */
+  /** Returns the daemon's process; empty while none runs. */
+  public Optional<SimProcess> daemon() {
+    return host.process(DAEMON);
+  }
+
+  /**
+   * Returns the daemon's process under its former type.
+   *
+   * @deprecated use {@link #daemon}
+   */
+  @Deprecated
   public Optional<DaemonProcess> process() {
-    return process;
+    return daemon().map(DaemonProcess::new);
   }
 
+  /**
+   * Replaces the daemon's process.
+   *
+   * @deprecated faults start and end processes
+   */
+  @Deprecated
   public void process(Optional<DaemonProcess> now) {
-    process = now;
-    now.ifPresent(started -> started.onPause(stateChanged, stateChanged));
-    stateChanged.run();
+    daemon().ifPresent(host::remove);
+    now.map(DaemonProcess::process).ifPresent(host::add);
   }
 
   /** Returns the saved swarm state; empty outside a swarm. */
@@ -219,28 +252,22 @@ public final class Machine {
   }
 
   public boolean powered() {
-    return powered;
+    return host.powered();
   }
 
   public void powered(boolean now) {
-    powered = now;
-    stateChanged.run();
-  }
-
-  /** Sets the callback that follows every change of the {@link #state}, before the first. */
-  void onStateChange(Runnable callback) {
-    stateChanged = callback;
+    host.powered(now);
   }
 
   public MachineState state() {
-    if (process.isPresent()) {
+    if (host.hasProcess()) {
       return up() ? MachineState.UP : MachineState.PAUSED;
     }
-    return powered ? MachineState.WITHOUT_ENGINE : MachineState.OFF;
+    return powered() ? MachineState.WITHOUT_ENGINE : MachineState.OFF;
   }
 
   /** Returns whether the daemon is running and not paused. */
   public boolean up() {
-    return process.isPresent() && !process.get().paused();
+    return host.up();
   }
 }

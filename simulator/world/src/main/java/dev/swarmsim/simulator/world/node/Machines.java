@@ -30,7 +30,7 @@ public final class Machines {
   public void add(Machine machine) {
     states = Optional.empty();
     byAddress.clear();
-    machine.onStateChange(() -> touched.add(machine));
+    machine.host().onStateChange(() -> touched.add(machine));
     machine.containers().platform().share(registries);
     machine.containers().tasks().runningCounts().addTo(running);
     inPlanOrder.add(machine);

@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.world.node;
 
+import dev.swarmsim.simulator.machine.SimProcess;
+
 /** The daemon process as its parts see it: machine, clock and connections to other nodes. */
 public interface NodeContext {
   /** Returns the simulation around the machine. */
@@ -7,7 +9,7 @@ public interface NodeContext {
 
   Machine machine();
 
-  DaemonProcess process();
+  SimProcess process();
 
   /** Sends a message to a {@code host:port}, which may be this node's own. */
   void send(String to, NodeMessage message);

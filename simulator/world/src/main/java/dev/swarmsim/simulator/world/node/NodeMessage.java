@@ -6,17 +6,18 @@ import dev.swarmsim.raft.Message;
 import dev.swarmsim.raft.codec.WireTypes;
 import dev.swarmsim.raft.transport.RaftEnvelope;
 import dev.swarmsim.scheduler.model.SwarmMessage;
+import dev.swarmsim.simulator.net.DatagramMessage;
 
 /** A message between nodes: Raft among managers, or the swarm protocol. */
 public sealed interface NodeMessage {
   /** A message of the Raft group. */
-  record Raft(RaftEnvelope envelope) implements NodeMessage {
+  record Raft(RaftEnvelope envelope) implements NodeMessage, DatagramMessage {
     private static final int SMALL_BYTES = 60_000;
 
     /** An upper bound for the tags, lengths, index and term of a command. */
     private static final int ENTRY_BYTES = 40;
 
-    /** Whether the message is certain to fit into a datagram, without encoding it. */
+    @Override
     public boolean isSmall() {
       if (!(envelope.message() instanceof Message.AppendRequest append)) {
         return !(envelope.message() instanceof Message.SnapshotChunk);

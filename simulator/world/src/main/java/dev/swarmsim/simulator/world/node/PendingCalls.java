@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.world.node;
 
+import dev.swarmsim.simulator.machine.SimProcess;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -12,11 +13,11 @@ import java.util.function.Supplier;
  * @param <T> the reply type
  */
 public final class PendingCalls<T> {
-  private final DaemonProcess process;
+  private final SimProcess process;
   private final Map<Long, CompletableFuture<T>> waiting = new HashMap<>();
   private long last;
 
-  public PendingCalls(DaemonProcess process) {
+  public PendingCalls(SimProcess process) {
     this.process = process;
     this.last = process.nowNanos();
   }

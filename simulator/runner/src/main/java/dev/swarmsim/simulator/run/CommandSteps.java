@@ -1,24 +1,19 @@
 package dev.swarmsim.simulator.run;
 
-import dev.swarmsim.simulator.docker.DockerCli;
-import dev.swarmsim.simulator.docker.DockerResult;
-import dev.swarmsim.simulator.docker.Workspace;
-import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.json.HumanDuration;
+import dev.swarmsim.simulator.machine.CommandClient;
+import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.scenario.Action;
-import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.Passwords;
 import dev.swarmsim.simulator.wording.Phrase;
-import dev.swarmsim.simulator.world.SimWorld;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Runs a scenario's docker commands and checks their output. */
-final class DockerSteps {
-  private static final int NO_DAEMON = 1;
+/** Runs a scenario's client commands and checks their output. */
+final class CommandSteps {
 
   /** A command that takes this long is logged again above its output. */
   private static final long LATE_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -26,97 +21,74 @@ final class DockerSteps {
   /** Replaces {@link #LATE_NANOS} if another command has started in between. */
   private static final long CROSSED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private final SimWorld world;
-  private final Observers observers;
-
-  private final Workspace files;
+  private final StepContext context;
+  private final Infrastructure infrastructure;
+  private final CommandClient client;
   private final Map<String, String> variables = new TreeMap<>();
   private Started latest = new Started(0, "", "");
 
   /** A started command. */
   private record Started(long atNanos, String node, String line) {}
 
-  DockerSteps(SimWorld world, Observers observers, Workspace files) {
-    this.world = world;
-    this.observers = observers;
-
-    this.files = files;
+  CommandSteps(StepContext context) {
+    this.context = context;
+    this.infrastructure = context.infrastructure();
+    this.client = context.client();
   }
 
   /** Starts a command. Its check is decided when it exits. */
   void run(Action.Docker step, StepVerdict verdict, String node) {
     String line = step.commandWith(variables);
-    long startNanos = world.nowNanos();
+    long startNanos = infrastructure.nowNanos();
     String shown = Passwords.hide(line);
     var command = new Started(startNanos, node, shown);
     latest = command;
-    observers.log(StoryLine.Kind.COMMAND, node, "docker " + shown);
-    Optional<Engine> engine = world.engine(node);
-    if (engine.isEmpty()) {
-      DockerResult unreachable = noDaemon(node);
-      ended(step, verdict, command, unreachable);
-      observers.dockerEnded(end(startNanos, node, shown, unreachable));
-      return;
-    }
+    context.log(StoryLine.Kind.COMMAND, node, client.name() + " " + shown);
     CompletableFuture<?> unused =
-        new DockerCli(engine.get(), world, files, world.tieBreak())
-            .run(DockerCommandLine.parse(line))
+        client
+            .run(node, line)
             .whenComplete(
                 (result, failure) -> {
                   if (failure != null) {
-                    world.fail(failure);
+                    infrastructure.fail(failure);
                   } else {
                     ended(step, verdict, command, result);
-                    observers.dockerEnded(end(startNanos, node, shown, result));
+                    context.events().dockerEnded(end(startNanos, node, shown, result));
                   }
                 });
   }
 
-  private DockerEnd end(long startNanos, String node, String line, DockerResult result) {
+  private DockerEnd end(long startNanos, String node, String line, CommandClient.Result result) {
     return new DockerEnd(
-        startNanos,
-        world.nowNanos(),
-        node,
-        line,
-        result.exitCode(),
-        result.stdout() + result.stderr());
-  }
-
-  static DockerResult noDaemon(String node) {
-    return new DockerResult(
-        NO_DAEMON,
-        "",
-        "Cannot connect to the Docker daemon at tcp://"
-            + node
-            + ":2375. Is the docker daemon running?\n");
+        startNanos, infrastructure.nowNanos(), node, line, result.exitCode(), result.output());
   }
 
   private void ended(
-      Action.Docker step, StepVerdict verdict, Started command, DockerResult result) {
+      Action.Docker step, StepVerdict verdict, Started command, CommandClient.Result result) {
     String node = command.node();
-    long age = world.nowNanos() - command.atNanos();
-    boolean prints = !(result.stdout() + result.stderr()).isEmpty();
+    long age = infrastructure.nowNanos() - command.atNanos();
+    boolean prints = !result.output().isEmpty();
     if (prints && age >= (latest.equals(command) ? LATE_NANOS : CROSSED_NANOS)) {
-      observers.log(
+      context.log(
           StoryLine.Kind.LATE,
           node,
-          "docker %s  (typed %s)".formatted(command.line(), HumanDuration.ago(age)));
+          "%s %s  (typed %s)".formatted(client.name(), command.line(), HumanDuration.ago(age)));
     }
-    result.stdout().lines().forEach(line -> observers.log(StoryLine.Kind.OUTPUT, node, line));
-    result.stderr().lines().forEach(line -> observers.log(StoryLine.Kind.OUTPUT, node, line));
-    world
+    result.stdout().lines().forEach(line -> context.log(StoryLine.Kind.OUTPUT, node, line));
+    result.stderr().lines().forEach(line -> context.log(StoryLine.Kind.OUTPUT, node, line));
+    infrastructure
         .trace()
         .record(
-            world.nowNanos(),
+            infrastructure.nowNanos(),
             node,
-            "docker",
-            Phrase.hashOfOutput(result.stdout() + result.stderr()) * 31L + result.exitCode());
+            client.name(),
+            Phrase.hashOfOutput(result.output()) * 31L + result.exitCode());
     step.as().ifPresent(name -> variables.put(name, result.stdout().strip()));
     decide(step, verdict, result);
   }
 
-  private static void decide(Action.Docker step, StepVerdict verdict, DockerResult result) {
-    String printed = result.stdout() + result.stderr();
+  private static void decide(Action.Docker step, StepVerdict verdict, CommandClient.Result result) {
+    String printed = result.output();
     Optional<String> exit = wrongExit(step, result);
     Optional<String> missing =
         step.shows().stream()
@@ -139,8 +111,8 @@ final class DockerSteps {
     }
   }
 
-  private static Optional<String> wrongExit(Action.Docker step, DockerResult result) {
-    String printed = result.stdout() + result.stderr();
+  private static Optional<String> wrongExit(Action.Docker step, CommandClient.Result result) {
+    String printed = result.output();
     Optional<String> error = step.refused();
     if (error.isPresent()) {
       String text = error.get();

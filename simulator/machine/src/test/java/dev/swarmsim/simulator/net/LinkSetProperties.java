@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.world;
+package dev.swarmsim.simulator.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -18,12 +18,12 @@ class LinkSetProperties {
   void behavesAsASortedSetOfLinks(@ForAll long seed) {
     var random = new SplittableRandom(seed);
     var set = new LinkSet(NAMES);
-    var expected = new TreeSet<DirectedLink>();
+    var expected = new TreeSet<LinkId>();
     for (int i = 0; i < 20; i++) {
       List<String> from = some(random);
       List<String> to = some(random);
       LinkSet other = new LinkSet(NAMES).addBetween(from, to);
-      Set<DirectedLink> links = between(from, to);
+      Set<LinkId> links = between(from, to);
       switch (random.nextInt(6)) {
         case 0 -> {
           set.removeAll(other);
@@ -49,13 +49,9 @@ class LinkSetProperties {
       assertEquals(expected.size(), set.size());
       assertEquals(expected.isEmpty(), set.isEmpty());
       assertEquals(set.toList(), between(NAMES, NAMES).stream().filter(set::contains).toList());
-      var list = new LinkList(set);
-      var second = new LinkList(new LinkSet(NAMES).addBetween(some(random), some(random)));
-      assertEquals(list, new LinkList(new LinkSet(NAMES).addAll(set)));
-      assertEquals(List.copyOf(list).equals(List.copyOf(second)), list.equals(second));
-      assertEquals(set.toList(), list.stream().toList());
-      assertEquals(set.toList(), IntStream.range(0, list.size()).mapToObj(list::get).toList());
-      assertEquals(set.toList(), between(NAMES, NAMES).stream().filter(list::contains).toList());
+      assertEquals(set.toList(), set.stream().toList());
+      assertEquals(set.toList(), IntStream.range(0, set.size()).mapToObj(set::get).toList());
+      assertEquals(set.toList().equals(other.toList()), set.hasSameLinks(other));
     }
   }
 
@@ -63,9 +59,9 @@ class LinkSetProperties {
     return NAMES.stream().filter(name -> random.nextInt(3) > 0).toList();
   }
 
-  private static Set<DirectedLink> between(List<String> from, List<String> to) {
-    var links = new TreeSet<DirectedLink>();
-    from.forEach(one -> to.forEach(other -> links.add(new DirectedLink(one, other))));
+  private static Set<LinkId> between(List<String> from, List<String> to) {
+    var links = new TreeSet<LinkId>();
+    from.forEach(one -> to.forEach(other -> links.add(new LinkId(one, other))));
     links.removeIf(link -> link.from().equals(link.to()));
     return links;
   }

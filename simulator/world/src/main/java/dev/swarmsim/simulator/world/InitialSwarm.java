@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.run;
+package dev.swarmsim.simulator.world;
 
 import dev.swarmsim.scheduler.Defaults;
 import dev.swarmsim.scheduler.model.Cluster;
@@ -13,10 +13,10 @@ import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineLostException;
 import dev.swarmsim.simulator.engine.SwarmInit;
 import dev.swarmsim.simulator.engine.SwarmJoin;
+import dev.swarmsim.simulator.machine.Bootstrap;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Settings;
 import dev.swarmsim.simulator.text.Durations;
-import dev.swarmsim.simulator.world.SimWorld;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
  * manager, then the other managers join one by one, then the workers. Takes about a second of
  * virtual time.
  */
-final class InitialSwarm {
+public final class InitialSwarm implements Bootstrap {
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
   private static final long JOIN_RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long LABEL_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -46,21 +46,28 @@ final class InitialSwarm {
   private final List<NodePlan> managers;
   private final List<NodePlan> workers;
   private final Engine first;
+  private final CompletableFuture<Void> formed;
 
-  InitialSwarm(SimWorld world, Settings settings, List<NodePlan> nodes) {
+  /** Starts to form the swarm on machines that are on. */
+  public InitialSwarm(SimWorld world, Settings settings, List<NodePlan> nodes) {
     this.world = world;
     this.settings = settings;
     this.managers = part(nodes, NodePlan.Part.MANAGER);
     this.workers = part(nodes, NodePlan.Part.WORKER);
     this.first = world.engine(managers.getFirst().name()).orElseThrow();
+    this.formed = form();
   }
 
   private static List<NodePlan> part(List<NodePlan> nodes, NodePlan.Part part) {
     return nodes.stream().filter(node -> node.part() == part).toList();
   }
 
-  /** Completes when every node has joined, or fails with a {@link SwarmFormationException}. */
-  CompletableFuture<Void> form() {
+  @Override
+  public CompletableFuture<Void> formed() {
+    return formed;
+  }
+
+  private CompletableFuture<Void> form() {
     return first
         .swarmInit(SwarmInit.DEFAULT)
         .thenCompose(nodeId -> tune())
@@ -75,7 +82,7 @@ final class InitialSwarm {
     Throwable cause = cause(failure);
     return CompletableFuture.failedFuture(
         cause instanceof EngineException || cause instanceof EngineLostException
-            ? new SwarmFormationException(
+            ? new Failed(
                 "a request to the first manager failed ("
                     + cause.getMessage()
                     + "); start faults later, or "
@@ -83,14 +90,14 @@ final class InitialSwarm {
             : failure);
   }
 
-  /** Returns the error for a swarm that is not ready after the given virtual time. */
-  SwarmFormationException timedOut(long nanos) {
+  @Override
+  public Optional<String> missingAfter(long nanos) {
     long ready =
         world.objects(managers.getFirst().name()).stream()
             .flatMap(store -> store.all(ObjectKind.NODE).stream())
             .filter(InitialSwarm::isReady)
             .count();
-    return new SwarmFormationException(
+    return Optional.of(
         String.format(
             Locale.ROOT,
             "%,d of %,d nodes were ready after %s of virtual time; %s",
@@ -104,15 +111,20 @@ final class InitialSwarm {
     return node.getStatus().getState() == NodeStatus.State.READY;
   }
 
-  /** Completes when every node is ready for tasks: it has joined, and its agent has a session. */
-  CompletableFuture<Void> ready() {
+  /** A node is ready for tasks when it has joined and its agent has a session. */
+  @Override
+  public CompletableFuture<Void> ready() {
+    return formed.thenCompose(done -> allReady());
+  }
+
+  private CompletableFuture<Void> allReady() {
     return nodes()
         .exceptionallyCompose(InitialSwarm::explained)
         .thenCompose(
             nodes ->
                 nodes.stream().allMatch(InitialSwarm::isReady)
                     ? CompletableFuture.completedFuture(null)
-                    : world.sleep(POLL_NANOS).thenCompose(done -> ready()));
+                    : world.sleep(POLL_NANOS).thenCompose(done -> allReady()));
   }
 
   private CompletableFuture<List<Node>> nodes() {
@@ -188,7 +200,8 @@ final class InitialSwarm {
   /**
    * Returns the virtual time that forming may take: a minute, or 20 ms per node if that is more.
    */
-  long timeoutNanos() {
+  @Override
+  public long timeoutNanos() {
     return Math.max(
         TimeUnit.MINUTES.toNanos(1),
         TimeUnit.MILLISECONDS.toNanos(20) * (managers.size() + workers.size()));
@@ -261,7 +274,7 @@ final class InitialSwarm {
                       .findFirst()
                       .orElseThrow(
                           () ->
-                              new SwarmFormationException(
+                              new Failed(
                                   plan.name()
                                       + " was lost before it got its labels; start faults later"));
               NodeSpec.Builder spec = node.getSpec().toBuilder();

@@ -1,38 +1,44 @@
-package dev.swarmsim.simulator.run;
+package dev.swarmsim.simulator.world;
 
 import dev.swarmsim.scheduler.model.NodeStatus;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.imported.ImportSummary;
 import dev.swarmsim.simulator.imported.SwarmFile;
-import dev.swarmsim.simulator.world.SimWorld;
+import dev.swarmsim.simulator.machine.Bootstrap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Starts the swarm of a swarm file, where {@link InitialSwarm} would form a new one. */
-final class ImportedSwarm {
+final class ImportedSwarm implements Bootstrap {
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   /** Ends the wait, because a fault may keep a node from connecting. */
-  static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(30);
+  private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  private ImportedSwarm() {}
+  private final CompletableFuture<Void> ready = new CompletableFuture<>();
 
-  /**
-   * Boots the world. Completes when the leader has a session with every live node; immediately
-   * without quorum.
-   */
-  static CompletableFuture<Void> start(SimWorld world, Observers observers, SwarmFile file) {
-    observers.log(
-        StoryLine.Kind.NODE, "", "starts from an imported swarm: " + ImportSummary.of(file));
+  /** Boots the world. */
+  ImportedSwarm(SimWorld world, SwarmFile file) {
+    world
+        .events()
+        .observer()
+        .logged(
+            world.nowNanos(),
+            WorldObserver.Topic.NODE,
+            "",
+            "starts from an imported swarm: " + ImportSummary.of(file));
     world.boot(file);
-    var ready = new CompletableFuture<Void>();
-    poll(world, file, ready, file.hasQuorum() ? MAX_WAIT_NANOS / POLL_NANOS : 0);
+    poll(world, file, file.hasQuorum() ? MAX_WAIT_NANOS / POLL_NANOS : 0);
+  }
+
+  /** Completes when the leader has a session with every live node; immediately without quorum. */
+  @Override
+  public CompletableFuture<Void> formed() {
     return ready;
   }
 
-  private static void poll(
-      SimWorld world, SwarmFile file, CompletableFuture<Void> ready, long polls) {
+  private void poll(SimWorld world, SwarmFile file, long polls) {
     if (polls == 0
         || world
             .leader()
@@ -41,7 +47,7 @@ final class ImportedSwarm {
             .isPresent()) {
       ready.complete(null);
     } else {
-      world.queue().after(POLL_NANOS, () -> poll(world, file, ready, polls - 1));
+      world.queue().after(POLL_NANOS, () -> poll(world, file, polls - 1));
     }
   }
 

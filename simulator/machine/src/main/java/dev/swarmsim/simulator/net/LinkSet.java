@@ -1,21 +1,21 @@
-package dev.swarmsim.simulator.world;
+package dev.swarmsim.simulator.net;
 
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Mutable set of directed links, with one bit for each. A partition of 10,000 machines has 50
  * million links, of which few are ever used.
  */
-final class LinkSet {
+public final class LinkSet {
   private final List<String> names;
 
   /** The targets of each source, both as positions in {@link #names}. No row is empty. */
@@ -26,12 +26,12 @@ final class LinkSet {
    *
    * @param names all machines, sorted; sets that are combined must have the same
    */
-  LinkSet(List<String> names) {
+  public LinkSet(List<String> names) {
     this.names = names;
   }
 
   /** Adds the links from each machine of one group to each other machine of the second. */
-  LinkSet addBetween(Collection<String> from, Collection<String> to) {
+  public LinkSet addBetween(Collection<String> from, Collection<String> to) {
     BitSet targets = positions(to);
     BitSet sources = positions(from);
     for (int source = sources.nextSetBit(0); source >= 0; source = sources.nextSetBit(source + 1)) {
@@ -43,17 +43,17 @@ final class LinkSet {
     return this;
   }
 
-  LinkSet add(DirectedLink link) {
+  public LinkSet add(LinkId link) {
     return addBetween(List.of(link.from()), List.of(link.to()));
   }
 
-  LinkSet addAll(LinkSet other) {
+  public LinkSet addAll(LinkSet other) {
     other.rows.forEach(
         (source, row) -> rows.computeIfAbsent(source, unused -> new BitSet()).or(row));
     return this;
   }
 
-  LinkSet removeAll(LinkSet other) {
+  public LinkSet removeAll(LinkSet other) {
     for (Integer source : sharedSources(other)) {
       rows.get(source).andNot(other.rows.get(source));
       dropIfEmpty(source);
@@ -62,7 +62,7 @@ final class LinkSet {
   }
 
   /** Returns a new set of the links that are in both. */
-  LinkSet intersection(LinkSet other) {
+  public LinkSet intersection(LinkSet other) {
     var both = new LinkSet(names);
     for (Integer source : sharedSources(other)) {
       var row = (BitSet) rows.get(source).clone();
@@ -74,7 +74,7 @@ final class LinkSet {
   }
 
   /** Returns a new set of the links whose target is among those given for their source. */
-  LinkSet restrictedTo(Function<String, Set<String>> targetsOf) {
+  public LinkSet restrictedTo(Function<String, Set<String>> targetsOf) {
     var kept = new LinkSet(names);
     rows.forEach(
         (source, row) -> {
@@ -94,26 +94,26 @@ final class LinkSet {
     return kept;
   }
 
-  boolean contains(DirectedLink link) {
+  public boolean contains(LinkId link) {
     BitSet row = rows.get(position(link.from()));
     int target = position(link.to());
     return row != null && target >= 0 && row.get(target);
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return rows.isEmpty();
   }
 
-  boolean hasSameMachines(LinkSet other) {
+  public boolean hasSameMachines(LinkSet other) {
     return names.equals(other.names);
   }
 
   /** Compares with a set that {@linkplain #hasSameMachines has the same machines}. */
-  boolean hasSameLinks(LinkSet other) {
+  public boolean hasSameLinks(LinkSet other) {
     return rows.equals(other.rows);
   }
 
-  int size() {
+  public int size() {
     int size = 0;
     for (BitSet row : rows.values()) {
       size += row.cardinality();
@@ -122,19 +122,19 @@ final class LinkSet {
   }
 
   /** Returns the links in their natural order. */
-  List<DirectedLink> toList() {
-    var links = new ArrayList<DirectedLink>();
+  public List<LinkId> toList() {
+    var links = new ArrayList<LinkId>();
     rows.forEach((source, row) -> links.addAll(linksFrom(source)));
     return links;
   }
 
   /** Iterates in natural order, and holds the links of one source at a time. */
-  Iterator<DirectedLink> iterator() {
-    return rows.keySet().stream().flatMap(source -> linksFrom(source).stream()).iterator();
+  public Stream<LinkId> stream() {
+    return rows.keySet().stream().flatMap(source -> linksFrom(source).stream());
   }
 
   /** Returns the link at an index of the natural order, in time linear in the machines. */
-  DirectedLink get(int index) {
+  public LinkId get(int index) {
     int left = index;
     for (Map.Entry<Integer, BitSet> row : rows.entrySet()) {
       int links = row.getValue().cardinality();
@@ -146,11 +146,11 @@ final class LinkSet {
     throw new IndexOutOfBoundsException(index);
   }
 
-  private List<DirectedLink> linksFrom(int source) {
+  private List<LinkId> linksFrom(int source) {
     BitSet row = rows.get(source);
-    var links = new ArrayList<DirectedLink>();
+    var links = new ArrayList<LinkId>();
     for (int at = row.nextSetBit(0); at >= 0; at = row.nextSetBit(at + 1)) {
-      links.add(new DirectedLink(names.get(source), names.get(at)));
+      links.add(new LinkId(names.get(source), names.get(at)));
     }
     return links;
   }
@@ -184,5 +184,10 @@ final class LinkSet {
   /** Returns a negative number for a host that is not a machine. */
   private int position(String name) {
     return Collections.binarySearch(names, name);
+  }
+
+  /** Returns an empty set for the same machines. */
+  public LinkSet none() {
+    return new LinkSet(names);
   }
 }

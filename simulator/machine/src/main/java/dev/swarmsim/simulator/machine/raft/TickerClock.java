@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.world.manager;
+package dev.swarmsim.simulator.machine.raft;
 
 import java.util.function.LongSupplier;
 

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.world;
+package dev.swarmsim.simulator.machine.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class RaftTraceWordsTest {
+class RaftTraceTest {
   /** The words are data in stored traces. If this fails, change the program back, not the test. */
   @Test
   void inputsOfRaftHaveFixedWords() {
@@ -39,6 +39,6 @@ class RaftTraceWordsTest {
             "ForgetLeader",
             "SnapshotTaken",
             "Unreachable"),
-        inputs.map(RaftTraceWords::of).toList());
+        inputs.map(RaftTrace::of).toList());
   }
 }

@@ -1,7 +1,10 @@
 package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.scheduler.model.PortConfig;
+import dev.swarmsim.simulator.explain.Explanations;
+import dev.swarmsim.simulator.explain.NoSuchSubjectException;
 import dev.swarmsim.simulator.scenario.Action;
+import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.world.Answer;
 import dev.swarmsim.simulator.world.SimWorld;
 import java.util.ArrayList;
@@ -10,20 +13,58 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Runs the {@code request} and {@code resolve} steps: connections to published ports, and DNS
- * lookups in containers.
+ * Runs the steps that only a swarm has: {@code request}, {@code resolve}, {@code explain} and
+ * {@code shuffle}.
  */
-final class MeshSteps {
+final class SwarmQueries implements StepContext.Queries {
   private final SimWorld world;
   private final Observers observers;
+  private final Explanations explanations;
 
-  MeshSteps(SimWorld world, Observers observers) {
+  SwarmQueries(SimWorld world, Observers observers, Explanations explanations) {
     this.world = world;
     this.observers = observers;
+    this.explanations = explanations;
+  }
+
+  @Override
+  public void run(Action action, StepVerdict verdict) {
+    switch (action) {
+      case Action.Explain question -> explain(question, verdict);
+      case Action.Request request -> request(request, request.on().names().getFirst(), verdict);
+      case Action.Resolve lookup -> resolve(lookup, lookup.on().names().getFirst(), verdict);
+      case Action.Shuffle(var continuation) -> {
+        world.shuffle(continuation);
+        verdict.checked(Optional.empty());
+      }
+      case Action.Docker command -> throw new IllegalArgumentException("not a query: " + action);
+      case Fault fault -> throw new IllegalArgumentException("not a query: " + action);
+    }
+  }
+
+  /** Logs an explanation and checks its text. */
+  private void explain(Action.Explain question, StepVerdict verdict) {
+    List<String> lines;
+    try {
+      lines = explanations.of(question.subject());
+    } catch (NoSuchSubjectException unknown) {
+      verdict.failed(unknown.getMessage());
+      return;
+    }
+    observers.log(StoryLine.Kind.COMMAND, "", question.toString());
+    for (String line : lines) {
+      observers.log(StoryLine.Kind.OUTPUT, "", line);
+    }
+    String output = String.join("\n", lines);
+    verdict.checked(
+        question.shows().stream()
+            .filter(text -> !FirstWording.contains(output, text))
+            .findFirst()
+            .map(text -> "the output does not contain \"%s\": %s".formatted(text, output)));
   }
 
   /** Sends the requests and checks the responses. */
-  void request(Action.Request request, String node, StepVerdict verdict) {
+  private void request(Action.Request request, String node, StepVerdict verdict) {
     var protocol = PortConfig.Protocol.valueOf(request.protocol().toUpperCase(Locale.ROOT));
     var responses = new ArrayList<String>();
     boolean allServed = true;
@@ -36,7 +77,7 @@ final class MeshSteps {
   }
 
   /** Looks up the name and checks the result. */
-  void resolve(Action.Resolve lookup, String node, StepVerdict verdict) {
+  private void resolve(Action.Resolve lookup, String node, StepVerdict verdict) {
     List<String> response;
     try {
       response = world.mesh().resolve(node, lookup.from(), lookup.name());

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.world.manager;
+package dev.swarmsim.simulator.machine.raft;
 
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.ElectionRules;
@@ -10,9 +10,11 @@ import dev.swarmsim.raft.host.EffectPump;
 import dev.swarmsim.raft.storage.DiskException;
 import dev.swarmsim.raft.storage.WriteAheadLog;
 import dev.swarmsim.simulator.disk.SimDisk;
+import dev.swarmsim.simulator.machine.CrashTrigger;
+import dev.swarmsim.simulator.machine.DeadlineTimer;
+import dev.swarmsim.simulator.machine.SimMachine;
+import dev.swarmsim.simulator.machine.SimProcess;
 import dev.swarmsim.simulator.scenario.NodeFault;
-import dev.swarmsim.simulator.world.node.DaemonProcess;
-import dev.swarmsim.simulator.world.node.DeadlineTimer;
 import java.util.List;
 
 /**
@@ -23,9 +25,9 @@ import java.util.List;
  * <p>With {@link ElectionRules#ETCD} it drops ticks as SwarmKit's loop does; see {@link
  * TickerClock}.
  */
-final class RaftHost implements EffectPump.Hands {
-  /** The manager's callbacks for the member's effects. */
-  interface Application {
+public final class RaftHost implements EffectPump.Hands {
+  /** The callbacks of the program that contains the member. */
+  public interface Application {
     /** Called after a step, before its effects are performed. */
     void stepped(Input input, List<Effect> effects);
 
@@ -38,17 +40,15 @@ final class RaftHost implements EffectPump.Hands {
     /** Performs any effect other than a write or a message. */
     void perform(Effect effect);
 
-    /** Called after a disk error has stopped the member; the daemon must stop too. */
+    /** Called after a disk error has stopped the member; the program must stop too. */
     void diskFailed(DiskException failure);
-
-    /** Called at each crash point; returns true if the member must stop there. */
-    boolean passes(NodeFault.Point point);
   }
 
   private final EffectPump pump;
   private final WriteAheadLog log;
   private final SimDisk disk;
-  private final DaemonProcess process;
+  private final CrashTrigger crashTrigger;
+  private final SimProcess process;
   private final Application application;
   private final DeadlineTimer timer;
   private final TickerClock clock;
@@ -56,15 +56,16 @@ final class RaftHost implements EffectPump.Hands {
   private long pendingWrite;
   private boolean syncing;
 
-  RaftHost(
+  public RaftHost(
       RaftNode raft,
       WriteAheadLog log,
-      SimDisk disk,
-      DaemonProcess process,
+      SimMachine machine,
+      SimProcess process,
       Application application) {
     this.pump = new EffectPump(raft, this);
     this.log = log;
-    this.disk = disk;
+    this.disk = machine.disk();
+    this.crashTrigger = machine.crashTrigger();
     this.process = process;
     this.application = application;
     this.timer = new DeadlineTimer(process, () -> input(new Input.Woken()));
@@ -73,23 +74,23 @@ final class RaftHost implements EffectPump.Hands {
     timer.set(raft.deadlineNanos());
   }
 
-  RaftNode raft() {
+  public RaftNode raft() {
     return pump.raft();
   }
 
   /** Queues an input for the member. */
-  void input(Input input) {
+  public void input(Input input) {
     pump.input(input);
   }
 
   /** Advances the member's clock to its next deadline. */
-  void expireTimer() {
+  public void expireTimer() {
     clock.advanceTo(raft().deadlineNanos());
     wakeAt(raft().deadlineNanos());
   }
 
   /** Stops the member permanently and ignores the results of writes in progress. */
-  void stop() {
+  public void stop() {
     stopped = true;
     pump.stop();
   }
@@ -162,7 +163,7 @@ final class RaftHost implements EffectPump.Hands {
   }
 
   /**
-   * Stops the member and its daemon: it could otherwise acknowledge votes or entries that are not
+   * Stops the member and its program: it could otherwise acknowledge votes or entries that are not
    * durable.
    */
   private void fail(DiskException failure) {
@@ -171,7 +172,7 @@ final class RaftHost implements EffectPump.Hands {
   }
 
   private boolean passes(NodeFault.Point point) {
-    boolean last = application.passes(point);
+    boolean last = crashTrigger.passes(point);
     if (last) {
       stop();
     }

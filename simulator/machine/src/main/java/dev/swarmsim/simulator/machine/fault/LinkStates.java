@@ -1,5 +1,8 @@
-package dev.swarmsim.simulator.world;
+package dev.swarmsim.simulator.machine.fault;
 
+import dev.swarmsim.simulator.machine.Infrastructure;
+import dev.swarmsim.simulator.net.LinkId;
+import dev.swarmsim.simulator.net.LinkSet;
 import dev.swarmsim.simulator.net.SimNetwork;
 import dev.swarmsim.simulator.scenario.Distribution;
 import java.util.ArrayList;
@@ -22,7 +25,7 @@ final class LinkStates {
   /** Links that have been cut without interruption since the same time. */
   private record Outage(long sinceNanos, LinkSet links) {}
 
-  private final SimWorld world;
+  private final Infrastructure infrastructure;
   private final List<String> sortedNames;
   private final TreeMap<String, LinkSet> cutByFault = new TreeMap<>();
   private final List<Outage> outages = new ArrayList<>();
@@ -33,30 +36,30 @@ final class LinkStates {
   /** A link that several faults hit is in as many of these sets. */
   private final List<LinkSet> rejecting = new ArrayList<>();
 
-  // Cached until a fault begins or ends: observers read them at every change of a machine.
-  private Optional<LinkList> cutList = Optional.empty();
-  private Optional<LinkList> slowList = Optional.empty();
+  // Null until read after a change: observers read them at every change of a machine.
+  private LinkSet cutLinks;
+  private LinkSet slowLinks;
 
-  LinkStates(SimWorld world) {
-    this.world = world;
-    this.sortedNames = world.names().stream().sorted().toList();
-    world.network().onNewLink((from, to) -> initialize(new DirectedLink(from, to)));
+  LinkStates(Infrastructure infrastructure) {
+    this.infrastructure = infrastructure;
+    this.sortedNames = infrastructure.names().stream().sorted().toList();
+    infrastructure.network().onNewLink((from, to) -> initialize(new LinkId(from, to)));
   }
 
-  /** Returns an empty set of this world's links. */
+  /** Returns an empty set of this infrastructure's links. */
   LinkSet none() {
     return new LinkSet(sortedNames);
   }
 
   /** Returns those of the links that exist in the network, in their natural order. */
-  List<DirectedLink> inUse(LinkSet links) {
-    return links.restrictedTo(world.network()::targetsInUse).toList();
+  List<LinkId> inUse(LinkSet links) {
+    return links.restrictedTo(infrastructure.network()::targetsInUse).toList();
   }
 
-  private void initialize(DirectedLink link) {
+  private void initialize(LinkId link) {
     for (Outage outage : outages) {
       if (outage.links().contains(link)) {
-        world.network().block(link.from(), link.to(), outage.sinceNanos());
+        infrastructure.network().block(link.from(), link.to(), outage.sinceNanos());
       }
     }
     if (!delays.isEmpty()) {
@@ -77,16 +80,16 @@ final class LinkStates {
     LinkSet newly = none().addAll(links);
     cutByFault.values().forEach(newly::removeAll);
     cutByFault.computeIfAbsent(fault, unused -> none()).addAll(links);
-    cutList = Optional.empty();
-    outages.add(new Outage(world.nowNanos(), newly));
-    inUse(newly).forEach(link -> world.network().block(link.from(), link.to()));
+    cutLinks = null;
+    outages.add(new Outage(infrastructure.nowNanos(), newly));
+    inUse(newly).forEach(link -> infrastructure.network().block(link.from(), link.to()));
     return newly.size();
   }
 
   /** Adds a delay to links. */
   void delay(String fault, LinkSet links, Distribution by) {
     delays.add(new Delay(fault, none().addAll(links), by));
-    slowList = Optional.empty();
+    slowLinks = null;
     inUse(links).forEach(this::setDelay);
   }
 
@@ -135,7 +138,7 @@ final class LinkStates {
   }
 
   /** Ends a fault on one link. */
-  void heal(String fault, DirectedLink link) {
+  void heal(String fault, LinkId link) {
     var unused = heal(fault::equals, none().add(link));
   }
 
@@ -159,9 +162,9 @@ final class LinkStates {
       }
     }
     delays.removeIf(delay -> delay.links().isEmpty());
-    cutList = Optional.empty();
-    slowList = Optional.empty();
-    inUse(freed).forEach(link -> world.network().unblock(link.from(), link.to()));
+    cutLinks = null;
+    slowLinks = null;
+    inUse(freed).forEach(link -> infrastructure.network().unblock(link.from(), link.to()));
     inUse(touched).forEach(this::setDelay);
     return touched.size();
   }
@@ -171,22 +174,21 @@ final class LinkStates {
     return affected().size();
   }
 
-  /** Returns the links that are cut, in their natural order. */
-  List<DirectedLink> cut() {
-    if (cutList.isEmpty()) {
-      LinkSet cut = none();
-      cutByFault.values().forEach(cut::addAll);
-      cutList = Optional.of(new LinkList(cut));
+  /** Returns the links that are cut: the same set until they change. */
+  LinkSet cut() {
+    if (cutLinks == null) {
+      cutLinks = none();
+      cutByFault.values().forEach(cutLinks::addAll);
     }
-    return cutList.get();
+    return cutLinks;
   }
 
-  /** Returns the links that are delayed, in their natural order. */
-  List<DirectedLink> slow() {
-    if (slowList.isEmpty()) {
-      slowList = Optional.of(new LinkList(delayed()));
+  /** Returns the links that are delayed: the same set until they change. */
+  LinkSet slow() {
+    if (slowLinks == null) {
+      slowLinks = delayed();
     }
-    return slowList.get();
+    return slowLinks;
   }
 
   private LinkSet delayed() {
@@ -201,18 +203,18 @@ final class LinkStates {
     return affected;
   }
 
-  private void setRejecting(DirectedLink link) {
+  private void setRejecting(LinkId link) {
     boolean rejects = rejecting.stream().anyMatch(links -> links.contains(link));
-    world.network().rejectConnections(link.from(), link.to(), rejects);
+    infrastructure.network().rejectConnections(link.from(), link.to(), rejects);
   }
 
-  private void setDelay(DirectedLink link) {
+  private void setDelay(LinkId link) {
     List<Distribution> extra =
         delays.stream().filter(delay -> delay.links().contains(link)).map(Delay::by).toList();
     if (extra.isEmpty()) {
-      world.network().endExtraDelay(link.from(), link.to());
+      infrastructure.network().endExtraDelay(link.from(), link.to());
     } else {
-      world.network().extraDelay(link.from(), link.to(), random -> sum(extra, random));
+      infrastructure.network().extraDelay(link.from(), link.to(), random -> sum(extra, random));
     }
   }
 

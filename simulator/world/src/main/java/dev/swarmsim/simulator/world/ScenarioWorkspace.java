@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.run;
+package dev.swarmsim.simulator.world;
 
 import dev.swarmsim.simulator.archive.ArchiveBudget;
 import dev.swarmsim.simulator.archive.ArchiveException;

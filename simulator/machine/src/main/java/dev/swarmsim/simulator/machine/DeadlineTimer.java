@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.world.node;
+package dev.swarmsim.simulator.machine;
 
 import dev.swarmsim.simulator.time.EventQueue;
 
@@ -7,13 +7,13 @@ import dev.swarmsim.simulator.time.EventQueue;
  * the old event fires early and reschedules itself.
  */
 public final class DeadlineTimer {
-  private final DaemonProcess process;
+  private final SimProcess process;
   private final Runnable due;
   private final Runnable wake = this::wake;
   private long deadlineNanos = Long.MAX_VALUE;
   private EventQueue.Scheduled scheduled;
 
-  public DeadlineTimer(DaemonProcess process, Runnable due) {
+  public DeadlineTimer(SimProcess process, Runnable due) {
     this.process = process;
     this.due = due;
     process.register(this);

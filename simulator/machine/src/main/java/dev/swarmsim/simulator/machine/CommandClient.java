@@ -1,0 +1,24 @@
+package dev.swarmsim.simulator.machine;
+
+import java.util.concurrent.CompletableFuture;
+
+/** The command-line client of a {@link ClusterSoftware}, on virtual time. */
+public interface CommandClient {
+  /** Exit code and output of a command. */
+  record Result(int exitCode, String stdout, String stderr) {
+    /** Returns both streams. */
+    public String output() {
+      return stdout + stderr;
+    }
+  }
+
+  /** Returns the name of the program, such as {@code docker}. It is part of the trace. */
+  String name();
+
+  /**
+   * Starts a command against one machine.
+   *
+   * @param line the command without the name of the program
+   */
+  CompletableFuture<Result> run(String machine, String line);
+}

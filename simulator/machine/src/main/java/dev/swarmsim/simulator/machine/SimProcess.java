@@ -1,0 +1,119 @@
+package dev.swarmsim.simulator.machine;
+
+import dev.swarmsim.simulator.net.NodeGate;
+import dev.swarmsim.simulator.time.EventQueue;
+import dev.swarmsim.simulator.time.LocalClock;
+import dev.swarmsim.simulator.time.VirtualClock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * One process on a machine. Schedules all its work, so that it waits while the process is paused
+ * and is dropped when the process is killed. Times refer to the machine's monotonic clock.
+ */
+public final class SimProcess implements VirtualClock {
+  private final String name;
+  private final EventQueue queue;
+  private final LocalClock clock;
+  private final NodeGate gate;
+  private final List<DeadlineTimer> timers = new ArrayList<>();
+
+  public SimProcess(String name, EventQueue queue, LocalClock clock, NodeGate gate) {
+    this.name = name;
+    this.queue = queue;
+    this.clock = clock;
+    this.gate = gate;
+  }
+
+  /** Returns the name of its program, as in "the Engine on m1". */
+  public String name() {
+    return name;
+  }
+
+  /** Returns its executor, for which {@link Infrastructure#wires} opens transports. */
+  public NodeGate gate() {
+    return gate;
+  }
+
+  @Override
+  public long nowNanos() {
+    return clock.nowNanos();
+  }
+
+  @Override
+  public long wallNanos() {
+    return clock.wallNanos();
+  }
+
+  /** Returns how far the wall clock is ahead of the monotonic one. */
+  public long wallOffsetNanos() {
+    return wallNanos() - nowNanos();
+  }
+
+  public boolean paused() {
+    return gate.paused();
+  }
+
+  /** Registers callbacks for the start and end of each pause. */
+  public void onPause(Runnable onStart, Runnable onEnd) {
+    gate.onPause(onStart, onEnd);
+  }
+
+  /** Schedules a task at a time; it runs only if the process still exists. */
+  public EventQueue.Scheduled at(long timeNanos, Runnable task) {
+    return queue.at(clock.virtualAt(timeNanos), new Gated(gate, task));
+  }
+
+  private record Gated(NodeGate gate, Runnable task) implements Runnable {
+    @Override
+    public void run() {
+      gate.enter(task);
+    }
+  }
+
+  /** Converts a time on the machine's clock to virtual time. */
+  long virtualAt(long timeNanos) {
+    return clock.virtualAt(timeNanos);
+  }
+
+  /** Registers a timer to be rescheduled when the clock changes. */
+  void register(DeadlineTimer timer) {
+    timers.add(timer);
+  }
+
+  /** Reschedules the timers after the machine's clock has changed speed. */
+  public void clockChanged() {
+    gate.clockChanged();
+    timers.forEach(DeadlineTimer::clockChanged);
+  }
+
+  /** Returns the number of tasks that pauses have delayed so far. */
+  public long heldUp() {
+    return gate.heldUp();
+  }
+
+  /** Schedules a task after a delay; it runs only if the process still exists. */
+  public EventQueue.Scheduled after(long delayNanos, Runnable task) {
+    return at(clock.nowNanos() + Math.max(0, delayNanos), task);
+  }
+
+  /**
+   * Like {@link #after}, but measures the delay in virtual time instead of on the machine's clock.
+   */
+  public EventQueue.Scheduled afterVirtual(long delayNanos, Runnable task) {
+    return queue.after(delayNanos, new Gated(gate, task));
+  }
+
+  /** Runs a task now, or on resume if the process is paused; drops it if the process was killed. */
+  public void run(Runnable task) {
+    gate.enter(task);
+  }
+
+  @Override
+  public CompletableFuture<Void> sleep(long delayNanos) {
+    var slept = new CompletableFuture<Void>();
+    after(delayNanos, () -> slept.complete(null));
+    return slept;
+  }
+}

@@ -1,0 +1,20 @@
+/**
+ * Simulated machines, and the interface of what runs on them.
+ *
+ * <pre>
+ * Infrastructure        event queue, random streams, network, TraceHash
+ *   SimMachine          power, disk, clock
+ *     SimProcess        one program; can be killed and paused by itself
+ *   ClusterSoftware     Swarm, or another system: Bootstrap, facts, checks, client
+ *     NodeSoftware      its programs and containers on one machine
+ * </pre>
+ *
+ * <p>Start with {@link Infrastructure}. To run other software, implement {@link ClusterSoftware}
+ * and {@link NodeSoftware}. The sub-packages inject faults, whose result is an {@link Injection},
+ * host a Raft member, and check Raft groups.
+ *
+ * <p>Nothing here knows Swarm, starts a thread or reads the real clock.
+ *
+ * <p>Internal: not a supported API.
+ */
+package dev.swarmsim.simulator.machine;

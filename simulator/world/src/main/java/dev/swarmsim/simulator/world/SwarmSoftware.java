@@ -1,0 +1,154 @@
+package dev.swarmsim.simulator.world;
+
+import dev.swarmsim.scheduler.Networks;
+import dev.swarmsim.scheduler.model.Network;
+import dev.swarmsim.scheduler.model.NetworkAttachment;
+import dev.swarmsim.simulator.imported.SwarmFile;
+import dev.swarmsim.simulator.machine.Bootstrap;
+import dev.swarmsim.simulator.machine.ClusterSoftware;
+import dev.swarmsim.simulator.machine.CommandClient;
+import dev.swarmsim.simulator.machine.FaultEffect;
+import dev.swarmsim.simulator.machine.FaultHolds;
+import dev.swarmsim.simulator.machine.Injection;
+import dev.swarmsim.simulator.machine.NodeSoftware;
+import dev.swarmsim.simulator.net.LinkSet;
+import dev.swarmsim.simulator.scenario.ClusterFacts;
+import dev.swarmsim.simulator.scenario.ContainerFault;
+import dev.swarmsim.simulator.scenario.Fault;
+import dev.swarmsim.simulator.scenario.NodeFault;
+import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.expression.Facts;
+import dev.swarmsim.simulator.world.node.Machine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+
+/** Docker Swarm as the software of simulated machines. */
+final class SwarmSoftware implements ClusterSoftware {
+  private final SimWorld world;
+  private final List<String> checks;
+  private final ContainerInjector containers;
+
+  SwarmSoftware(SimWorld world, List<String> checks) {
+    this.world = world;
+    this.checks = checks;
+    this.containers = new ContainerInjector(world.machines());
+  }
+
+  @Override
+  public NodeSoftware node(String machine) {
+    return new SwarmNode(world, world.machine(machine));
+  }
+
+  /** A cluster without managers forms no swarm. */
+  @Override
+  public Bootstrap bootstrap(Scenario scenario) {
+    Optional<SwarmFile> imported = SwarmFile.of(scenario);
+    if (imported.isPresent()) {
+      return new ImportedSwarm(world, imported.get());
+    }
+    world.boot();
+    return scenario.cluster().managers().count() == 0
+        ? () -> CompletableFuture.completedFuture(null)
+        : new InitialSwarm(world, scenario.settings(), scenario.cluster().nodes());
+  }
+
+  @Override
+  public Facts facts() {
+    return new WorldFacts(world);
+  }
+
+  @Override
+  public ClusterFacts targets() {
+    return world.targets();
+  }
+
+  @Override
+  public List<String> checks() {
+    return checks;
+  }
+
+  @Override
+  public void changed() {
+    world.changed();
+  }
+
+  @Override
+  public CommandClient client(ScenarioFiles files, BiConsumer<String, String> onRead) {
+    return new SwarmClient(world, files, onRead);
+  }
+
+  @Override
+  public void inject(Fault fault, Injection injection, FaultHolds holds) {
+    switch (fault) {
+      case ContainerFault container -> containers.inject(container, injection, holds);
+      case NodeFault.Readdress(var target, var ip) ->
+          readdress(target.names().getFirst(), ip, injection);
+      default -> ClusterSoftware.super.inject(fault, injection, holds);
+    }
+  }
+
+  private record Readdressed(String machine, String ip) implements FaultEffect {
+    @Override
+    public String describe() {
+      return "%s has the address %s".formatted(machine, ip);
+    }
+  }
+
+  /**
+   * Gives a machine an unused address and resets its connections. A worker reconnects from its new
+   * address. A manager becomes unreachable, because SwarmKit never updates the address of a Raft
+   * member ({@code reportNewAddress} in {@code raft.go} is unused).
+   */
+  private void readdress(String name, String ip, Injection injection) {
+    Optional<Machine> owner = world.machines().resolve(ip);
+    if (owner.isPresent()) {
+      injection.miss(name, "%s already has the address %s".formatted(owner.get().hostname(), ip));
+      return;
+    }
+    world.machine(name).ip().change(ip);
+    var effect = new Readdressed(name, ip);
+    injection.add(effect);
+    injection.log(effect.describe());
+    world.changed();
+    world.names().forEach(other -> world.network().reset(name, other));
+  }
+
+  /** Returns whether one of the links carries an overlay network. */
+  @Override
+  public boolean connectsContainers(LinkSet links) {
+    var hosts = new TreeMap<String, Set<String>>();
+    var published = new TreeSet<String>();
+    var members = new ArrayList<String>();
+    for (Machine machine : world.machines().all()) {
+      if (machine.powered() && machine.saved().isPresent()) {
+        members.add(machine.hostname());
+        for (Network network : overlaysInUse(machine)) {
+          (Networks.isIngress(network)
+                  ? published
+                  : hosts.computeIfAbsent(network.getId(), id -> new TreeSet<>()))
+              .add(machine.hostname());
+        }
+      }
+    }
+    // Every node of the swarm forwards published ports.
+    LinkSet overlay = links.none().addBetween(members, published).addBetween(published, members);
+    hosts.values().forEach(names -> overlay.addBetween(names, names));
+    return !overlay.intersection(links).isEmpty();
+  }
+
+  private static List<Network> overlaysInUse(Machine machine) {
+    return machine.containers().active().stream()
+        .filter(container -> container.state().alive())
+        .flatMap(container -> container.task().getNetworksList().stream())
+        .map(NetworkAttachment::getNetwork)
+        .filter(network -> Networks.OVERLAY.equals(network.getDriverState().getName()))
+        .toList();
+  }
+}
