@@ -6,7 +6,7 @@ import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.host.CannotListenException;
 import dev.swarmsim.raft.host.RaftMetrics;
-import dev.swarmsim.raft.host.RaftSettings;
+import dev.swarmsim.raft.host.RaftServerOptions;
 import dev.swarmsim.raft.host.Rescue;
 import dev.swarmsim.raft.host.Storage;
 import dev.swarmsim.raft.kv.KeyValueMembers;
@@ -153,13 +153,14 @@ final class RaftNodeCommand extends CliCommand {
       if (forceNewCluster) {
         print(
             "node %d continues as the only member, with all entries up to %s"
-                .formatted(id, Rescue.alone(new Storage.Files(data), self)));
+                .formatted(id, Rescue.forceNewCluster(new Storage.Files(data), self)));
       }
-      var settings =
+      var options =
           join
-              ? RaftSettings.joiner(self, CLUSTER, storage())
-              : RaftSettings.founder(self.id(), CLUSTER, initialMembers, storage());
-      var node = KeyValueNode.start(settings.withMetrics(new RolePrinter()), self.name(), wiring);
+              ? RaftServerOptions.joiner(self, CLUSTER, storage())
+              : RaftServerOptions.founder(self.id(), CLUSTER, initialMembers, storage());
+      var node =
+          KeyValueNode.start(options.metrics(new RolePrinter()).build(), self.name(), wiring);
       print("node %d listens for clients on %s".formatted(id, self.name()));
       return node;
     } catch (IllegalArgumentException | CannotListenException e) {

@@ -21,7 +21,7 @@ import java.util.List;
  */
 public final class EffectPump {
   /** Performs the I/O for an {@link EffectPump}. */
-  public interface Hands {
+  public interface Handler {
     /** Returns the member's monotonic time. */
     long nowNanos();
 
@@ -44,8 +44,16 @@ public final class EffectPump {
     void wakeAt(long deadlineNanos);
   }
 
+  /**
+   * The former name of {@link Handler}.
+   *
+   * @deprecated implement that interface
+   */
+  @Deprecated
+  public interface Hands extends Handler {}
+
   private final RaftNode raft;
-  private final Hands handler;
+  private final Handler handler;
   private final ArrayDeque<Input> inputs = new ArrayDeque<>();
   private final ArrayDeque<Effect.Send> held = new ArrayDeque<>();
   private List<Effect.Persist> unwritten = new ArrayList<>();
@@ -57,9 +65,20 @@ public final class EffectPump {
   private boolean stopped;
 
   /** Creates a pump for a member that has not taken its first step. */
-  public EffectPump(RaftNode raft, Hands handler) {
+  public EffectPump(RaftNode raft, Handler handler) {
     this.raft = raft;
     this.handler = handler;
+  }
+
+  /**
+   * Creates a pump for a handler of the former interface.
+   *
+   * @deprecated pass a {@link Handler}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public EffectPump(RaftNode raft, Hands handler) {
+    this(raft, (Handler) handler);
   }
 
   /** Returns the member. */

@@ -83,9 +83,9 @@ public final class LocalGroup implements AutoCloseable {
             directory
                 .<Storage>map(parent -> new Storage.Files(parent.resolve("member-" + member.id())))
                 .orElseGet(Storage.Memory::new);
-        var settings =
-            RaftSettings.founder(member.id(), CLUSTER, founders, storage).withRaft(config);
-        members.add(RaftServer.start(settings, machines.get(), wiring.wiring()));
+        var options =
+            RaftServerOptions.founder(member.id(), CLUSTER, founders, storage).raft(config).build();
+        members.add(RaftServer.start(options, machines.get(), wiring.wiring()));
       }
     } catch (RuntimeException | Error e) {
       members.forEach(RaftServer::close);

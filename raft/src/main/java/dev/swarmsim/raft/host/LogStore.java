@@ -37,11 +37,11 @@ interface LogStore extends AutoCloseable {
    *
    * @throws IllegalArgumentException if the storage belongs to another member
    */
-  static LogStore open(RaftSettings settings) {
-    return switch (settings.storage()) {
-      case Storage.Memory() -> new InMemory(initialState(settings.founders()));
-      case Storage.Files(var directory) -> OnDisk.open(FileDisk.open(directory), settings);
-      case Storage.OnDisk(var disk) -> OnDisk.open(disk, settings);
+  static LogStore open(RaftServerOptions options) {
+    return switch (options.storage()) {
+      case Storage.Memory() -> new InMemory(initialState(options.founders()));
+      case Storage.Files(var directory) -> OnDisk.open(FileDisk.open(directory), options);
+      case Storage.OnDisk(var disk) -> OnDisk.open(disk, options);
     };
   }
 
@@ -79,10 +79,10 @@ interface LogStore extends AutoCloseable {
               task -> Thread.ofPlatform().name(threadName).unstarted(task));
     }
 
-    static OnDisk open(Disk disk, RaftSettings settings) {
-      Configuration founders = settings.founders();
+    static OnDisk open(Disk disk, RaftServerOptions options) {
+      Configuration founders = options.founders();
       try {
-        OwnerMark.claim(disk, settings.cluster(), settings.id());
+        OwnerMark.claim(disk, options.cluster(), options.id());
         var opened =
             WriteAheadLog.open(
                 disk,
@@ -94,7 +94,7 @@ interface LogStore extends AutoCloseable {
           opened.log().write(firstWrite(found));
           opened.log().sync();
         }
-        return new OnDisk(disk, opened.log(), found, "raft-log-" + settings.id());
+        return new OnDisk(disk, opened.log(), found, "raft-log-" + options.id());
       } catch (RuntimeException e) {
         disk.close();
         throw e;

@@ -33,8 +33,8 @@ import java.util.random.RandomGenerator;
  * <p>Only {@link #listen}, {@link #status}, {@link #reject} and {@link #stop} may be called from
  * other threads.
  */
-final class MemberHost implements EffectPump.Hands, Transport.Listener<RaftEnvelope> {
-  private final RaftSettings settings;
+final class MemberHost implements EffectPump.Handler, Transport.Listener<RaftEnvelope> {
+  private final RaftServerOptions options;
   private final EventLoop loop;
   private final LogStore store;
   private final EffectPump pump;
@@ -61,33 +61,33 @@ final class MemberHost implements EffectPump.Hands, Transport.Listener<RaftEnvel
   /** Status that other threads can read. */
   private final StatusPublisher board;
 
-  MemberHost(RaftSettings settings, StateMachine machine, Wiring wiring, LogStore store) {
-    this(settings, machine, wiring, store, new SplittableRandom(new SecureRandom().nextLong()));
+  MemberHost(RaftServerOptions options, StateMachine machine, Wiring wiring, LogStore store) {
+    this(options, machine, wiring, store, new SplittableRandom(new SecureRandom().nextLong()));
   }
 
   /** Creates a member with a given random generator, for reproducible tests. */
   MemberHost(
-      RaftSettings settings,
+      RaftServerOptions options,
       StateMachine machine,
       Wiring wiring,
       LogStore store,
       RandomGenerator random) {
-    this.settings = settings;
+    this.options = options;
     this.loop = wiring.loop();
     this.store = store;
-    this.board = new StatusPublisher(settings.id());
+    this.board = new StatusPublisher(options.id());
     this.alarm = new LoopAlarm(loop, this::onAlarm);
-    this.gathers = settings.raft().gatherBytes() > 0 && !(store instanceof LogStore.InMemory);
+    this.gathers = options.raft().gatherBytes() > 0 && !(store instanceof LogStore.InMemory);
     this.groupAlarm = new LoopAlarm(loop, this::submitGroupIfDue);
-    var raft = new RaftNode(settings.id(), settings.raft(), store.found(), random, nowNanos());
+    var raft = new RaftNode(options.id(), options.raft(), store.found(), random, nowNanos());
     this.pump = new EffectPump(raft, this);
     this.requests = new PendingClientRequests(pump::input, this::leader);
-    this.application = new StateMachineDriver(settings, machine, requests, store.found());
+    this.application = new StateMachineDriver(options, machine, requests, store.found());
     this.transport =
         new NettyTransport<>(
             wiring,
             new NettyTransport.Settings(
-                settings.address(), settings.cluster(), settings.links(), settings.maxFrameBytes()),
+                options.address(), options.cluster(), options.links(), options.maxFrameBytes()),
             new RaftCodec(),
             this,
             this::fail);
@@ -132,7 +132,7 @@ final class MemberHost implements EffectPump.Hands, Transport.Listener<RaftEnvel
 
   private void submit(List<Request> batch) {
     if (!stopped) {
-      settings.metrics().proposed(batch.size());
+      options.metrics().proposed(batch.size());
       stopOnError(() -> requests.take(batch));
     }
     if (stopped) {
@@ -145,13 +145,13 @@ final class MemberHost implements EffectPump.Hands, Transport.Listener<RaftEnvel
   void reject(List<Request> batch) {
     var stoppedException =
         new RaftException.Stopped(
-            "member %s has stopped".formatted(settings.id()), board.read().failure().orElse(null));
+            "member %s has stopped".formatted(options.id()), board.read().failure().orElse(null));
     batch.forEach(request -> request.fail(stoppedException));
   }
 
   @Override
   public void received(String from, RaftEnvelope envelope) {
-    if (stopped || !envelope.to().equals(settings.id())) {
+    if (stopped || !envelope.to().equals(options.id())) {
       return;
     }
     addresses.putIfAbsent(envelope.from(), from);
@@ -225,7 +225,7 @@ final class MemberHost implements EffectPump.Hands, Transport.Listener<RaftEnvel
             onLoop(
                 () -> {
                   long nanos = nowNanos() - startNanos;
-                  settings.metrics().written(batch.size(), nanos);
+                  options.metrics().written(batch.size(), nanos);
                   group.synced(nanos);
                   pump.written();
                 }),
@@ -236,7 +236,7 @@ final class MemberHost implements EffectPump.Hands, Transport.Listener<RaftEnvel
   public void send(MemberId to, Message message) {
     String address = addresses.get(to);
     if (address != null) {
-      transport.send(address, new RaftEnvelope(settings.id(), to, message));
+      transport.send(address, new RaftEnvelope(options.id(), to, message));
     }
   }
 
@@ -274,7 +274,7 @@ final class MemberHost implements EffectPump.Hands, Transport.Listener<RaftEnvel
       requests.leadershipLost(pump.raft().commitIndex());
     }
     publishStatus();
-    settings.metrics().roleChanged(changed.role(), changed.term(), changed.leader());
+    options.metrics().roleChanged(changed.role(), changed.term(), changed.leader());
   }
 
   private void membershipChanged(Configuration configuration) {
@@ -298,8 +298,8 @@ final class MemberHost implements EffectPump.Hands, Transport.Listener<RaftEnvel
   /** Stops the member after a fatal error: a failed disk, a failed application or a bug. */
   private void fail(Throwable cause) {
     if (!stopped) {
-      shutDown("member %s has stopped: %s".formatted(settings.id(), cause.getMessage()), cause);
-      settings.metrics().failed(cause);
+      shutDown("member %s has stopped: %s".formatted(options.id(), cause.getMessage()), cause);
+      options.metrics().failed(cause);
     }
   }
 

@@ -48,10 +48,10 @@ public final class RaftServer implements AutoCloseable {
    * @throws IllegalArgumentException if the address is not {@code host:port}, or the storage
    *     belongs to another member
    */
-  public static RaftServer start(RaftSettings settings, StateMachine machine) {
+  public static RaftServer start(RaftServerOptions options, StateMachine machine) {
     var wiring = new TcpWiring();
     try {
-      return start(settings, machine, wiring.wiring(), Optional.of(wiring));
+      return start(options, machine, wiring.wiring(), Optional.of(wiring));
     } catch (RuntimeException | Error e) {
       wiring.close();
       throw e;
@@ -62,18 +62,28 @@ public final class RaftServer implements AutoCloseable {
    * Starts a member on a shared wiring, which stays open when the member closes. Must not be called
    * on the wiring's event loop.
    */
+  public static RaftServer start(RaftServerOptions options, StateMachine machine, Wiring wiring) {
+    return start(options, machine, wiring, Optional.empty());
+  }
+
+  /** Starts a member as {@link #start(RaftServerOptions, StateMachine)} does. */
+  public static RaftServer start(RaftSettings settings, StateMachine machine) {
+    return start(settings.toOptions(), machine);
+  }
+
+  /** Starts a member as {@link #start(RaftServerOptions, StateMachine, Wiring)} does. */
   public static RaftServer start(RaftSettings settings, StateMachine machine, Wiring wiring) {
-    return start(settings, machine, wiring, Optional.empty());
+    return start(settings.toOptions(), machine, wiring);
   }
 
   private static RaftServer start(
-      RaftSettings settings, StateMachine machine, Wiring wiring, Optional<TcpWiring> own) {
+      RaftServerOptions options, StateMachine machine, Wiring wiring, Optional<TcpWiring> own) {
     // Validate the address before opening any resources.
-    var unused = wiring.address().apply(settings.address());
-    var store = LogStore.open(settings);
+    var unused = wiring.address().apply(options.address());
+    var store = LogStore.open(options);
     MemberHost host;
     try {
-      host = new MemberHost(settings, machine, wiring, store);
+      host = new MemberHost(options, machine, wiring, store);
     } catch (RuntimeException | Error e) {
       store.close();
       throw e;
@@ -81,7 +91,7 @@ public final class RaftServer implements AutoCloseable {
     var listening = host.listen().awaitUninterruptibly();
     if (!listening.isSuccess()) {
       host.stop("it could not listen").join();
-      throw new CannotListenException(settings.address(), listening.cause());
+      throw new CannotListenException(options.address(), listening.cause());
     }
     return new RaftServer(host, wiring.loop(), own);
   }

@@ -9,7 +9,7 @@ import dev.swarmsim.raft.transport.LinkConfig;
 import dev.swarmsim.raft.transport.NettyTransport;
 
 /**
- * Settings of a {@link RaftServer}.
+ * Settings of a {@link RaftServer}. New settings are only in {@link RaftServerOptions}.
  *
  * @param id this member's id
  * @param address listen address, also used by peers, as {@code host:port}
@@ -94,6 +94,11 @@ public record RaftSettings(
         LinkConfig.DEFAULT,
         NettyTransport.Settings.DEFAULT_MAX_FRAME_BYTES,
         RaftMetrics.NONE);
+  }
+
+  /** Converts to the successor; the settings that only it has get their defaults. */
+  public RaftServerOptions toOptions() {
+    return new RaftServerOptions(this);
   }
 
   /** Returns a copy with other protocol parameters. */

@@ -36,7 +36,7 @@ public final class Rescue {
    * @throws dev.swarmsim.raft.storage.DiskException on an I/O error, or if the member is running
    * @throws dev.swarmsim.raft.storage.CorruptLogException if the log is corrupt
    */
-  public static LogPosition alone(Storage storage, Member self) {
+  public static LogPosition forceNewCluster(Storage storage, Member self) {
     return switch (storage) {
       case Storage.Memory() ->
           throw new IllegalArgumentException(
@@ -44,16 +44,27 @@ public final class Rescue {
       case Storage.Files(var directory) -> {
         Disk disk = FileDisk.open(directory);
         try {
-          yield alone(disk, self);
+          yield forceNewCluster(disk, self);
         } finally {
           disk.close();
         }
       }
-      case Storage.OnDisk(var disk) -> alone(disk, self);
+      case Storage.OnDisk(var disk) -> forceNewCluster(disk, self);
     };
   }
 
-  private static LogPosition alone(Disk disk, Member self) {
+  /**
+   * The former name of {@link #forceNewCluster}.
+   *
+   * @deprecated use that method
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static LogPosition alone(Storage storage, Member self) {
+    return forceNewCluster(storage, self);
+  }
+
+  private static LogPosition forceNewCluster(Disk disk, Member self) {
     var opened = WriteAheadLog.open(disk, LogStore.DIRECTORY, WriteAheadLog.Options.DEFAULT);
     try {
       DurableState found = opened.state();

@@ -10,18 +10,18 @@ import java.util.Optional;
 
 /** Applies entries to a member's state machine and takes periodic snapshots. */
 final class StateMachineDriver {
-  private final RaftSettings settings;
+  private final RaftServerOptions options;
   private final StateMachine machine;
   private final PendingClientRequests requests;
   private long appliedIndex;
   private long snapshotIndex;
 
   StateMachineDriver(
-      RaftSettings settings,
+      RaftServerOptions options,
       StateMachine machine,
       PendingClientRequests requests,
       DurableState found) {
-    this.settings = settings;
+    this.options = options;
     this.machine = machine;
     this.requests = requests;
     this.snapshotIndex = found.snapshot().map(snapshot -> snapshot.last().index()).orElse(0L);
@@ -45,13 +45,13 @@ final class StateMachineDriver {
       appliedIndex = entry.index();
       requests.applied(entry, result);
     }
-    settings.metrics().applied(entries.size(), appliedIndex);
-    if (appliedIndex - snapshotIndex < settings.snapshotEveryEntries()) {
+    options.metrics().applied(entries.size(), appliedIndex);
+    if (appliedIndex - snapshotIndex < options.snapshotEveryEntries()) {
       return Optional.empty();
     }
     snapshotIndex = appliedIndex;
     ByteString state = machine.snapshot();
-    settings.metrics().snapshot(appliedIndex, state.size());
+    options.metrics().snapshot(appliedIndex, state.size());
     return Optional.of(new Input.SnapshotTaken(appliedIndex, state));
   }
 
@@ -60,6 +60,6 @@ final class StateMachineDriver {
     appliedIndex = snapshot.last().index();
     snapshotIndex = appliedIndex;
     requests.restored(appliedIndex);
-    settings.metrics().snapshot(appliedIndex, snapshot.data().size());
+    options.metrics().snapshot(appliedIndex, snapshot.data().size());
   }
 }

@@ -3,9 +3,9 @@
  * durable log, a TCP transport and the application. It contains no protocol logic.
  *
  * <p>Start at {@link dev.swarmsim.raft.host.RaftServer} and implement a {@link
- * dev.swarmsim.raft.host.StateMachine}. {@link dev.swarmsim.raft.host.LocalGroup} runs a whole
- * group in one process for tests and benchmarks. {@link dev.swarmsim.raft.host.Rescue} recovers
- * from permanent quorum loss. {@link dev.swarmsim.raft.host.EffectPump} orders a member's effects;
- * the simulator uses it too.
+ * dev.swarmsim.raft.host.StateMachine}; {@link dev.swarmsim.raft.host.RaftServerOptions} has the
+ * settings. {@link dev.swarmsim.raft.host.LocalGroup} runs a whole group in one process for tests
+ * and benchmarks. {@link dev.swarmsim.raft.host.Rescue} recovers from permanent quorum loss. {@link
+ * dev.swarmsim.raft.host.EffectPump} orders a member's effects; the simulator uses it too.
  */
 package dev.swarmsim.raft.host;

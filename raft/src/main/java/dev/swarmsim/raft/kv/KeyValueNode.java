@@ -2,7 +2,7 @@ package dev.swarmsim.raft.kv;
 
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.host.RaftServer;
-import dev.swarmsim.raft.host.RaftSettings;
+import dev.swarmsim.raft.host.RaftServerOptions;
 import dev.swarmsim.raft.host.RaftStatus;
 import dev.swarmsim.raft.session.SessionMachine;
 import dev.swarmsim.raft.transport.TcpWiring;
@@ -33,18 +33,19 @@ public final class KeyValueNode implements AutoCloseable {
    * @throws dev.swarmsim.raft.host.CannotListenException if the peer address is in use
    * @throws IllegalArgumentException if the client address is in use or not local
    */
-  public static KeyValueNode start(RaftSettings settings, String clientAddress) {
-    return start(settings, clientAddress, new TcpWiring());
+  public static KeyValueNode start(RaftServerOptions options, String clientAddress) {
+    return start(options, clientAddress, new TcpWiring());
   }
 
   /**
    * Starts a member on the given wiring, which is closed with the node. With TLS, both peers and
    * clients need a certificate.
    */
-  public static KeyValueNode start(RaftSettings settings, String clientAddress, TcpWiring wiring) {
+  public static KeyValueNode start(
+      RaftServerOptions options, String clientAddress, TcpWiring wiring) {
     try {
       var store = new KeyValueMachine();
-      var server = RaftServer.start(settings, new SessionMachine(store), wiring.wiring());
+      var server = RaftServer.start(options, new SessionMachine(store), wiring.wiring());
       try {
         var service = new ClientService(server, store);
         return new KeyValueNode(

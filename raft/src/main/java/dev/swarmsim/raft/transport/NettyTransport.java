@@ -119,13 +119,35 @@ public final class NettyTransport<M> implements Transport<M> {
   }
 
   /** Returns the peer's last connection error. Call on the event loop. */
-  public Optional<String> trouble(String peer) {
-    return switchboard.trouble(peer);
+  public Optional<String> lastError(String peer) {
+    return switchboard.lastError(peer);
   }
 
   /** Returns why a connection was last rejected. Call on the event loop. */
+  public Optional<String> lastRejection() {
+    return switchboard.lastRejection();
+  }
+
+  /**
+   * The former name of {@link #lastError}.
+   *
+   * @deprecated use that method
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Optional<String> trouble(String peer) {
+    return lastError(peer);
+  }
+
+  /**
+   * The former name of {@link #lastRejection}.
+   *
+   * @deprecated use that method
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public Optional<String> lastRefusal() {
-    return switchboard.lastRefusal();
+    return lastRejection();
   }
 
   @Override

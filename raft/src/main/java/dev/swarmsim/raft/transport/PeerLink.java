@@ -50,7 +50,7 @@ final class PeerLink<M> {
 
   private long backOffNanos;
   private long replyDueNanos = NEVER;
-  private String trouble;
+  private String lastError;
 
   PeerLink(
       String peer,
@@ -73,8 +73,8 @@ final class PeerLink<M> {
   }
 
   /** Returns the last connection error. */
-  Optional<String> trouble() {
-    return Optional.ofNullable(trouble);
+  Optional<String> lastError() {
+    return Optional.ofNullable(lastError);
   }
 
   /** Returns when {@link #tick} is next due; {@link Long#MAX_VALUE} for never. */
@@ -184,7 +184,7 @@ final class PeerLink<M> {
     } else {
       return;
     }
-    trouble = why;
+    lastError = why;
     if (dialled == null && accepted == null) {
       giveUp();
     }

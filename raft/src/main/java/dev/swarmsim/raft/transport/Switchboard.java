@@ -31,7 +31,7 @@ public final class Switchboard<M> {
   /** Accepted connections that have not sent a hello yet. */
   private final Set<Connection<M>> awaitingHello = new LinkedHashSet<>();
 
-  private String lastRefusal;
+  private String lastRejection;
   private long earliestNanos = Long.MAX_VALUE;
 
   /**
@@ -59,13 +59,13 @@ public final class Switchboard<M> {
   }
 
   /** Returns the peer's last connection error or rejection, if any. */
-  public Optional<String> trouble(String peer) {
-    return Optional.ofNullable(links.get(peer)).flatMap(PeerLink::trouble);
+  public Optional<String> lastError(String peer) {
+    return Optional.ofNullable(links.get(peer)).flatMap(PeerLink::lastError);
   }
 
   /** Returns why this node last rejected a connection, if it ever did. */
-  public Optional<String> lastRefusal() {
-    return Optional.ofNullable(lastRefusal);
+  public Optional<String> lastRejection() {
+    return Optional.ofNullable(lastRejection);
   }
 
   /**
@@ -189,7 +189,7 @@ public final class Switchboard<M> {
   public void refuse(long nowNanos, Connection<M> connection, String reason) {
     if (!connection.abandoned) {
       counters.refused++;
-      lastRefusal = reason;
+      lastRejection = reason;
       connection.finish(new Frame.Refusal<>(reason));
       closed(nowNanos, connection, reason);
     }

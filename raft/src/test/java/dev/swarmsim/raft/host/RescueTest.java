@@ -34,12 +34,12 @@ class RescueTest {
       }
       self = leader.status().configuration().member(leader.status().id()).orElseThrow();
       storage = new Storage.Files(directory.resolve("member-" + self.id()));
-      var running = assertThrows(DiskException.class, () -> Rescue.alone(storage, self));
+      var running = assertThrows(DiskException.class, () -> Rescue.forceNewCluster(storage, self));
       assertTrue(running.getMessage().contains("member-" + self.id()), running.getMessage());
     }
 
-    LogPosition first = Rescue.alone(storage, self);
-    LogPosition again = Rescue.alone(storage, self);
+    LogPosition first = Rescue.forceNewCluster(storage, self);
+    LogPosition again = Rescue.forceNewCluster(storage, self);
 
     assertEquals(new LogPosition(first.index() + 1, first.term() + 1), again);
     var machine = new ListMachine();
@@ -63,10 +63,11 @@ class RescueTest {
     var empty =
         assertThrows(
             IllegalArgumentException.class,
-            () -> Rescue.alone(new Storage.Files(directory.resolve("empty")), self));
+            () -> Rescue.forceNewCluster(new Storage.Files(directory.resolve("empty")), self));
     var memory =
         assertThrows(
-            IllegalArgumentException.class, () -> Rescue.alone(new Storage.Memory(), self));
+            IllegalArgumentException.class,
+            () -> Rescue.forceNewCluster(new Storage.Memory(), self));
 
     assertTrue(empty.getMessage().startsWith("found no log of member 1"), empty.getMessage());
     assertTrue(memory.getMessage().contains("in memory"), memory.getMessage());

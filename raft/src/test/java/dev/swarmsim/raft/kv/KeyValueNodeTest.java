@@ -39,7 +39,7 @@ class KeyValueNodeTest {
     Configuration members = KeyValueMembers.parse(texts);
     for (Member member : members.voters()) {
       var settings = RaftSettings.founder(member.id(), "kv", members, new Storage.Memory());
-      nodes.put(member.name(), KeyValueNode.start(settings, member.name()));
+      nodes.put(member.name(), KeyValueNode.start(settings.toOptions(), member.name()));
     }
     client = new KeyValueClient(List.copyOf(nodes.keySet()), TIMEOUT);
   }
@@ -127,7 +127,7 @@ class KeyValueNodeTest {
     String text = "4=%s/%s".formatted(LoopbackPorts.freeAddress(), LoopbackPorts.freeAddress());
     Member newcomer = KeyValueMembers.member(text);
     var settings = RaftSettings.joiner(newcomer, "kv", new Storage.Memory());
-    nodes.put(newcomer.name(), KeyValueNode.start(settings, newcomer.name()));
+    nodes.put(newcomer.name(), KeyValueNode.start(settings.toOptions(), newcomer.name()));
 
     client.removeMember(lostId.toString());
     client.addMember(text);
@@ -162,7 +162,8 @@ class KeyValueNodeTest {
     var settings = RaftSettings.joiner(self, "kv", new Storage.Memory());
 
     var error =
-        assertThrows(IllegalArgumentException.class, () -> KeyValueNode.start(settings, taken));
+        assertThrows(
+            IllegalArgumentException.class, () -> KeyValueNode.start(settings.toOptions(), taken));
 
     assertTrue(error.getMessage().startsWith("cannot listen for clients on " + taken));
   }

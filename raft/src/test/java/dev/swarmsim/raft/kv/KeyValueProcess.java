@@ -20,7 +20,7 @@ final class KeyValueProcess {
     var settings =
         RaftSettings.founder(self.id(), "crash", members, new Storage.Files(Path.of(arguments[1])))
             .withSnapshotEveryEntries(SNAPSHOT_EVERY);
-    try (var node = KeyValueNode.start(settings, self.name())) {
+    try (var node = KeyValueNode.start(settings.toOptions(), self.name())) {
       while (System.in.read() >= 0) {
         if (node.status().failure().isPresent()) {
           throw new IllegalStateException(node.status().failure().get());

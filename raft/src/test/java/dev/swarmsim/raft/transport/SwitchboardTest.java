@@ -58,7 +58,7 @@ class SwitchboardTest {
     assertEquals(List.of(), before);
     assertEquals(List.of("unreachable you:1"), listener.all());
     assertEquals("close", connection.log.getLast());
-    assertEquals(Optional.of("did not reply to a message in time"), board.trouble("you:1"));
+    assertEquals(Optional.of("did not reply to a message in time"), board.lastError("you:1"));
   }
 
   @Test
@@ -157,7 +157,7 @@ class SwitchboardTest {
 
     assertEquals(List.of("dial", "close"), dialled.get(0).log);
     assertEquals(
-        Optional.of("another node listens on that address: somebody:1"), board.trouble("you:1"));
+        Optional.of("another node listens on that address: somebody:1"), board.lastError("you:1"));
   }
 
   @Test

@@ -107,7 +107,7 @@ class TcpTransportTest {
             "rejected the connection: "
                 + b.address
                 + " belongs to cluster \"blue\", the other side to \"red\""),
-        onLoop(a, () -> a.transport.trouble(b.address)));
+        onLoop(a, () -> a.transport.lastError(b.address)));
     assertTrue(b.recorder.all().isEmpty());
   }
 

@@ -34,7 +34,7 @@ record TlsNode(String address, Wiring wiring, NettyTransport<String> transport, 
   String failure(TlsNode peer) throws Exception {
     return wiring
         .loop()
-        .submit(() -> transport.trouble(peer.address).orElse("none"))
+        .submit(() -> transport.lastError(peer.address).orElse("none"))
         .get(30, TimeUnit.SECONDS);
   }
 
@@ -42,7 +42,7 @@ record TlsNode(String address, Wiring wiring, NettyTransport<String> transport, 
   String rejection() throws Exception {
     for (int attempt = 0; attempt < 3000; attempt++) {
       Optional<String> error =
-          wiring.loop().submit(transport::lastRefusal).get(30, TimeUnit.SECONDS);
+          wiring.loop().submit(transport::lastRejection).get(30, TimeUnit.SECONDS);
       if (error.isPresent()) {
         return error.get();
       }

@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
  * nothing of the ground it stands on but its {@link ClusterPlatform.Place}. All of it happens on
  * the place's event loop.
  */
-final class RaftMember implements Transport.Listener<RaftEnvelope>, EffectPump.Hands {
+final class RaftMember implements Transport.Listener<RaftEnvelope>, EffectPump.Handler {
   /** After how many entries the log is replaced with a snapshot. */
   static final int SNAPSHOT_EVERY = 10;
 

@@ -174,7 +174,7 @@ final class SimulatedStore {
     place.held = new KeyValueMachine();
     place.member =
         new MemberHost(
-            settings(place, number),
+            settings(place, number).toOptions(),
             new SessionMachine(place.held),
             wires.wiring(gate),
             log,

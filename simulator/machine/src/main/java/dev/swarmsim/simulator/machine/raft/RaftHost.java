@@ -25,7 +25,7 @@ import java.util.List;
  * <p>With {@link ElectionRules#ETCD} it drops ticks as SwarmKit's loop does; see {@link
  * TickerClock}.
  */
-public final class RaftHost implements EffectPump.Hands {
+public final class RaftHost implements EffectPump.Handler {
   /** The callbacks of the program that contains the member. */
   public interface Application {
     /** Called after a step, before its effects are performed. */
