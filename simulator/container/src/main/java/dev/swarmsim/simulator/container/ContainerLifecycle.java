@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.container;
 
-import dev.swarmsim.scheduler.Defaults;
 import dev.swarmsim.scheduler.agent.ContainerEvent;
 import dev.swarmsim.scheduler.model.HealthCheck;
 import dev.swarmsim.scheduler.model.Task;
@@ -11,18 +10,15 @@ import dev.swarmsim.simulator.engine.ContainerPlan;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
-import dev.swarmsim.simulator.engine.HealthLog;
 import dev.swarmsim.simulator.engine.LogEntry;
 import dev.swarmsim.simulator.engine.LogLine;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.scenario.Behaviour;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
@@ -30,14 +26,12 @@ import java.util.random.RandomGenerator;
  * Lifecycle of one container, from create to remove.
  *
  * <p>{@link ContainerStartup} pulls the image, then creates and starts the container. {@link
- * PlannedExit} decides when it exits or runs out of memory, {@link StopReaction} how it reacts to a
- * stop, and {@link HealthProbe} whether it is healthy.
+ * Processes} runs its commands, {@link ContainerHealth} its health check, and {@link ContainerExit}
+ * ends it.
  */
 public final class ContainerLifecycle {
   /** Exit code after SIGKILL (128 + 9): out of memory, stop grace period expired, or killed. */
   public static final int KILLED = 137;
-
-  private static final String UNHEALTHY = "dockerexec: unhealthy container";
 
   private final ContainerHost host;
   private final Task task;
@@ -48,24 +42,11 @@ public final class ContainerLifecycle {
   private final OneShotTimer timer;
 
   private final ContainerStartup startup;
-  private final ExitTimer exitTimer;
+  private final ContainerStatus status = new ContainerStatus();
   private final Processes processes;
-  private final List<CompletableFuture<Integer>> awaitEnd = new ArrayList<>();
-  private Optional<Container> container = Optional.empty();
-  private Optional<HealthProbe> probe = Optional.empty();
+  private final ContainerHealth health;
+  private final ContainerExit exit;
   private Optional<EngineException> startError = Optional.empty();
-  private Runnable changed = () -> {};
-
-  /** Numbers of active faults that fail the health check and that hang the process. */
-  private int healthFaults;
-
-  private int hangs;
-
-  /** Whether a stop or kill is in progress, which overrides the command's planned exit. */
-  private boolean stopping;
-
-  /** Whether a start is in progress. */
-  private boolean starting;
 
   /**
    * Creates the lifecycle of a task's container. The container exists after {@link #prepare}.
@@ -95,7 +76,7 @@ public final class ContainerLifecycle {
     this.random = purpose -> host.randomStream(purpose, streamNames);
     this.timer = new OneShotTimer(host);
     this.startup = new ContainerStartup(host, timer, this.task, standalone, behaviour, random);
-    this.exitTimer = new ExitTimer(host, timer, end -> exited(end.code(), "", end.outOfMemory()));
+
     this.processes =
         new Processes(
             host,
@@ -103,11 +84,14 @@ public final class ContainerLifecycle {
             this::container,
             this::rescheduleExit,
             () -> stopByUser(Long.MAX_VALUE));
+    this.health = new ContainerHealth(host, behaviour, status, processes, this::healthChecked);
+    this.exit =
+        new ContainerExit(host, this.task, behaviour, random, timer, status, processes, health);
   }
 
   /** Returns the container; empty until it is created. */
   public Optional<Container> container() {
-    return container;
+    return status.container();
   }
 
   /** Returns the image of the created container, and what it runs. */
@@ -131,7 +115,7 @@ public final class ContainerLifecycle {
 
   /** Returns whether the container has started and not exited. */
   public boolean runs() {
-    return container.filter(known -> known.state().alive()).isPresent();
+    return status.runs();
   }
 
   /**
@@ -141,9 +125,9 @@ public final class ContainerLifecycle {
    * @param command the command as {@code docker ps} shows it
    */
   public void prepare(String command) {
-    if (container.isPresent()) {
+    if (container().isPresent()) {
       // The agent repeats the request after a daemon restart.
-      setStarting(false);
+      status.setStarting(false);
       timer.after(0, () -> host.notifyAgent(new ContainerEvent.Prepared(task.getId())));
       return;
     }
@@ -151,14 +135,14 @@ public final class ContainerLifecycle {
   }
 
   private void created(Container now, Image image) {
-    container = Optional.of(now);
+    status.created(now);
     processes.created(new ImageProgram(image, now), host.payloads(task));
     host.notifyAgent(new ContainerEvent.Prepared(task.getId()));
   }
 
   /** Returns whether the container is starting or running, and so holds its addresses and ports. */
   public boolean isActive() {
-    return starting || runs();
+    return status.isActive();
   }
 
   /** Starts the prepared container. */
@@ -166,20 +150,16 @@ public final class ContainerLifecycle {
     if (runs()) {
       // A restarted agent repeats the request. If the container is stopping, the exit event
       // follows.
-      if (!stopping) {
+      if (!exit.isStopping()) {
         timer.after(0, this::reportStarted);
       }
       return;
     }
-    setStarting(true);
+    status.setStarting(true);
     startup.start(
         () ->
             StartChecks.run(
-                container.orElseThrow(),
-                program().image(),
-                () -> files().all(),
-                host.plan(),
-                host::volume),
+                status.get(), program().image(), () -> files().all(), host.plan(), host::volume),
         this::started,
         this::startFailed);
   }
@@ -188,7 +168,7 @@ public final class ContainerLifecycle {
   public void startFailed(EngineException error) {
     startError = Optional.of(error);
     edit(known -> known.notStarted(StartChecks.exitCode(error), error.getMessage()));
-    setStarting(false);
+    status.setStarting(false);
     processes.detach(StartChecks.exitCode(error));
   }
 
@@ -198,18 +178,18 @@ public final class ContainerLifecycle {
   }
 
   private void started() {
-    Optional<HealthCheck> check = healthCheck().filter(HealthChecks::isRunnable);
-    var health = check.isPresent() ? Container.Health.STARTING : Container.Health.NONE;
-    edit(known -> known.running(host.nowNanos(), health));
-    setStarting(false);
-    stopping = false;
+    Optional<HealthCheck> check = health.runnableCheck();
+    var initial = check.isPresent() ? Container.Health.STARTING : Container.Health.NONE;
+    edit(known -> known.running(host.nowNanos(), initial));
+    status.setStarting(false);
+    exit.reset();
     if (!program().image().files().isEmpty()) {
       files().populateVolumes();
     }
     processes.begin();
-    exitTimer.begin(planExit());
-    beginProbe(check);
-    host.publish(container.orElseThrow(), "start");
+    exit.begin();
+    health.begin(check, random);
+    host.publish(status.get(), "start");
     host.running(task);
     reportStarted();
   }
@@ -220,24 +200,16 @@ public final class ContainerLifecycle {
    * @param startedNanos since when it has been running and healthy; empty if it is only created
    */
   public void adopt(String command, OptionalLong startedNanos) {
-    container = Optional.of(startup.existing(command));
-    processes.created(
-        new ImageProgram(startup.publicImage(), container.get()), host.payloads(task));
+    status.created(startup.existing(command));
+    processes.created(new ImageProgram(startup.publicImage(), status.get()), host.payloads(task));
     if (startedNanos.isPresent()) {
-      Optional<HealthCheck> check = healthCheck().filter(HealthChecks::isRunnable);
-      var health = check.isPresent() ? Container.Health.HEALTHY : Container.Health.NONE;
-      edit(known -> known.running(startedNanos.getAsLong(), health));
+      Optional<HealthCheck> check = health.runnableCheck();
+      var initial = check.isPresent() ? Container.Health.HEALTHY : Container.Health.NONE;
+      edit(known -> known.running(startedNanos.getAsLong(), initial));
       processes.begin();
-      exitTimer.adopt(
-          planExit(),
-          processes.ageNanos(),
-          !behaviour.exits().isEmpty() || behaviour.memory().isPresent());
-      beginProbe(check);
+      exit.adopt();
+      health.begin(check, random);
     }
-  }
-
-  private Optional<HealthCheck> healthCheck() {
-    return HealthChecks.checkOf(program().healthSpec(), behaviour);
   }
 
   /**
@@ -245,38 +217,12 @@ public final class ContainerLifecycle {
    * if a probe has passed only by assumption.
    */
   public Optional<String> healthAssumption() {
-    return probe.flatMap(HealthProbe::assumption);
-  }
-
-  private void beginProbe(Optional<HealthCheck> check) {
-    probe =
-        check.map(
-            known ->
-                new HealthProbe(
-                    known,
-                    HealthChecks.modelOf(behaviour),
-                    host,
-                    random.apply("health"),
-                    new HealthListener()));
-    probe.ifPresent(HealthProbe::begin);
-  }
-
-  private Optional<PlannedExit> planExit() {
-    long start = container.orElseThrow().startedAtNanos();
-    return PlannedExit.of(
-        behaviour,
-        container.orElseThrow().task().getSpec(),
-        processes::exit,
-        start,
-        host.plan(),
-        random.apply("exit"));
+    return health.assumption();
   }
 
   /** Recomputes the exit time after a change of the memory limit, of a file, or of the input. */
   public void rescheduleExit() {
-    if (!stopping && processes.running()) {
-      exitTimer.reschedule(planExit(), processes.ageNanos());
-    }
+    exit.reschedule();
   }
 
   /** Runs a command in the container's own working directory. */
@@ -300,78 +246,26 @@ public final class ContainerLifecycle {
 
   /** Reports the start to the agent, unless the health check has yet to pass. */
   private void reportStarted() {
-    Container now = container.orElseThrow();
-    if (now.health() != Container.Health.STARTING
-        && (now.health() != Container.Health.NONE || healthCheck().isEmpty())) {
+    if (!health.isPending()) {
+      Container now = status.get();
       host.notifyAgent(new ContainerEvent.Started(task.getId(), now.id(), now.hostPorts()));
     }
   }
 
-  private final class HealthListener implements HealthProbe.Listener {
-    @Override
-    public Optional<CheckProcess> start(HealthCheck check) {
-      return behaviour.health().isPresent()
-          ? Optional.empty()
-          : Optional.of(new CheckProcess(processes, host, check.getTestList()));
-    }
-
-    @Override
-    public void probed(HealthLog.Entry entry, long failures) {
-      edit(known -> known.with(known.healthLog().with(entry, failures)));
-    }
-
-    @Override
-    public void healthy() {
-      setHealth(Container.Health.HEALTHY);
+  /**
+   * A standalone container is not replaced when it is unhealthy: it keeps running and may recover.
+   */
+  private void healthChecked(Container.Health verdict) {
+    if (verdict == Container.Health.HEALTHY) {
       reportStarted();
+    } else if (!status.get().isOwn()) {
+      exit.stopUnhealthy();
     }
-
-    /** Stops a task's container. An unhealthy process ignores SIGTERM, so it is killed. */
-    @Override
-    public void unhealthy() {
-      setHealth(Container.Health.UNHEALTHY);
-      if (container.orElseThrow().isOwn()) {
-        // A standalone container is not replaced: it keeps running and may recover.
-        return;
-      }
-      probe.ifPresent(HealthProbe::end);
-      stopping = true;
-      long grace = Defaults.stopGracePeriodNanos(task.getSpec().getContainer());
-      timer.after(grace, () -> exited(KILLED, UNHEALTHY, false));
-    }
-  }
-
-  private void setHealth(Container.Health health) {
-    if (container.orElseThrow().health() != health) {
-      edit(known -> known.with(health));
-      host.publish(container.orElseThrow(), "health_status: " + health.word());
-    }
-  }
-
-  private void exited(int code, String reason, boolean outOfMemory) {
-    if (outOfMemory) {
-      host.publish(container.orElseThrow(), "oom");
-    }
-    ended(new ContainerEvent.Exited(task.getId(), code, reason), code, outOfMemory);
-  }
-
-  /** Records the exit and notifies the agent before any client that waits for it. */
-  private void ended(ContainerEvent event, int code, boolean outOfMemory) {
-    close(code, outOfMemory);
-    host.notifyAgent(event);
-    notifyWaiters(code);
   }
 
   /** Stops the container for the agent: SIGTERM, then SIGKILL after the grace period. */
   public void stop(long graceNanos) {
-    if (!runs()) {
-      setStarting(false);
-      int code = container.map(Container::exitCode).orElse(0);
-      timer.after(0, () -> host.notifyAgent(new ContainerEvent.Stopped(task.getId(), code)));
-      return;
-    }
-    terminate(
-        graceNanos, code -> ended(new ContainerEvent.Stopped(task.getId(), code), code, false));
+    exit.stop(graceNanos);
   }
 
   /**
@@ -381,65 +275,30 @@ public final class ContainerLifecycle {
    * @param graceNanos the grace period; {@code Long.MAX_VALUE} to send only SIGTERM
    */
   public void stopByUser(long graceNanos) {
-    if (runs()) {
-      // In Docker, a negative timeout means no limit.
-      terminate(graceNanos < 0 ? Long.MAX_VALUE : graceNanos, code -> exited(code, "", false));
-    }
-  }
-
-  private void terminate(long graceNanos, IntConsumer ended) {
-    Container now = container.orElseThrow();
-    var reaction =
-        StopReaction.of(
-            now,
-            hangs > 0,
-            behaviour.stop(),
-            processes.ageNanos(),
-            processes.commandModel(),
-            () -> host.slowed(behaviour.stop().takes().draw(random.apply("stop"))));
-    if (reaction.needsNanos() == StopReaction.NEVER && graceNanos == Long.MAX_VALUE) {
-      return;
-    }
-    processes.sendSigterm();
-    boolean killed = reaction.needsNanos() > graceNanos;
-    probe.ifPresent(HealthProbe::end);
-    stopping = true;
-    timer.after(
-        killed
-            ? graceNanos + host.slowed(behaviour.stop().killing().draw(random.apply("kill")))
-            : reaction.needsNanos(),
-        () -> ended.accept(killed ? KILLED : reaction.code()));
+    exit.stopByUser(graceNanos);
   }
 
   /** Pauses or unpauses the container. Its planned exit is postponed by the length of the pause. */
   public void pause(boolean paused) {
     hang(paused);
     if (paused) {
-      exitTimer.pause();
+      exit.pause();
       edit(known -> known.with(Container.State.PAUSED));
     } else {
       edit(known -> known.with(Container.State.RUNNING));
-      exitTimer.resume();
+      exit.resume();
       processes.resume();
     }
   }
 
   /** Returns a future for the exit code of the next exit, whatever its cause. */
   public CompletableFuture<Integer> nextEnd() {
-    var waits = new CompletableFuture<Integer>();
-    awaitEnd.add(waits);
-    return waits;
+    return exit.nextEnd();
   }
 
   /** Updates container attributes other than its lifecycle state. */
   public void edit(UnaryOperator<Container> change) {
-    container = container.map(change);
-    changed.run();
-  }
-
-  private void setStarting(boolean now) {
-    starting = now;
-    changed.run();
+    status.edit(change);
   }
 
   /**
@@ -447,44 +306,22 @@ public final class ContainerLifecycle {
    * #isActive}.
    */
   public void onChange(Runnable callback) {
-    changed = callback;
+    status.onChange(callback);
   }
 
   /** Kills the container with the given exit code. The agent sees an unrequested exit. */
   public void kill(int code) {
-    if (runs()) {
-      exited(code, "", false);
-    }
+    exit.kill(code);
   }
 
   /** Ends the container without notifying the agent, and cancels its timers. */
   public void end(int code, boolean outOfMemory) {
-    boolean ran = runs();
-    close(code, outOfMemory);
-    if (ran) {
-      notifyWaiters(code);
-    }
-  }
-
-  private void close(int code, boolean outOfMemory) {
-    cancel();
-    if (runs()) {
-      stopping = true;
-      processes.end(code);
-      edit(known -> known.ended(host.nowNanos(), code, outOfMemory));
-    }
-  }
-
-  private void notifyWaiters(int code) {
-    List<CompletableFuture<Integer>> waiting = List.copyOf(awaitEnd);
-    awaitEnd.clear();
-    waiting.forEach(waits -> waits.complete(code));
+    exit.end(code, outOfMemory);
   }
 
   /** Adds ({@code true}) or removes one fault that makes every health probe fail. */
   public void failHealthChecks(boolean now) {
-    healthFaults += now ? 1 : -1;
-    probe.ifPresent(known -> known.failing(healthFaults > 0));
+    health.fail(now);
   }
 
   /**
@@ -492,7 +329,7 @@ public final class ContainerLifecycle {
    * check and ignores signals.
    */
   public void hang(boolean now) {
-    hangs += now ? 1 : -1;
+    exit.hang(now);
     failHealthChecks(now);
   }
 
@@ -508,7 +345,7 @@ public final class ContainerLifecycle {
 
   /** Returns a warning if the container's command cannot be simulated. */
   public Optional<String> warning() {
-    return StartChecks.lacksProgram(container.orElseThrow(), program().image())
+    return StartChecks.lacksProgram(status.get(), program().image())
         ? Optional.empty()
         : processes.warning();
   }
@@ -525,7 +362,7 @@ public final class ContainerLifecycle {
 
   /** Returns the container's log lines. */
   public List<LogEntry> logEntries() {
-    return container
+    return container()
         .map(
             known ->
                 Logs.of(
@@ -540,9 +377,7 @@ public final class ContainerLifecycle {
 
   /** Cancels the pending transition and health probes. */
   public void cancel() {
-    setStarting(false);
-    timer.cancel();
-    probe.ifPresent(HealthProbe::end);
+    exit.cancel();
   }
 
   /** Returns the lines of {@link #logEntries}. */

@@ -106,7 +106,9 @@ final class Builtins {
       case "id" -> printIfKnown(shell.context().identity().id(rest));
       case "whoami" -> printIfKnown(shell.context().identity().whoami());
       case "printf" ->
-          PrintfCommand.format(rest, shell::counted).map(this::print).orElse(ControlFlow.UNKNOWN);
+          PrintfCommand.format(rest, shell.clock()::counted)
+              .map(this::print)
+              .orElse(ControlFlow.UNKNOWN);
       case "ls" -> files.ls(rest);
       case "mkdir" -> files.mkdir(rest);
       case "touch" -> files.touch(rest);
@@ -117,7 +119,7 @@ final class Builtins {
       case "set" -> set(rest);
       case "sh", "bash", "ash" -> scripts.sh(rest);
       case "sleep" -> {
-        shell.runs(String.join(" ", words));
+        shell.clock().runs(String.join(" ", words));
         yield sleep(rest);
       }
       case "test" -> shell.ended(holds(rest) ? 0 : 1);
@@ -129,7 +131,7 @@ final class Builtins {
   }
 
   private ControlFlow print(String text) {
-    shell.print(shell.counted(text));
+    shell.print(shell.clock().counted(text));
     return shell.ended(0);
   }
 
@@ -149,7 +151,7 @@ final class Builtins {
     if (names.size() != 1) {
       return ControlFlow.UNKNOWN;
     }
-    return shell.stdin().line(line -> shell.variables().put(names.getFirst(), line));
+    return shell.stdin().line(line -> shell.scope().variables().put(names.getFirst(), line));
   }
 
   private String date() {
@@ -158,7 +160,7 @@ final class Builtins {
   }
 
   private String environment() {
-    return shell.variables().entrySet().stream()
+    return shell.scope().variables().entrySet().stream()
         .filter(variable -> shell.context().variables().containsKey(variable.getKey()))
         .map(variable -> variable.getKey() + "=" + variable.getValue() + "\n")
         .collect(Collectors.joining());
@@ -166,7 +168,7 @@ final class Builtins {
 
   /** Prints one variable. Running a command with a modified environment is unsupported. */
   private ControlFlow env(List<String> rest) {
-    String value = shell.variables().get(rest.getFirst());
+    String value = shell.scope().variables().get(rest.getFirst());
     if (rest.size() > 1 || value == null) {
       return ControlFlow.UNKNOWN;
     }
@@ -177,7 +179,9 @@ final class Builtins {
     if (rest.isEmpty()) {
       return shell.ended(0);
     }
-    return shell.then(run(rest), flow -> flow == ControlFlow.NEXT ? ControlFlow.EXIT : flow);
+    return shell
+        .continuation()
+        .then(run(rest), flow -> flow == ControlFlow.NEXT ? ControlFlow.EXIT : flow);
   }
 
   private ControlFlow exit(List<String> rest) {
@@ -194,7 +198,7 @@ final class Builtins {
     for (String word : rest) {
       int sign = word.indexOf('=');
       if (sign > 0) {
-        shell.variables().put(word.substring(0, sign), word.substring(sign + 1));
+        shell.scope().variables().put(word.substring(0, sign), word.substring(sign + 1));
       }
     }
     return shell.ended(0);
@@ -206,7 +210,7 @@ final class Builtins {
         return ControlFlow.UNKNOWN;
       }
       if (word.contains("e")) {
-        shell.strict(true);
+        shell.scope().strict(true);
       }
     }
     return shell.ended(0);
@@ -229,7 +233,7 @@ final class Builtins {
     for (String word : rest) {
       Matcher time = SLEEP.matcher(word);
       if (word.equals("infinity") || word.equals("inf")) {
-        return shell.waitUntil(Long.MAX_VALUE);
+        return shell.clock().waitUntil(Long.MAX_VALUE);
       }
       if (!time.matches()) {
         return ControlFlow.UNKNOWN;
@@ -238,7 +242,7 @@ final class Builtins {
     }
     return rest.isEmpty()
         ? ControlFlow.UNKNOWN
-        : shell.sleep(nanos.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue());
+        : shell.clock().sleep(nanos.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue());
   }
 
   /** Sets the SIGTERM handler. Handlers of other signals never run. */

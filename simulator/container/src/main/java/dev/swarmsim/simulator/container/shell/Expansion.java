@@ -36,12 +36,16 @@ final class Expansion {
 
   private ControlFlow values(Word word, Consumer<List<String>> expanded) {
     var values = new ArrayList<String>();
-    return shell.ifNext(
-        shell.repeat(0, word.parts().size(), i -> expand(word.parts().get(i), values)),
-        () -> {
-          expanded.accept(values);
-          return ControlFlow.NEXT;
-        });
+    return shell
+        .continuation()
+        .ifNext(
+            shell
+                .continuation()
+                .repeat(0, word.parts().size(), i -> expand(word.parts().get(i), values)),
+            () -> {
+              expanded.accept(values);
+              return ControlFlow.NEXT;
+            });
   }
 
   private ControlFlow expand(Word.Part part, List<String> values) {
@@ -54,12 +58,14 @@ final class Expansion {
 
   private ControlFlow substitute(Script script, Consumer<String> value) {
     var text = new StringBuilder();
-    return shell.ifNext(
-        shell.outputs().capture(text, () -> shell.subshell(() -> shell.run(script))),
-        () -> {
-          value.accept(text.toString().stripTrailing());
-          return ControlFlow.NEXT;
-        });
+    return shell
+        .continuation()
+        .ifNext(
+            shell.outputs().capture(text, () -> shell.scope().subshell(() -> shell.run(script))),
+            () -> {
+              value.accept(text.toString().stripTrailing());
+              return ControlFlow.NEXT;
+            });
   }
 
   /** Expands a word into a single string. */
@@ -70,7 +76,7 @@ final class Expansion {
   /** Joins the values of a word's parts and splits them into fields. */
   private List<String> fields(Word word, List<String> values) {
     if (word.equals(ALL_ARGUMENTS)) {
-      return shell.arguments();
+      return shell.scope().arguments();
     }
     Iterator<String> remaining = values.iterator();
     List<String> fields = new ArrayList<>();
@@ -112,8 +118,8 @@ final class Expansion {
     return switch (part) {
       case Word.Literal literal -> literal.text();
       case Word.Calculation calculation ->
-          Long.toString(Arithmetic.value(text(calculation.text()), shell.variables()));
-      case Word.Variable variable -> shell.counted(variable(variable));
+          Long.toString(Arithmetic.value(text(calculation.text()), shell.scope().variables()));
+      case Word.Variable variable -> shell.clock().counted(variable(variable));
       case Word.Substitution result -> result(result.script());
     };
   }
@@ -123,16 +129,16 @@ final class Expansion {
         switch (variable.name()) {
           case "?" -> Integer.toString(shell.status());
           case "$" -> Integer.toString(shell.context().pid());
-          case "@", "*" -> String.join(" ", shell.arguments());
-          case "#" -> Integer.toString(shell.arguments().size());
+          case "@", "*" -> String.join(" ", shell.scope().arguments());
+          case "#" -> Integer.toString(shell.scope().arguments().size());
           case "1", "2", "3", "4", "5", "6", "7", "8", "9" ->
-              shell.arguments().stream()
+              shell.scope().arguments().stream()
                   .skip(Long.parseLong(variable.name()) - 1)
                   .findFirst()
                   .orElse("");
           default -> {
             shell.lookups().ifPresent(all -> all.variables().add(variable.name()));
-            yield shell.variables().getOrDefault(variable.name(), "");
+            yield shell.scope().variables().getOrDefault(variable.name(), "");
           }
         };
     return value.isEmpty() && variable.fallback().isPresent()
@@ -145,7 +151,7 @@ final class Expansion {
     var text = new StringBuilder();
     ControlFlow flow = substitute(script, text::append);
     if (flow == ControlFlow.SUSPENDED) {
-      shell.preventResume();
+      shell.continuation().preventResume();
       throw new SuspendedException();
     }
     if (flow == ControlFlow.UNKNOWN) {

@@ -24,7 +24,7 @@ final class FileCommands {
     for (String name : expand(names)) {
       Optional<String> text = shell.tree().text(name);
       all &= text.isPresent();
-      whole.append(shell.counted(text.orElse("")));
+      whole.append(shell.clock().counted(text.orElse("")));
       if (text.isEmpty()) {
         printError(name, "cat: can't open '%s': No such file or directory".formatted(name));
       }
@@ -70,7 +70,8 @@ final class FileCommands {
 
   /** Changes to any path that is not a file, because an image's directories are not all known. */
   ControlFlow changeDirectory(List<String> words) {
-    String path = words.isEmpty() ? shell.variables().getOrDefault("HOME", "/") : words.getFirst();
+    String path =
+        words.isEmpty() ? shell.scope().variables().getOrDefault("HOME", "/") : words.getFirst();
     if (path.startsWith("-")) {
       return ControlFlow.UNKNOWN;
     }

@@ -78,7 +78,7 @@ final class FileTree {
     if (room < 0) {
       throw new Expansion.SuspendedException();
     }
-    var change = new FileChange(shell.nowNanos(), kind, path, text);
+    var change = new FileChange(shell.clock().nowNanos(), kind, path, text);
     files.apply(change);
     own.add(change);
   }
@@ -114,8 +114,8 @@ final class FileTree {
             (path, text) ->
                 change(
                     FileChange.Kind.WRITE,
-                    shell.counted(to + path.substring(from.length())).replace("//", "/"),
-                    move ? text : shell.counted(text),
+                    shell.clock().counted(to + path.substring(from.length())).replace("//", "/"),
+                    move ? text : shell.clock().counted(text),
                     error));
     if (move) {
       remove(source);

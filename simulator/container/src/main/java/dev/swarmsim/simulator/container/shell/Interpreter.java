@@ -11,6 +11,7 @@ final class Interpreter {
   private static final int MAX_NESTING = 100;
 
   private final Shell shell;
+  private final Continuation continuation;
   private final Expansion expansion;
   private final Builtins builtins;
   private int steps;
@@ -19,6 +20,7 @@ final class Interpreter {
 
   Interpreter(Shell shell, Expansion expansion) {
     this.shell = shell;
+    this.continuation = shell.continuation();
     this.expansion = expansion;
     this.builtins = new Builtins(shell);
   }
@@ -28,7 +30,7 @@ final class Interpreter {
   }
 
   ControlFlow run(Script script) {
-    return shell.repeat(0, script.steps().size(), i -> step(script, i));
+    return continuation.repeat(0, script.steps().size(), i -> step(script, i));
   }
 
   private ControlFlow step(Script script, int index) {
@@ -45,14 +47,14 @@ final class Interpreter {
     if (++steps > Shell.MAX_STEPS) {
       return ControlFlow.SUSPENDED;
     }
-    return shell.ifNext(nested(step.command()), () -> checkStatus(script, index));
+    return continuation.ifNext(nested(step.command()), () -> checkStatus(script, index));
   }
 
   private ControlFlow checkStatus(Script script, int index) {
     if (script.steps().get(index).negated()) {
       return shell.ended(shell.status() == 0 ? 1 : 0);
     }
-    return shell.isStrict() && shell.status() != 0 && last(script, index)
+    return shell.scope().isStrict() && shell.status() != 0 && last(script, index)
         ? ControlFlow.EXIT
         : ControlFlow.NEXT;
   }
@@ -70,7 +72,7 @@ final class Interpreter {
       return shell.reject(Phrase.SHELL_DEPTH.with(), Shell.USAGE_ERROR);
     }
     nesting++;
-    return shell.then(
+    return continuation.then(
         run(command),
         flow -> {
           nesting--;
@@ -93,7 +95,9 @@ final class Interpreter {
       case ShellCommand.Each each -> each(each);
       case ShellCommand.Choice choice -> choice(choice, 0);
       case ShellCommand.Group group ->
-          group.subshell() ? shell.subshell(() -> run(group.script())) : run(group.script());
+          group.subshell()
+              ? shell.scope().subshell(() -> run(group.script()))
+              : run(group.script());
     };
   }
 
@@ -101,8 +105,8 @@ final class Interpreter {
     var text = new StringBuilder();
     int assumed = shell.assumed().size();
     pipes++;
-    return shell.then(
-        shell.outputs().capture(text, () -> shell.subshell(() -> run(pipe.writer()))),
+    return continuation.then(
+        shell.outputs().capture(text, () -> shell.scope().subshell(() -> run(pipe.writer()))),
         flow -> {
           pipes--;
           if (flow != ControlFlow.NEXT || shell.assumed().size() > assumed) {
@@ -110,7 +114,7 @@ final class Interpreter {
           }
           return shell
               .stdin()
-              .piped(text.toString(), () -> shell.subshell(() -> run(pipe.reader())));
+              .piped(text.toString(), () -> shell.scope().subshell(() -> run(pipe.reader())));
         });
   }
 
@@ -118,8 +122,8 @@ final class Interpreter {
     List<ShellCommand.Assignment> assignments = command.assignments();
     return shell.guarded(
         () ->
-            shell.ifNext(
-                shell.repeat(0, assignments.size(), i -> assign(assignments.get(i))),
+            continuation.ifNext(
+                continuation.repeat(0, assignments.size(), i -> assign(assignments.get(i))),
                 () ->
                     expanded(
                         command.words(),
@@ -128,7 +132,7 @@ final class Interpreter {
 
   private ControlFlow assign(ShellCommand.Assignment assignment) {
     return expansion.expandWhole(
-        assignment.value(), text -> shell.variables().put(assignment.name(), text));
+        assignment.value(), text -> shell.scope().variables().put(assignment.name(), text));
   }
 
   /** Assignments alone have the status of their last command substitution, or 0. */
@@ -142,8 +146,8 @@ final class Interpreter {
 
   private ControlFlow expanded(List<Word> words, Function<List<String>, ControlFlow> command) {
     List<String> fields = new ArrayList<>();
-    return shell.ifNext(
-        shell.repeat(0, words.size(), i -> expansion.expand(words.get(i), fields::addAll)),
+    return continuation.ifNext(
+        continuation.repeat(0, words.size(), i -> expansion.expand(words.get(i), fields::addAll)),
         () -> command.apply(fields));
   }
 
@@ -168,42 +172,43 @@ final class Interpreter {
 
   /** Runs a condition, which is exempt from {@code set -e}. */
   private ControlFlow condition(Script condition) {
-    boolean before = shell.isStrict();
-    shell.strict(false);
-    return shell.then(
+    boolean before = shell.scope().isStrict();
+    shell.scope().strict(false);
+    return continuation.then(
         run(condition),
         flow -> {
-          shell.strict(before);
+          shell.scope().strict(before);
           return flow;
         });
   }
 
   private ControlFlow loop(ShellCommand.Loop loop) {
     return breakable(
-        shell.repeat(
+        continuation.repeat(
             0,
             Shell.MAX_STEPS,
-            i -> shell.ifNext(condition(loop.condition()), () -> iteration(loop))));
+            i -> continuation.ifNext(condition(loop.condition()), () -> iteration(loop))));
   }
 
   private ControlFlow iteration(ShellCommand.Loop loop) {
     if (succeeded(loop.condition()) == loop.until()) {
       return ControlFlow.BREAK;
     }
-    return shell.ifNext(
+    return continuation.ifNext(
         body(loop.body()),
         () ->
-            shell.unbounded() && !shell.isStrict() && InfiniteLoops.is(loop)
+            shell.clock().unbounded() && !shell.scope().isStrict() && InfiniteLoops.is(loop)
                 ? ControlFlow.SUSPENDED
                 : ControlFlow.NEXT);
   }
 
   private ControlFlow body(Script body) {
-    return shell.then(run(body), flow -> flow == ControlFlow.CONTINUE ? ControlFlow.NEXT : flow);
+    return continuation.then(
+        run(body), flow -> flow == ControlFlow.CONTINUE ? ControlFlow.NEXT : flow);
   }
 
   private ControlFlow breakable(ControlFlow loop) {
-    return shell.then(loop, flow -> flow == ControlFlow.BREAK ? shell.ended(0) : flow);
+    return continuation.then(loop, flow -> flow == ControlFlow.BREAK ? shell.ended(0) : flow);
   }
 
   private ControlFlow each(ShellCommand.Each each) {
@@ -212,11 +217,11 @@ final class Interpreter {
 
   private ControlFlow each(ShellCommand.Each each, List<String> values) {
     return breakable(
-        shell.repeat(
+        continuation.repeat(
             0,
             values.size(),
             i -> {
-              shell.variables().put(each.name(), values.get(i));
+              shell.scope().variables().put(each.name(), values.get(i));
               return body(each.body());
             }));
   }
@@ -227,7 +232,7 @@ final class Interpreter {
       return choice.otherwise().isPresent() ? run(choice.otherwise().get()) : ControlFlow.NEXT;
     }
     ShellCommand.Branch branch = choice.branches().get(index);
-    return shell.ifNext(
+    return continuation.ifNext(
         condition(branch.condition()),
         () -> succeeded(branch.condition()) ? run(branch.then()) : choice(choice, index + 1));
   }

@@ -38,7 +38,7 @@ final class ScriptFiles {
     Stream<String> paths =
         name.contains("/")
             ? Stream.of(name)
-            : Stream.of(shell.variables().getOrDefault("PATH", "").split(":", -1))
+            : Stream.of(shell.scope().variables().getOrDefault("PATH", "").split(":", -1))
                 .map(directory -> directory + "/" + name);
     String text = paths.flatMap(path -> shell.tree().text(path).stream()).findFirst().orElse("");
     Matcher shebang = SHEBANG.matcher(text);
@@ -49,11 +49,13 @@ final class ScriptFiles {
 
   private ControlFlow run(String text, String flags, List<String> arguments) {
     Script script = ShellReader.read(text);
-    return shell.subshell(
-        () -> {
-          shell.arguments(arguments);
-          shell.strict(flags.contains("e"));
-          return shell.run(script);
-        });
+    return shell
+        .scope()
+        .subshell(
+            () -> {
+              shell.scope().arguments(arguments);
+              shell.scope().strict(flags.contains("e"));
+              return shell.run(script);
+            });
   }
 }

@@ -1,17 +1,12 @@
 package dev.swarmsim.simulator.container.shell;
 
 import dev.swarmsim.simulator.container.files.FileChange;
-import dev.swarmsim.simulator.wording.Phrase;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.TreeMap;
-import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /**
  * State of a script evaluated up to a given time.
@@ -19,6 +14,9 @@ import java.util.function.UnaryOperator;
  * <p>The result depends only on the script, the context and the time. Evaluation is suspended after
  * {@link #MAX_STEPS} commands, which bounds infinite and busy loops. The last {@link #MAX_CHUNKS}
  * chunks of output are kept.
+ *
+ * <p>It owns the parts that commands work on: {@link ShellScope}, {@link ShellClock}, {@link
+ * Continuation}, {@link FileTree}, {@link ShellOutput} and {@link StdinReader}.
  */
 public final class Shell {
   /** Exit status for a syntax error or unsupported arguments. */
@@ -30,35 +28,18 @@ public final class Shell {
   /** Maximum number of output chunks kept. */
   static final int MAX_CHUNKS = 10_000;
 
-  /** Exit status of an interrupted command: 128 + SIGINT. */
-  private static final int INTERRUPTED = 130;
-
-  private static final int MAX_DEPTH = 24;
-
-  /**
-   * Characters that a script may expand, read or copy while no time passes, beyond twice its files.
-   */
-  private static final int MAX_CHARACTERS = 1 << 25;
-
-  /** The rest of a suspended command, given the rest of the command inside it. */
-  private interface Enclosing {
-    ControlFlow finish(Supplier<ControlFlow> inner);
-  }
-
   private final ProcessContext context;
 
-  private final long characterLimit;
   private final NetworkAccess network;
   private final Trap trap;
   private final Interpreter interpreter;
-  private final TreeMap<String, String> variables;
+  private final Continuation continuation = new Continuation();
+  private final ShellScope scope;
+  private final ShellClock clock;
   private final Expansion expansion = new Expansion(this);
   private final ShellOutput outputs;
   private final FileTree tree;
   private final StdinReader stdin;
-
-  /** The rest of each command that encloses the current sleep, innermost first. */
-  private final List<Enclosing> continuation = new ArrayList<>();
 
   /** The unsupported commands that were assumed to succeed; empty unless that is allowed. */
   private Optional<List<String>> assumed = Optional.empty();
@@ -66,26 +47,15 @@ public final class Shell {
   /** Present if the caller judges what the script has looked up. */
   private Optional<Lookups> lookups = Optional.empty();
 
-  private List<String> arguments = List.of();
-  private boolean strict;
-  private int depth;
-  private long characters;
-  private boolean resumable = true;
-  private long untilNanos;
-  private long nanos;
-  private long wakesNanos = Long.MAX_VALUE;
-  private String child = "";
   private int status;
   private ControlFlow end = ControlFlow.NEXT;
 
   private Shell(ProcessContext context, NetworkAccess network, long untilNanos, long sigtermNanos) {
     this.context = context;
     this.network = network;
-    this.characterLimit =
-        MAX_CHARACTERS + 2 * context.files().values().stream().mapToLong(String::length).sum();
-    this.untilNanos = untilNanos;
+    this.clock = new ShellClock(this, context, untilNanos);
     this.trap = new Trap(sigtermNanos);
-    this.variables = new TreeMap<>(context.variables());
+    this.scope = new ShellScope(this, context.variables());
     this.outputs = new ShellOutput(this);
     this.tree = new FileTree(this, context);
     this.interpreter = new Interpreter(this, expansion);
@@ -171,54 +141,19 @@ public final class Shell {
    * @return false if the script must be evaluated from its start instead
    */
   public boolean resume(long laterNanos) {
-    if (wakesNanos > laterNanos) {
+    if (clock.wakesNanos() > laterNanos) {
       return true;
     }
-    if (!resumable) {
+    if (!continuation.isResumable()) {
       return false;
     }
-    long goalNanos = wakesNanos;
-    Supplier<ControlFlow> rest = () -> waitUntil(goalNanos);
-    for (Enclosing command : continuation) {
-      Supplier<ControlFlow> inner = rest;
-      rest = () -> command.finish(inner);
-    }
-    continuation.clear();
-    wakesNanos = Long.MAX_VALUE;
-    untilNanos = laterNanos;
-    end = rest.get();
+    end = continuation.resume(() -> clock.wake(laterNanos));
     return true;
   }
 
   /** Applies a file change that another process made while this one is suspended. */
   public void apply(FileChange change) {
     tree.apply(change);
-  }
-
-  /** Passes a command's outcome to {@code rest}: now, or on {@link #resume} if it is suspended. */
-  ControlFlow then(ControlFlow flow, UnaryOperator<ControlFlow> rest) {
-    if (flow != ControlFlow.SUSPENDED) {
-      return rest.apply(flow);
-    }
-    continuation.add(inner -> then(inner.get(), rest));
-    return flow;
-  }
-
-  /** Runs {@code rest} once a command has completed normally, now or after a suspension. */
-  ControlFlow ifNext(ControlFlow first, Supplier<ControlFlow> rest) {
-    return then(first, flow -> flow == ControlFlow.NEXT ? rest.get() : flow);
-  }
-
-  /** Runs numbered iterations until one changes the control flow. */
-  ControlFlow repeat(int from, int count, IntFunction<ControlFlow> iteration) {
-    for (int i = from; i < count; i++) {
-      ControlFlow flow = iteration.apply(i);
-      if (flow != ControlFlow.NEXT) {
-        int next = i + 1;
-        return ifNext(flow, () -> repeat(next, count, iteration));
-      }
-    }
-    return ControlFlow.NEXT;
   }
 
   /** Runs a command and turns its exceptions into messages and exit codes. */
@@ -238,23 +173,9 @@ public final class Shell {
     }
   }
 
-  /** Returns a text after counting it. Past the limit the script stops, as in a busy loop. */
-  String counted(String text) {
-    characters += text.length();
-    if (characters > characterLimit) {
-      throw new Expansion.SuspendedException();
-    }
-    return text;
-  }
-
   ControlFlow fail(FileAccessException denied) {
     printError(denied.getMessage() + "\n");
     return ended(1);
-  }
-
-  /** Records that the script is in a construct that saves no continuation. */
-  void preventResume() {
-    resumable = false;
   }
 
   /** Returns whether a name or path is a supported executable, which can run without a shell. */
@@ -279,7 +200,7 @@ public final class Shell {
 
   /** Returns the time since the start that the script has reached; its exit time if it finished. */
   public long nanos() {
-    return nanos;
+    return clock.nanos();
   }
 
   /** Returns the exit status of the last command, 0 to 255. */
@@ -320,17 +241,14 @@ public final class Shell {
 
   /** Returns when the current sleep ends, since the start; {@code Long.MAX_VALUE} for never. */
   public long wakesNanos() {
-    return wakesNanos;
+    return clock.wakesNanos();
   }
 
   /** Returns the command line of the child process that the shell is waiting for, if any. */
   public Optional<String> child() {
-    return ended() || unknown() || child.isEmpty() ? Optional.empty() : Optional.of(child);
-  }
-
-  /** Records the child process that the shell is about to wait for. */
-  void runs(String command) {
-    child = command;
+    return ended() || unknown() || clock.child().isEmpty()
+        ? Optional.empty()
+        : Optional.of(clock.child());
   }
 
   NetworkAccess network() {
@@ -341,8 +259,16 @@ public final class Shell {
     return context;
   }
 
-  Map<String, String> variables() {
-    return variables;
+  Continuation continuation() {
+    return continuation;
+  }
+
+  ShellScope scope() {
+    return scope;
+  }
+
+  ShellClock clock() {
+    return clock;
   }
 
   ShellOutput outputs() {
@@ -361,15 +287,6 @@ public final class Shell {
     return stdin;
   }
 
-  /** Returns the script's current time as absolute virtual time. */
-  long nowNanos() {
-    return at(nanos);
-  }
-
-  private long at(long afterNanos) {
-    return context.startedAtNanos() + afterNanos;
-  }
-
   /** Writes text to a possibly redirected output. */
   void print(String text) {
     outputs.print(text, false);
@@ -385,100 +302,9 @@ public final class Shell {
     return ControlFlow.NEXT;
   }
 
-  /** Sleeps for a duration. */
-  ControlFlow sleep(long forNanos) {
-    return waitUntil(forNanos > Long.MAX_VALUE - nanos ? Long.MAX_VALUE : nanos + forNanos);
-  }
-
-  /**
-   * Waits until a time since the start, unless Ctrl-C interrupts.
-   *
-   * @param goalNanos {@code Long.MAX_VALUE} to wait forever
-   */
-  ControlFlow waitUntil(long goalNanos) {
-    OptionalLong interrupt = stdin.interruptedBefore(goalNanos);
-    if (interrupt.isPresent()) {
-      advanceTo(interrupt.getAsLong());
-      status = INTERRUPTED;
-      return ControlFlow.INTERRUPTED;
-    }
-    if (goalNanos == Long.MAX_VALUE || goalNanos > untilNanos) {
-      wakesNanos = goalNanos;
-      return ControlFlow.SUSPENDED;
-    }
-    advanceTo(goalNanos);
-    child = "";
-    // A shell runs a trap only after the foreground command has finished.
-    ControlFlow flow = trap.fire(nanos).map(this::run).orElse(ControlFlow.NEXT);
-    return then(flow, outcome -> outcome == ControlFlow.NEXT ? ended(0) : outcome);
-  }
-
-  private void advanceTo(long goalNanos) {
-    if (goalNanos > nanos) {
-      nanos = goalNanos;
-      characters = 0;
-    }
-    tree.advanceTo(nowNanos());
-  }
-
   /** Runs a script in this shell. */
   ControlFlow run(Script script) {
     return interpreter.run(script);
-  }
-
-  /**
-   * Runs a command whose {@code exit}, variables, options and directory do not affect the caller.
-   */
-  ControlFlow subshell(Supplier<ControlFlow> command) {
-    if (depth == MAX_DEPTH) {
-      return reject(Phrase.SHELL_DEPTH.with(), USAGE_ERROR);
-    }
-    var outerVariables = new TreeMap<>(variables);
-    List<String> outerArguments = arguments;
-    String outerDirectory = tree.directory();
-    boolean outerStrict = strict;
-    boolean caughtBefore = trap.caught();
-    boolean outerTrap = trap.isSet();
-    depth++;
-    return then(
-        command.get(),
-        flow -> {
-          depth--;
-          variables.clear();
-          variables.putAll(outerVariables);
-          arguments = outerArguments;
-          tree.changeDirectory(outerDirectory);
-          strict = outerStrict;
-          boolean byOuterTrap = outerTrap && !caughtBefore && trap.caught();
-          boolean local =
-              flow == ControlFlow.BREAK
-                  || flow == ControlFlow.CONTINUE
-                  || (flow == ControlFlow.EXIT && !byOuterTrap);
-          return local ? ControlFlow.NEXT : flow;
-        });
-  }
-
-  /** Returns the positional parameters, from {@code $1}. */
-  List<String> arguments() {
-    return arguments;
-  }
-
-  void arguments(List<String> values) {
-    arguments = values;
-  }
-
-  /** Switches {@code set -e}, with which a failing command ends the script. */
-  void strict(boolean on) {
-    strict = on;
-  }
-
-  boolean isStrict() {
-    return strict;
-  }
-
-  /** Returns whether there is neither a time limit nor a pending trap. */
-  boolean unbounded() {
-    return untilNanos == Long.MAX_VALUE && !trap.isSet();
   }
 
   /**

@@ -98,9 +98,11 @@ final class ShellOutput {
 
   private ControlFlow withInput(Word document, Expansion expansion, Supplier<ControlFlow> command) {
     var text = new StringBuilder();
-    return shell.ifNext(
-        expansion.expandWhole(document, text::append),
-        () -> shell.stdin().piped(text.toString(), command));
+    return shell
+        .continuation()
+        .ifNext(
+            expansion.expandWhole(document, text::append),
+            () -> shell.stdin().piped(text.toString(), command));
   }
 
   private Consumer<String> open(FileChange.Kind kind, String name) {
@@ -117,13 +119,15 @@ final class ShellOutput {
     Consumer<String> outerErr = stderr;
     stdout = out;
     stderr = err;
-    return shell.then(
-        command.get(),
-        flow -> {
-          stdout = outerOut;
-          stderr = outerErr;
-          return flow;
-        });
+    return shell
+        .continuation()
+        .then(
+            command.get(),
+            flow -> {
+              stdout = outerOut;
+              stderr = outerErr;
+              return flow;
+            });
   }
 
   /** Writes text to standard output or standard error, as currently redirected. */

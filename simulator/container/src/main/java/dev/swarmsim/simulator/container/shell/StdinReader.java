@@ -52,19 +52,22 @@ final class StdinReader {
   ControlFlow piped(String text, Supplier<ControlFlow> command) {
     Optional<Deque<String>> outer = pipe;
     pipe = Optional.of(new ArrayDeque<>(text.lines().toList()));
-    return shell.then(
-        command.get(),
-        flow -> {
-          pipe = outer;
-          return flow;
-        });
+    return shell
+        .continuation()
+        .then(
+            command.get(),
+            flow -> {
+              pipe = outer;
+              return flow;
+            });
   }
 
   /** Reads to the end of the input, then runs a command on the text. */
   ControlFlow all(Function<String, ControlFlow> command) {
     var text = new StringBuilder();
-    return shell.ifNext(
-        each(line -> text.append(line).append('\n')), () -> command.apply(text.toString()));
+    return shell
+        .continuation()
+        .ifNext(each(line -> text.append(line).append('\n')), () -> command.apply(text.toString()));
   }
 
   /** Reads a line. The status is 0, or 1 at end of input. */
@@ -75,10 +78,10 @@ final class StdinReader {
       return shell.ended(line.isPresent() ? 0 : 1);
     }
     if (read == input.pieces().size()) {
-      return shell.waitUntil(Long.MAX_VALUE);
+      return shell.clock().waitUntil(Long.MAX_VALUE);
     }
     StandardInput.Piece next = input.pieces().get(read);
-    ControlFlow waited = shell.waitUntil(next.afterNanos());
+    ControlFlow waited = shell.clock().waitUntil(next.afterNanos());
     if (waited != ControlFlow.NEXT) {
       return waited;
     }
@@ -109,9 +112,11 @@ final class StdinReader {
   /** Reads and runs commands. An incomplete command continues on the next line. */
   ControlFlow commands() {
     var text = new StringBuilder();
-    return shell.then(
-        shell.repeat(0, Integer.MAX_VALUE, i -> command(text)),
-        flow -> flow == ControlFlow.EXIT ? ControlFlow.NEXT : flow);
+    return shell
+        .continuation()
+        .then(
+            shell.continuation().repeat(0, Integer.MAX_VALUE, i -> command(text)),
+            flow -> flow == ControlFlow.EXIT ? ControlFlow.NEXT : flow);
   }
 
   /** Adds a line to {@code text} and runs that if it is complete. */
@@ -126,7 +131,7 @@ final class StdinReader {
       return ControlFlow.NEXT;
     }
     if (flow != ControlFlow.NEXT) {
-      shell.preventResume();
+      shell.continuation().preventResume();
       return flow;
     }
     String script = text.toString();
@@ -134,14 +139,16 @@ final class StdinReader {
       return ControlFlow.NEXT;
     }
     text.setLength(0);
-    return shell.then(
-        run(script),
-        end -> {
-          if (end == ControlFlow.EXIT || over) {
-            return ControlFlow.EXIT;
-          }
-          return end.finished() ? ControlFlow.NEXT : end;
-        });
+    return shell
+        .continuation()
+        .then(
+            run(script),
+            end -> {
+              if (end == ControlFlow.EXIT || over) {
+                return ControlFlow.EXIT;
+              }
+              return end.finished() ? ControlFlow.NEXT : end;
+            });
   }
 
   private void prompt(String text) {

@@ -55,20 +55,22 @@ final class ToolCommands {
   }
 
   private ControlFlow print(TextFilter.Output output) {
-    shell.print(shell.counted(output.text()));
+    shell.print(shell.clock().counted(output.text()));
     return shell.ended(output.status());
   }
 
   private ControlFlow steps(String name, NetworkTool first) {
     var process = new ToolProcess(name, first);
-    return shell.then(
-        shell.repeat(0, Integer.MAX_VALUE, i -> process.step()),
-        flow -> {
-          if (flow == ControlFlow.INTERRUPTED) {
-            shell.print(process.tool.interrupted());
-          }
-          return flow == ControlFlow.BREAK ? ControlFlow.NEXT : flow;
-        });
+    return shell
+        .continuation()
+        .then(
+            shell.continuation().repeat(0, Integer.MAX_VALUE, i -> process.step()),
+            flow -> {
+              if (flow == ControlFlow.INTERRUPTED) {
+                shell.print(process.tool.interrupted());
+              }
+              return flow == ControlFlow.BREAK ? ControlFlow.NEXT : flow;
+            });
   }
 
   /** A running network tool. Its last step returns {@code BREAK}. */
@@ -85,14 +87,16 @@ final class ToolCommands {
       if (steps == Shell.MAX_STEPS) {
         return ControlFlow.SUSPENDED;
       }
-      return switch (shell.network().step(steps++, shell.nowNanos(), tool)) {
+      return switch (shell.network().step(steps++, shell.clock().nowNanos(), tool)) {
         case NetworkAccess.Performed(ToolStep step) ->
-            shell.ifNext(shell.sleep(step.waitNanos()), () -> finish(step));
+            shell.continuation().ifNext(shell.clock().sleep(step.waitNanos()), () -> finish(step));
         case NetworkAccess.Pending pending -> ControlFlow.SUSPENDED;
         case NetworkAccess.NotSimulated external ->
-            shell.ifNext(
-                shell.reject(Phrase.SHELL_INTERNET.with(name, tool.host()), 1),
-                () -> ControlFlow.BREAK);
+            shell
+                .continuation()
+                .ifNext(
+                    shell.reject(Phrase.SHELL_INTERNET.with(name, tool.host()), 1),
+                    () -> ControlFlow.BREAK);
       };
     }
 
@@ -106,7 +110,7 @@ final class ToolCommands {
       }
       shell.print(step.stdout());
       step.next().ifPresent(next -> tool = next);
-      return step.next().isPresent() ? shell.sleep(step.pauseNanos()) : ControlFlow.BREAK;
+      return step.next().isPresent() ? shell.clock().sleep(step.pauseNanos()) : ControlFlow.BREAK;
     }
   }
 }

@@ -1,0 +1,115 @@
+package dev.swarmsim.simulator.container.shell;
+
+import java.util.OptionalLong;
+
+/**
+ * A script's time since its start: sleeps, what interrupts them, and the limit on work while no
+ * time passes.
+ */
+final class ShellClock {
+  /** Exit status of an interrupted command: 128 + SIGINT. */
+  private static final int INTERRUPTED = 130;
+
+  /**
+   * Characters that a script may expand, read or copy while no time passes, beyond twice its files.
+   */
+  private static final int MAX_CHARACTERS = 1 << 25;
+
+  private final Shell shell;
+  private final long characterLimit;
+  private long characters;
+  private long untilNanos;
+  private long nanos;
+  private long wakesNanos = Long.MAX_VALUE;
+  private String child = "";
+
+  ShellClock(Shell shell, ProcessContext context, long untilNanos) {
+    this.shell = shell;
+    this.untilNanos = untilNanos;
+    this.characterLimit =
+        MAX_CHARACTERS + 2 * context.files().values().stream().mapToLong(String::length).sum();
+  }
+
+  long nanos() {
+    return nanos;
+  }
+
+  /** Returns the script's current time as absolute virtual time. */
+  long nowNanos() {
+    return shell.context().startedAtNanos() + nanos;
+  }
+
+  long wakesNanos() {
+    return wakesNanos;
+  }
+
+  /** Returns the command line given to {@link #runs}; empty once the wait has ended. */
+  String child() {
+    return child;
+  }
+
+  /** Records the child process that the shell is about to wait for. */
+  void runs(String command) {
+    child = command;
+  }
+
+  /** Returns whether there is neither a time limit nor a pending shell.trap(). */
+  boolean unbounded() {
+    return untilNanos == Long.MAX_VALUE && !shell.trap().isSet();
+  }
+
+  /** Continues the suspended wait, with a later limit. */
+  ControlFlow wake(long laterNanos) {
+    long goalNanos = wakesNanos;
+    wakesNanos = Long.MAX_VALUE;
+    untilNanos = laterNanos;
+    return waitUntil(goalNanos);
+  }
+
+  /** Sleeps for a duration. */
+  ControlFlow sleep(long forNanos) {
+    return waitUntil(forNanos > Long.MAX_VALUE - nanos ? Long.MAX_VALUE : nanos + forNanos);
+  }
+
+  /**
+   * Waits until a time since the start, unless Ctrl-C interrupts.
+   *
+   * @param goalNanos {@code Long.MAX_VALUE} to wait forever
+   */
+  ControlFlow waitUntil(long goalNanos) {
+    OptionalLong interrupt = shell.stdin().interruptedBefore(goalNanos);
+    if (interrupt.isPresent()) {
+      advanceTo(interrupt.getAsLong());
+      shell.ended(INTERRUPTED);
+      return ControlFlow.INTERRUPTED;
+    }
+    if (goalNanos == Long.MAX_VALUE || goalNanos > untilNanos) {
+      wakesNanos = goalNanos;
+      return ControlFlow.SUSPENDED;
+    }
+    advanceTo(goalNanos);
+    child = "";
+    // A shell runs a trap only after the foreground command has finished.
+    ControlFlow flow = shell.trap().fire(nanos).map(shell::run).orElse(ControlFlow.NEXT);
+    return shell
+        .continuation()
+        .then(flow, outcome -> outcome == ControlFlow.NEXT ? shell.ended(0) : outcome);
+  }
+
+  private void advanceTo(long goalNanos) {
+    if (goalNanos > nanos) {
+      nanos = goalNanos;
+      characters = 0;
+    }
+    shell.tree().advanceTo(nowNanos());
+  }
+
+  /** Returns a text after counting it. Past the limit the script stops, as in a busy loop. */
+  String counted(String text) {
+    characters += text.length();
+    if (characters > characterLimit) {
+      throw new Expansion.SuspendedException();
+    }
+    return text;
+  }
+}
