@@ -107,6 +107,7 @@ class AdviceCommandsTest {
         "reboots ~/s.yaml --down 10s",
         "rebalance ~/s.yaml"
       })
+  @Tag("slow")
   void printedCommandsShowTheSameRun(String line) {
     TestTerminal.CommandResult shown = follow(line.replaceFirst(" ", " --format json "));
     TestTerminal.CommandResult saved =
@@ -128,6 +129,7 @@ class AdviceCommandsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"text", "json", "markdown", "html"})
+  @Tag("slow")
   void privateValuesAppearOnlyOnRequest(String format) {
     shell.with("TOKEN", "hunter2");
     for (String what :
@@ -204,6 +206,7 @@ class AdviceCommandsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"environment: {A: hunter2$!}", "env_file: a.env", "env_file: b.env"})
+  @Tag("slow")
   void dockerErrorsQuoteValuesOnlyOnRequest(String setting) throws IOException {
     Files.writeString(directory.resolve("a.env"), "PASS: hunter2\n");
     Files.writeString(directory.resolve("b.env"), "=hunter2\n");

@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -262,6 +263,7 @@ class ImportCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void thousandNodesAndTenThousandTasksFitEasily() throws Exception {
     StoreSnapshot shop = shop().objects();
     StoreSnapshot.Builder all = shop.toBuilder();

@@ -28,11 +28,13 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A served swarm and its import react equally. More seeds: {@code -Dswarmsim.seeds=200}. */
+@Tag("slow")
 class ImportEquivalenceTest {
   @TempDir Path home;
 

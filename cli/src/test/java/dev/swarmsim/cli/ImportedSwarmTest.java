@@ -34,6 +34,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +61,7 @@ class ImportedSwarmTest {
   }
 
   @Test
+  @Tag("slow")
   void recordedRunDoesNotNeedTheSwarmFile() throws Exception {
     Path swarm = Files.copy(SHOP, home.resolve("shop.swarm"));
     Path steps =
@@ -210,6 +212,7 @@ class ImportedSwarmTest {
   }
 
   @Test
+  @Tag("slow")
   void recoverTriesBothWaysAndNamesTheLosses() {
     Path run = home.resolve("run.yaml");
     var json =
@@ -255,6 +258,7 @@ class ImportedSwarmTest {
   }
 
   @Test
+  @Tag("slow")
   void recoverHandlesNoAndAllManagersLost() {
     assertContains("has a quorum", type(0, "recover", SHOP, "--down", "manager-1"));
     String text = type(7, "recover", SHOP, "--down", "manager-1,manager-2,manager-3");
@@ -307,6 +311,7 @@ class ImportedSwarmTest {
         "URL:db://a:hunter2@b?ssl=1",
         "Db:Pass=hunter2"
       })
+  @Tag("slow")
   void mistypedVariableStaysPrivate(String entry) throws Exception {
     Path stack =
         Files.writeString(

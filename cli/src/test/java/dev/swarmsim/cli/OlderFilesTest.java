@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -163,6 +164,7 @@ class OlderFilesTest {
   }
 
   @Test
+  @Tag("slow")
   void swarmFileWorksWithEveryAdviceCommand() throws IOException {
     String swarm = at("6a13389/small.swarm");
     Files.writeString(directory.resolve("new.yml"), "services: {api: {image: nginx}}\n");

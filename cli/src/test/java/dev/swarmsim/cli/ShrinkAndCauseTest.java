@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +56,7 @@ class ShrinkAndCauseTest {
   }
 
   @Test
+  @Tag("slow")
   void writtenScenarioPassesWhenItIsRun() {
     String small = directory.resolve("small.yaml").toString();
 

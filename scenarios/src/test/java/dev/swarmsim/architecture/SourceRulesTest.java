@@ -61,6 +61,23 @@ class SourceRulesTest {
   }
 
   @Test
+  void coverageReportIncludesEveryModule() throws IOException {
+    String report = Files.readString(Path.of("pom.xml")).split("<id>coverage</id>", -1)[1];
+    var missing = new TreeSet<String>();
+    for (String module : SourceTree.modules()) {
+      Path directory = SourceTree.root().resolve(module);
+      String pom = Files.readString(directory.resolve("pom.xml"));
+      String artifact =
+          pom.replaceFirst("(?s).*?</parent>.*?(<artifactId>.*?</artifactId>).*", "$1");
+      if (Files.exists(directory.resolve("src/main/java")) && !report.contains(artifact)) {
+        missing.add(module);
+      }
+    }
+
+    assertEquals(new TreeSet<>(), missing, "add these to the profile in scenarios/pom.xml");
+  }
+
+  @Test
   void onlyPublishedClassesShareASimpleName() {
     var seen = new TreeSet<String>();
 

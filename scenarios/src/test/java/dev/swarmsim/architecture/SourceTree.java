@@ -31,7 +31,12 @@ final class SourceTree {
 
   private SourceTree() {}
 
-  /** The project's folder: tests run in a module's. */
+  /** Returns the modules' directories, relative to the root. */
+  static List<String> modules() {
+    return MODULES;
+  }
+
+  /** Returns the project's directory. Tests run in a module's directory. */
   static Path root() {
     return Path.of("").toAbsolutePath().getParent();
   }

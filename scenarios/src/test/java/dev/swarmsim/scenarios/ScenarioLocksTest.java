@@ -19,10 +19,12 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The lock file of a story's run repeats it, in a folder where nothing else is. */
+@Tag("slow")
 class ScenarioLocksTest {
   private static final RunOptions OPTIONS =
       RunOptions.DEFAULT.withWire(NetworkModel.Wire.DIRECT).withSeed(7);

@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Every story can be drawn, small enough to send, and being looked at changes none of them. */
+@Tag("slow")
 class ScenarioReportsTest {
   private static final RunOptions QUICK = RunOptions.DEFAULT.withWire(NetworkModel.Wire.DIRECT);
   private static final int LARGEST_PAGE = 5_000_000;

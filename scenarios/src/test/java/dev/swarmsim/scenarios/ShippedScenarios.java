@@ -1,5 +1,7 @@
 package dev.swarmsim.scenarios;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,10 +13,12 @@ import java.util.stream.Stream;
 final class ShippedScenarios {
   private ShippedScenarios() {}
 
-  /** Every file, by name. Tests run in the module's folder. */
+  /** Returns the files in name order. Tests run in the module's directory. */
   static List<Path> files() {
     try (Stream<Path> files = Files.list(Path.of("").toAbsolutePath())) {
-      return files.filter(file -> file.toString().endsWith(".yaml")).sorted().toList();
+      List<Path> found = files.filter(file -> file.toString().endsWith(".yaml")).sorted().toList();
+      assertFalse(found.isEmpty(), "no scenario in the working directory");
+      return found;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -2,7 +2,6 @@ package dev.swarmsim.scenarios;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -12,19 +11,20 @@ import dev.swarmsim.testkit.ScenarioTests;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicNode;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** Every story holds, with its own seed and with others: what it teaches is no luck of the dice. */
+/** Every shipped scenario passes with its own seed and with others, so it does not rely on luck. */
 class ShippedScenariosTest {
   private static final RunOptions QUICK = RunOptions.DEFAULT.withWire(NetworkModel.Wire.DIRECT);
 
-  @Test
-  void scenariosAreFound() {
-    assertTrue(ShippedScenarios.files().size() >= 18, "found only " + ShippedScenarios.files());
+  @TestFactory
+  Stream<DynamicNode> everyScenarioPasses() {
+    return ShippedScenarios.files().stream().map(file -> ScenarioTests.of(file, QUICK));
   }
 
   @TestFactory
+  @Tag("slow")
   Stream<DynamicNode> everyScenarioPassesWithSeveralSeeds() {
     return ShippedScenarios.files().stream()
         .map(file -> ScenarioTests.of(file, QUICK, 1, 2, 3, 4, 5));

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,6 +63,7 @@ class ImagesApiTest {
   }
 
   @Test
+  @Tag("slow")
   void largeBuildAndAPushWithLoginAreResumed() throws Exception {
     Path journal = directory.resolve("session.jsonl");
     String passwords = Htpasswd.line("ci", "secret", "salt");

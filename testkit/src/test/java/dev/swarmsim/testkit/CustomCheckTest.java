@@ -16,6 +16,7 @@ import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CustomCheckTest {
@@ -111,6 +112,7 @@ class CustomCheckTest {
   }
 
   @Test
+  @Tag("slow")
   void campaignReportsItsLowestFailingSeedShrunk() throws ScenarioException {
     SwarmCampaign campaign = SwarmCampaign.of(scenario()).seeds(0, 3);
     SwarmCampaign checked = campaign.checkedBy(CustomCheckTest::noServices);

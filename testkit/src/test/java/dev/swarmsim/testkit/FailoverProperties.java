@@ -3,8 +3,10 @@ package dev.swarmsim.testkit;
 import java.time.Duration;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /** The example: what holds for a swarm of five managers whatever happens to two of them. */
+@Tag("slow")
 class FailoverProperties {
   @Property(tries = 25, seed = "20260101")
   void serviceConvergesAfterAnyFaultsThatLeaveAQuorum(

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ class FileDiskTest {
   @TempDir Path root;
 
   @Test
+  @Tag("slow")
   void directoryIsOpenOnlyOnce() throws Exception {
     Path directory = root.resolve("a/b");
     try (FileDisk first = FileDisk.open(directory)) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * seeds than those that stand here. Chance was recorded once: where an answer rests on it, it is
  * one of those that a few seeds give.
  */
+@Tag("slow")
 class RecordedCasesTest {
   private static final Path LIST = Lab.CASES.resolve("differences.txt");
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
@@ -47,6 +48,7 @@ class PlainFlagsTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
+  @Tag("slow")
   void plainLineOfAnyCommandIsReadAsPicocliReadsIt(long seed) throws ReflectiveOperationException {
     var random = new Random(seed);
     int flagsCompared = 0;

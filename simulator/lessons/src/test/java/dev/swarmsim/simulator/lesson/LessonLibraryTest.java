@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -25,6 +26,7 @@ class LessonLibraryTest {
 
   @ParameterizedTest
   @MethodSource("lessonsAndSeeds")
+  @Tag("slow")
   void simulationConfirmsEverySolution(String name, long seed) {
     Lesson lesson = LessonLibrary.named(name, ScenarioRunner.reader()).orElseThrow();
 

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -93,6 +94,7 @@ class MaintenanceTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"node ls", "swarm update --autolock"})
+  @Tag("slow")
   void rebootOrderKeepsASingleReplicaRunning(String setup) {
     Rehearsal swarm = TestSwarms.after("managers: 3, workers: 2", CREATE + "web nginx", setup);
 

@@ -25,8 +25,10 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plans on an imported copy of a random swarm, deploys on the original, and compares. */
 class PlanAgainstDeploymentTest {
@@ -47,7 +49,14 @@ class PlanAgainstDeploymentTest {
       """;
 
   @ParameterizedTest
+  @ValueSource(longs = 0)
+  void planMatchesTheDeploymentForOneSwarm(long seed) {
+    planSaysWhatDeployingDoesAndThenIsEmpty(seed);
+  }
+
+  @ParameterizedTest
   @MethodSource("dev.swarmsim.simulator.rehearsal.TestSwarms#seeds")
+  @Tag("slow")
   void planSaysWhatDeployingDoesAndThenIsEmpty(long seed) {
     var random = new SplittableRandom(seed);
     Map<String, String> files = stacks(random);

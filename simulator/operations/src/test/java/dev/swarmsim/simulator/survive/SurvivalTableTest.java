@@ -16,13 +16,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SurvivalTableTest {
   @ParameterizedTest
+  @ValueSource(longs = 0)
+  void computedRowsEqualFullRunsForOneSwarm(long seed) {
+    computedRowsEqualFullRuns(seed);
+  }
+
+  @ParameterizedTest
   @MethodSource("dev.swarmsim.simulator.rehearsal.TestSwarms#seeds")
+  @Tag("slow")
   void computedRowsEqualFullRuns(long seed) {
     var random = new SplittableRandom(seed);
     Rehearsal swarm =

@@ -10,7 +10,9 @@ import java.util.Random;
 import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
+@Tag("slow")
 class NodeRulesProperties {
   private static final List<String> MANAGERS = List.of("m1", "m2", "m3");
   private static final List<String> NODES =

@@ -7,24 +7,36 @@ import dev.swarmsim.raft.RaftNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
 /**
- * Many seeds of chaos. {@code -Dswarmsim.seeds=10000} plays more of them than the build does,
- * {@code -Dswarmsim.first-seed=N} begins elsewhere.
+ * Random faults under many seeds. {@code -Dswarmsim.seeds=10000} runs more seeds than the build,
+ * and {@code -Dswarmsim.first-seed=N} starts at another one.
  */
 class ChaosTest {
   private static final int SEEDS = Integer.getInteger("swarmsim.seeds", 200);
+  private static final int QUICK_SEEDS = 20;
   private static final long FIRST_SEED = Long.getLong("swarmsim.first-seed", 1);
   private static final int MAX_REPORTED_FAILURES = 20;
 
   @Test
-  void checksHoldUnderAnyFaultsAndTheSwarmRecovers(TestReporter reporter) {
+  void checksHoldUnderFaultsAndTheSwarmRecovers(TestReporter reporter) {
+    assertSeedsPass(Math.min(SEEDS, QUICK_SEEDS), reporter);
+  }
+
+  @Test
+  @Tag("slow")
+  void checksHoldForManySeeds(TestReporter reporter) {
+    assertSeedsPass(SEEDS, reporter);
+  }
+
+  private static void assertSeedsPass(int seeds, TestReporter reporter) {
     var failures = new ArrayList<String>();
     long events = 0;
     long started = System.nanoTime();
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+    for (long seed = FIRST_SEED; seed < FIRST_SEED + seeds; seed++) {
       ChaosPlan plan = ChaosPlan.draw(seed);
       try {
         events += ChaosRun.play(plan, RaftNode::new).events();
@@ -40,7 +52,7 @@ class ChaosTest {
     reporter.publishEntry(
         "chaos",
         "%d seeds in %.1f s: %.1f seeds/s, %.0f events/s"
-            .formatted(SEEDS, seconds, SEEDS / seconds, events / seconds));
+            .formatted(seeds, seconds, seeds / seconds, events / seconds));
     assertTrue(failures.isEmpty(), () -> String.join(System.lineSeparator(), failures));
   }
 
@@ -58,7 +70,7 @@ class ChaosTest {
   private static String describe(ChaosPlan plan, RuntimeException failure) {
     Throwable cause = failure.getCause() == null ? failure : failure.getCause();
     StackTraceElement[] stack = cause.getStackTrace();
-    return "%s%n  caused by %s%n  at %s%n%s%n  repeat with: mvn -pl simulator/runner -am test -Dtest=ChaosTest -Dsurefire.failIfNoSpecifiedTests=false -Dswarmsim.seeds=1 -Dswarmsim.first-seed=%d"
+    return "%s%n  caused by %s%n  at %s%n%s%n  repeat with: scripts/test simulator/runner ChaosTest -Dswarmsim.seeds=1 -Dswarmsim.first-seed=%d"
         .formatted(
             failure.getMessage(),
             cause,

@@ -5,13 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.swarmsim.raft.quorum.QuorumRule;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SubsetExperimentTest {
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7})
+  @ValueSource(ints = {6, 7})
+  @Tag("slow")
+  void largeGroupIsWritableExactlyWithAMajority(int managers) {
+    swarmIsWritableExactlyWithAMajorityOfManagers(managers);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5})
   void swarmIsWritableExactlyWithAMajorityOfManagers(int managers) {
     List<QuorumExperiment.Outcome> outcomes = new SubsetExperiment(7).run(managers);
 

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.world;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Files in volumes, binds and tmpfs mounts. */
@@ -50,6 +51,7 @@ class MountedFilesTest extends SingleEngineFixture {
   }
 
   @Test
+  @Tag("slow")
   void concurrentWritersLoseNoLineInAnHour() {
     String writer =
         "run -d -v log:/d busybox sh -c 'i=0; while [ $i -lt 3600 ]; do"

@@ -5,12 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.Optional;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 final class ScenarioWriterProperties {
   private static final ScenarioReader READER =
       new ScenarioReader(CheckNames.SOME, command -> Optional.empty());
 
   @Property(tries = 1_000, seed = "20260102")
+  @Tag("slow")
+  void manyScenariosRoundTrip(@ForAll long seed) throws ScenarioException {
+    everyScenarioRoundTrips(seed);
+  }
+
+  @Property(tries = 100, seed = "20260102")
   void everyScenarioRoundTrips(@ForAll long seed) throws ScenarioException {
     Scenario scenario = new RandomScenarios(seed).scenario();
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -22,6 +23,7 @@ class GroupCommitLoadTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
+  @Tag("slow")
   void waitingClientsCommitMoreInGroups(long seed) {
     int grouped = new Load(seed, GROUPED).ofWaitingClients(16).size();
     int ungrouped = new Load(seed, UNGROUPED).ofWaitingClients(16).size();
@@ -31,6 +33,7 @@ class GroupCommitLoadTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
+  @Tag("slow")
   void steadyLoadIsNotDelayed(long seed) {
     long grouped = median(new Load(seed, GROUPED).ofRate(10_000));
     long ungrouped = median(new Load(seed, UNGROUPED).ofRate(10_000));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.raft.RaftConfig.Reads;
 import dev.swarmsim.raft.history.Verdict;
 import dev.swarmsim.raft.host.SimulatedStore.RuleOverrides;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -44,6 +45,7 @@ class KeyValueUnderFaultsTest {
   @EnumSource(
       value = RuleOverrides.class,
       names = {"READS_WITHOUT_QUORUM", "NO_SESSIONS"})
+  @Tag("slow")
   void plantedBugsAreFound(RuleOverrides plant) {
     Verdict found = new Verdict.Linearizable(0);
     for (long seed = 1; seed <= SEEDS_FOR_A_BUG && found.holds(); seed++) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class ShellTest {
@@ -98,6 +99,7 @@ final class ShellTest {
   }
 
   @Test
+  @Tag("slow")
   void scriptThatNeverSleepsIsSuspended() {
     assertFalse(execute("i=0; while [ $i -ge 0 ]; do i=$((i+1)); done", FOR_EVER).ended());
   }
