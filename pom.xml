@@ -386,6 +386,7 @@
               <include>**/*Properties.java</include>
             </includes>
             <systemPropertyVariables>
+              <java.util.logging.config.file>${swarmsim.root}/.mvn/test-logging.properties</java.util.logging.config.file>
               <jqwik.database/>
               <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
             </systemPropertyVariables>
@@ -607,6 +608,33 @@
         <excludedGroups/>
         <forkCount>1</forkCount>
       </properties>
+    </profile>
+    <profile>
+      <!-- Records which lines the tests run. The profile of this name in scenarios/pom.xml writes the report. -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco-maven-plugin.version}</version>
+            <executions>
+              <execution>
+                <id>agent</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <propertyName>swarmsim.coverage.agent</propertyName>
+                  <includes>
+                    <include>dev.swarmsim.*</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Adds a sources jar and a Javadoc jar to each module. -->

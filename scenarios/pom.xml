@@ -12,7 +12,7 @@
 
   <artifactId>swarmsim-scenarios</artifactId>
   <name>swarmsim-scenarios</name>
-  <description>Stories as data, and the tests of the whole.</description>
+  <description>The shipped scenarios, and tests of the whole program.</description>
 
   <properties>
     <swarmsim.module.name>dev.swarmsim.scenarios</swarmsim.module.name>
@@ -57,4 +57,56 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- One report for all modules. JaCoCo reports on direct dependencies only, so each is listed. -->
+      <id>coverage</id>
+      <dependencies>
+        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-raft</artifactId></dependency>
+        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-scheduler</artifactId></dependency>
+        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-base</artifactId></dependency>
+        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-scenario</artifactId></dependency>
+        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-machine</artifactId></dependency>
+        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-engine</artifactId></dependency>
+        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-container</artifactId></dependency>
+        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-docker</artifactId></dependency>
+        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-world</artifactId></dependency>
+        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-runner-core</artifactId></dependency>
+        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-report</artifactId></dependency>
+        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-operations</artifactId></dependency>
+        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-lessons</artifactId></dependency>
+        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-server</artifactId></dependency>
+        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-testkit</artifactId></dependency>
+        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-cli</artifactId></dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>report</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>report-aggregate</goal>
+                </goals>
+                <configuration>
+                  <title>swarmsim</title>
+                  <includeCurrentProject>true</includeCurrentProject>
+                  <outputDirectory>${swarmsim.root}/target/coverage</outputDirectory>
+                  <!-- Generated from .proto files. -->
+                  <excludes>
+                    <exclude>dev/swarmsim/raft/**/wire/*</exclude>
+                    <exclude>dev/swarmsim/scheduler/model/*</exclude>
+                  </excludes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
