@@ -1,5 +1,7 @@
 package dev.swarmsim.cli;
 
+import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.simulator.check.CustomCheck;
 import dev.swarmsim.simulator.check.CustomChecks;
 import java.io.File;

@@ -1,6 +1,10 @@
 package dev.swarmsim.cli;
 
+import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.UserErrorException;
+import dev.swarmsim.cli.command.Version;
 import dev.swarmsim.cli.text.InertText;
+import dev.swarmsim.cli.text.ShellQuoting;
 import dev.swarmsim.simulator.run.SwarmFormationException;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.io.PrintWriter;

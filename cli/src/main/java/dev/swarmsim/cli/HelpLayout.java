@@ -1,5 +1,6 @@
 package dev.swarmsim.cli;
 
+import dev.swarmsim.cli.text.ShellQuoting;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;

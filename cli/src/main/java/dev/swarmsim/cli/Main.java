@@ -1,5 +1,10 @@
 package dev.swarmsim.cli;
 
+import dev.swarmsim.cli.command.CliContext;
+import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.Simulator;
+import dev.swarmsim.cli.command.UserErrorException;
+import dev.swarmsim.cli.command.WorldSimulator;
 import dev.swarmsim.cli.text.InertText;
 import dev.swarmsim.cli.text.LineFeedWriter;
 import java.io.FileDescriptor;

@@ -1,5 +1,10 @@
 package dev.swarmsim.cli;
 
+import dev.swarmsim.cli.command.CliCommand;
+import dev.swarmsim.cli.command.CliContext;
+import dev.swarmsim.cli.command.RootCommand;
+import dev.swarmsim.cli.command.Simulator;
+import dev.swarmsim.cli.help.UsageErrorHandler;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +29,7 @@ public final class Swarmsim {
    *
    * @param out receives results
    * @param err receives progress and problems
-   * @return one of {@link ExitCode}
+   * @return one of {@code ExitCode}
    */
   public int execute(PrintWriter out, PrintWriter err, String... arguments) {
     int exitCode;

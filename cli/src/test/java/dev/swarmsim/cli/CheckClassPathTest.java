@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.simulator.check.CustomCheck;
 import dev.swarmsim.simulator.check.CustomChecks;
 import java.io.IOException;

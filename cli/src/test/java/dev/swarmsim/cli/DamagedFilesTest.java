@@ -3,6 +3,8 @@ package dev.swarmsim.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.WorldSimulator;
 import dev.swarmsim.simulator.campaign.ResultLog;
 import dev.swarmsim.simulator.record.LockHeader;
 import dev.swarmsim.simulator.record.TraceException;

@@ -1,5 +1,6 @@
 package dev.swarmsim.cli;
 
+import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.QuorumExperiment;
 import dev.swarmsim.simulator.run.RunOptions;
@@ -16,14 +17,14 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** A world in which every run ends as a test says, after the same short story. */
-final class FakeSimulator implements Simulator {
-  static final CheckResult HELD =
+public final class FakeSimulator implements Simulator {
+  public static final CheckResult HELD =
       check("always one-leader-per-term", CheckResult.Outcome.HELD, "", 7);
-  static final CheckResult HELD_SOON =
+  public static final CheckResult HELD_SOON =
       check("within 1m of 3s: leader exists", CheckResult.Outcome.HELD, "after 2.6s", 9);
-  static final CheckResult BROKEN =
+  public static final CheckResult BROKEN =
       check("always log-matching", CheckResult.Outcome.BROKEN, "n1 and n2 <differ> at 4", 8);
-  static final CheckResult UNDECIDED =
+  public static final CheckResult UNDECIDED =
       check("at 20s: running(web) == 1", CheckResult.Outcome.UNDECIDED, "the run ended before", 10);
   private static final List<StoryLine> LOG =
       List.of(
@@ -43,23 +44,23 @@ final class FakeSimulator implements Simulator {
   }
 
   /** Runs that hold. */
-  static FakeSimulator held(CheckResult... checks) {
+  public static FakeSimulator held(CheckResult... checks) {
     return new FakeSimulator(true, List.of(checks));
   }
 
   /** Runs that do not hold. */
-  static FakeSimulator broken(CheckResult... checks) {
+  public static FakeSimulator broken(CheckResult... checks) {
     return new FakeSimulator(false, List.of(checks));
   }
 
   /** The same, and this happens at the start of every run. */
-  FakeSimulator before(Runnable action) {
+  public FakeSimulator before(Runnable action) {
     beforeRun = action;
     return this;
   }
 
   /** With what options it was run, run for run. */
-  List<RunOptions> asked() {
+  public List<RunOptions> asked() {
     return asked;
   }
 

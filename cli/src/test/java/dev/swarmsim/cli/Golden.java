@@ -11,12 +11,12 @@ import java.nio.file.Path;
  * Expected outputs in files; {@code -Dgolden.rewrite=true} writes them anew. Reports name the
  * commit that was built and real times, which are not compared.
  */
-final class Golden {
+public final class Golden {
   private static final Path DIRECTORY = Path.of("src/test/resources/dev/swarmsim/cli/golden");
 
   private Golden() {}
 
-  static void check(String name, String output) {
+  public static void check(String name, String output) {
     String actual =
         output
             .replaceAll("(\"commit\"(:| value=) ?)\"[^\"]*\"", "$1\"COMMIT\"")

@@ -3,6 +3,8 @@ package dev.swarmsim.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.cli.command.WorldSimulator;
+import dev.swarmsim.cli.input.BuiltInScenarios;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

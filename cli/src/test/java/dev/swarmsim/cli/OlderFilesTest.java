@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.WorldSimulator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

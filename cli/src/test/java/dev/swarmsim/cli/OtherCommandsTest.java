@@ -3,6 +3,7 @@ package dev.swarmsim.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.cli.command.WorldSimulator;
 import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

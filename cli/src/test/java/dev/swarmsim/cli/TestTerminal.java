@@ -1,5 +1,7 @@
 package dev.swarmsim.cli;
 
+import dev.swarmsim.cli.command.CliContext;
+import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.cli.text.LineFeedWriter;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -8,12 +10,13 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /** Somebody who types command lines and reads what comes of them. */
-final class TestTerminal {
+public final class TestTerminal {
   /** Folders of scenarios; tests run in the module's folder. */
-  static final String SCENARIOS = "src/test/resources/dev/swarmsim/cli/stories";
+  public static final String SCENARIOS = "src/test/resources/dev/swarmsim/cli/stories";
 
-  static final String ONE = SCENARIOS + "/one.yaml";
-  static final String MISTAKEN = "src/test/resources/dev/swarmsim/cli/mistaken/mistaken.yaml";
+  public static final String ONE = SCENARIOS + "/one.yaml";
+  public static final String MISTAKEN =
+      "src/test/resources/dev/swarmsim/cli/mistaken/mistaken.yaml";
 
   private final Simulator simulator;
   private final SortedMap<String, String> environment = new TreeMap<>();
@@ -23,40 +26,40 @@ final class TestTerminal {
   private String typed = "";
 
   /** A shell in which failing runs are not kept, unless a test says where. */
-  TestTerminal(Simulator simulator) {
+  public TestTerminal(Simulator simulator) {
     this.simulator = simulator;
     environment.put("SWARMSIM_FAILURES", "off");
   }
 
   /** In a terminal that knows colours. */
-  TestTerminal inTerminal() {
+  public TestTerminal inTerminal() {
     terminal = true;
     return with("TERM", "xterm");
   }
 
-  TestTerminal with(String variable, String value) {
+  public TestTerminal with(String variable, String value) {
     environment.put(variable, value);
     return this;
   }
 
-  TestTerminal interruptedWhen(BooleanSupplier pressed) {
+  public TestTerminal interruptedWhen(BooleanSupplier pressed) {
     interrupted = pressed;
     return this;
   }
 
   /** Somebody types that into the program's standard input. */
-  TestTerminal typing(String text) {
+  public TestTerminal typing(String text) {
     typed = text;
     return this;
   }
 
   /** The program is started with that word. */
-  TestTerminal calling(String word) {
+  public TestTerminal calling(String word) {
     command = word;
     return this;
   }
 
-  CommandResult type(String... arguments) {
+  public CommandResult type(String... arguments) {
     var out = new StringWriter();
     var err = new StringWriter();
     var context =
@@ -75,14 +78,14 @@ final class TestTerminal {
   }
 
   /** What came of a command line. */
-  record CommandResult(int exitCode, String out, String err) {
+  public record CommandResult(int exitCode, String out, String err) {
     /** The line of the output that begins so; empty if there is none. */
-    String line(String start) {
+    public String line(String start) {
       return out.lines().filter(line -> line.startsWith(start)).findFirst().orElse("");
     }
 
     /** The last line of the output. */
-    String lastLine() {
+    public String lastLine() {
       return out.lines().reduce("", (earlier, later) -> later);
     }
   }

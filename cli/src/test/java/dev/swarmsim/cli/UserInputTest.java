@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.cli.command.CliContext;
+import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.WorldSimulator;
 import dev.swarmsim.cli.text.InertText;
 import dev.swarmsim.cli.text.LineFeedWriter;
 import dev.swarmsim.simulator.text.json.Json;

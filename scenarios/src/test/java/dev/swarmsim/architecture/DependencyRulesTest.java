@@ -125,7 +125,7 @@ class DependencyRulesTest {
             "dev.swarmsim.simulator.net..",
             "dev.swarmsim.simulator.world..",
             "dev.swarmsim.server.http..",
-            "dev.swarmsim.cli.remote..")
+            "dev.swarmsim.cli.operate.remote..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("io.netty..")

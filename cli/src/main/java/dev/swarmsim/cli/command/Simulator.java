@@ -1,0 +1,39 @@
+package dev.swarmsim.cli.command;
+
+import dev.swarmsim.simulator.run.QuorumExperiment;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.StoryLine;
+import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
+import dev.swarmsim.simulator.scenario.ScenarioReader;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The simulator as the commands use it; tests substitute a fake. */
+public interface Simulator {
+  /** Returns a scenario reader that validates check names and docker commands. */
+  ScenarioReader reader();
+
+  /** Returns the checks that {@code always:} accepts, each with a one-line description. */
+  List<ScenarioCatalogue.Entry> checks();
+
+  /**
+   * Runs a scenario to its verdict.
+   *
+   * @param log receives the log lines in order of virtual time
+   */
+  RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> log);
+
+  /**
+   * Sets up a scenario's swarm for the caller to drive, without running its steps.
+   *
+   * @param seed the seed of all random streams
+   * @param log receives the log lines in order of virtual time
+   */
+  WorldStage stage(Scenario scenario, long seed, Consumer<StoryLine> log);
+
+  /** Returns the experiment that crashes subsets of managers and attempts a write. */
+  QuorumExperiment quorumExperiment();
+}

@@ -1,0 +1,157 @@
+package dev.swarmsim.cli.debug;
+
+import dev.swarmsim.cli.command.CliCommand;
+import dev.swarmsim.cli.command.CliContext;
+import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.Simulator;
+import dev.swarmsim.cli.command.Version;
+import dev.swarmsim.cli.output.ReportSink;
+import dev.swarmsim.cli.recording.HtmlReportWriter;
+import dev.swarmsim.cli.recording.RerunNotice;
+import dev.swarmsim.cli.recording.RunSelection;
+import dev.swarmsim.cli.report.CauseReport;
+import dev.swarmsim.cli.text.Seeds;
+import dev.swarmsim.simulator.cause.Cause;
+import dev.swarmsim.simulator.cause.CauseSearch;
+import dev.swarmsim.simulator.cause.ReseededRun;
+import dev.swarmsim.simulator.report.TimelineRecorder;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.StoryLine;
+import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.shrink.WorldTrial;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Finds the virtual time from which a failure was inevitable. */
+@picocli.CommandLine.Command(
+    header = "Finds the time from which a failure was inevitable.",
+    description = {
+      "Reruns the scenario with the random streams reseeded at different times, and counts how"
+          + " often the same failure occurs. The scenario's steps stay the same, but random targets"
+          + " are drawn again.",
+      "",
+      "Exit code: 0 if the scenario does not fail, 1 if it does."
+    },
+    footer = {
+      "  swarmsim cause failing.yaml                  chart the failure rate over time",
+      "  swarmsim cause failing.yaml --html run.html  also write a report with the chart",
+      "  swarmsim cause failing.yaml --seed 7 --rolls 100 --points 40 --wall 10m",
+      "  swarmsim cause failing.yaml --format json"
+    })
+public final class CauseCommand extends CliCommand {
+  @Mixin private RunSelection selection;
+  @Mixin private SearchOptions searchOptions;
+
+  @Option(
+      names = "--rolls",
+      paramLabel = "N",
+      defaultValue = "20",
+      description = "Number of reruns for each sampled time (default: 20).")
+  private int rolls;
+
+  @Option(
+      names = "--points",
+      paramLabel = "N",
+      defaultValue = "20",
+      description = "Number of points in time to sample (default: 20).")
+  private int points;
+
+  @Option(
+      names = "--format",
+      paramLabel = "FORMAT",
+      defaultValue = "text",
+      description = "Output format: text or json (default: text).")
+  private CauseReport.Format format;
+
+  @Option(
+      names = "--html",
+      paramLabel = "FILE",
+      description = "Also write an HTML report of the run that includes the chart.")
+  private Optional<Path> html = Optional.empty();
+
+  @Spec private CommandSpec spec;
+
+  private final Simulator simulator;
+  private final CliContext context;
+
+  public CauseCommand(Simulator simulator, CliContext context) {
+    this.simulator = simulator;
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws ScenarioException {
+    if (rolls < 1 || points < 2) {
+      throw new ParameterException(
+          spec.commandLine(), "--rolls must be at least 1 and --points at least 2");
+    }
+    html.ifPresent(ReportSink::requireWritable);
+    Scenario scenario = selection.scenario(simulator, this::printError);
+    RerunNotice notice = selection.notice();
+    notice.printOrigin(this::printError);
+    var log = new ArrayList<StoryLine>();
+    var camera = new TimelineRecorder(scenario);
+    RunOptions options = selection.options();
+    RunResult failing =
+        simulator.run(scenario, html.isPresent() ? camera.on(options) : options, log::add);
+    notice.printComparison(failing.traceHash(), this::printError);
+    if (failing.failure().isEmpty()) {
+      print(
+          "%s holds with seed %s: there is no failure to analyse"
+              .formatted(selection.named(), Seeds.format(scenario.seed())));
+      return ExitCode.HELD;
+    }
+    try (var pool = searchOptions.startPool(context)) {
+      var causes =
+          new CauseSearch(
+              reseeded(scenario, options),
+              failing.failure(scenario.cluster()).orElseThrow(),
+              pool.workers(),
+              rolls,
+              points);
+      Cause cause = causes.find();
+      report(scenario, cause, log);
+      html.ifPresent(page -> write(page, scenario, failing, camera, cause));
+    }
+    return context.interrupted().getAsBoolean() ? ExitCode.INTERRUPTED : ExitCode.CHECK_FAILED;
+  }
+
+  private void write(
+      Path page, Scenario scenario, RunResult failing, TimelineRecorder camera, Cause cause) {
+    ReportSink.write(
+        page,
+        out ->
+            new HtmlReportWriter(context, selection.notice().note(failing.traceHash()))
+                .write(
+                    selection.named(),
+                    scenario,
+                    failing,
+                    camera.timeline(),
+                    Optional.of(cause),
+                    out));
+  }
+
+  private ReseededRun reseeded(Scenario scenario, RunOptions options) {
+    return reseed ->
+        new WorldTrial(simulator::run, options.but().reroll(reseed).build())
+            .run(scenario)
+            .failure();
+  }
+
+  private void report(Scenario scenario, Cause cause, List<StoryLine> log) {
+    var report = new CauseReport(scenario, cause, log);
+    switch (format) {
+      case TEXT -> report.text(paint(context), this::print);
+      case JSON -> print(report.json(Version.build()));
+    }
+  }
+}

@@ -1,0 +1,172 @@
+package dev.swarmsim.cli.debug;
+
+import dev.swarmsim.cli.command.CliCommand;
+import dev.swarmsim.cli.command.CliContext;
+import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.Simulator;
+import dev.swarmsim.cli.command.UserErrorException;
+import dev.swarmsim.cli.output.ReportFile;
+import dev.swarmsim.cli.output.ReportSink;
+import dev.swarmsim.cli.recording.HtmlReportWriter;
+import dev.swarmsim.cli.recording.RerunNotice;
+import dev.swarmsim.cli.recording.RunSelection;
+import dev.swarmsim.cli.recording.Session;
+import dev.swarmsim.cli.report.FollowUpCommands;
+import dev.swarmsim.cli.report.Outcome;
+import dev.swarmsim.cli.text.DurationConverter;
+import dev.swarmsim.cli.text.Seeds;
+import dev.swarmsim.cli.text.ShellQuoting;
+import dev.swarmsim.server.RequestReporter;
+import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.report.RingDrawing;
+import dev.swarmsim.simulator.report.TimelineRecorder;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.text.VirtualTimes;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Writes an HTML report of a run or session, or an SVG picture of one frame. */
+@picocli.CommandLine.Command(
+    header = "Writes an HTML report of a run, or an SVG picture of the swarm.",
+    description = {
+      "The report is one self-contained file that opens offline, from an email or from a CI server."
+    },
+    footer = {
+      "  swarmsim report quorum-loss -o run.html                            the whole run",
+      "  swarmsim report quorum-loss --seed 7 -o run.html                   another seed",
+      "  swarmsim report quorum-loss --frame 2m -o ring.svg                 the swarm at 2:00",
+      "  swarmsim report session1 -o session.html                           a recorded session"
+    })
+public final class ReportCommand extends CliCommand {
+  @Mixin private RunSelection selection;
+
+  @Option(
+      names = {"-o", "--output"},
+      required = true,
+      paramLabel = "FILE",
+      description = "File to write (required).")
+  private Path output;
+
+  @Option(
+      names = "--frame",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description = "Write an SVG picture of the swarm at this virtual time, such as 1m30s.")
+  private Optional<Long> frame = Optional.empty();
+
+  private final Simulator simulator;
+  private final CliContext context;
+
+  public ReportCommand(Simulator simulator, CliContext context) {
+    this.simulator = simulator;
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws ScenarioException {
+    Optional<Session> session = selection.session(simulator, frame);
+    return session.isPresent()
+        ? ofSession(session.get())
+        : ofRun(selection.scenario(simulator, this::printError));
+  }
+
+  private int ofRun(Scenario scenario) {
+    frame.ifPresent(time -> requireWithinRun(time, scenario));
+    RerunNotice notice = selection.notice();
+    notice.printOrigin(this::printError);
+    var camera = new TimelineRecorder(scenario);
+    RunOptions options = frame.map(selection.options()::until).orElseGet(selection::options);
+    RunResult result;
+    try (ReportFile out = ReportSink.writer(output)) {
+      result = simulator.run(scenario, camera.on(options), line -> {});
+      if (frame.isPresent()) {
+        return writeFrame(scenario, camera, out);
+      }
+      new HtmlReportWriter(context, notice.note(result.traceHash()))
+          .write(selection.named(), scenario, result, camera.timeline(), out);
+      out.commit();
+    }
+    notice.printComparison(result.traceHash(), this::printError);
+    var outcome =
+        new Outcome.Ran(selection.named().toString(), result, List.of(), followUp(result));
+    printSummary(result, outcome.verdict());
+    if (result.failure().isPresent()) {
+      print(outcome.followUp().brief());
+    }
+    return switch (outcome.verdict()) {
+      case "held" -> ExitCode.HELD;
+      case "undecided" -> ExitCode.UNDECIDED;
+      default -> ExitCode.CHECK_FAILED;
+    };
+  }
+
+  private int ofSession(Session session) {
+    var camera = new TimelineRecorder(session.scenario(), session.header().beginsNanos());
+    var requests = new RequestReporter(camera);
+    ReportSink.requireWritable(output);
+    SessionWorld world =
+        session.replay(
+            camera.on(RunOptions.DEFAULT),
+            requests,
+            simulator.reader(),
+            context.interrupted(),
+            this::printError);
+    requests.end();
+    RunResult result = session.result(world);
+    try (ReportFile out = ReportSink.writer(output)) {
+      if (frame.isPresent()) {
+        return writeFrame(session.scenario(), camera, out);
+      }
+      new HtmlReportWriter(context)
+          .writeSession(selection.named(), session.scenario(), result, camera.timeline(), out);
+      out.commit();
+    }
+    printSummary(result, result.held() ? "held" : "broken");
+    return result.held() ? ExitCode.HELD : ExitCode.CHECK_FAILED;
+  }
+
+  private int writeFrame(Scenario scenario, TimelineRecorder camera, ReportFile out) {
+    long time = frame.orElseThrow();
+    out.write(RingDrawing.svg(camera.timeline(), time));
+    out.commit();
+    print(output + ": " + scenario.name() + " at " + VirtualTimes.clock(time));
+    return ExitCode.HELD;
+  }
+
+  private void printSummary(RunResult result, String verdict) {
+    print(
+        "%s: %s %s, seed %s, trace %s"
+            .formatted(
+                output,
+                result.scenario(),
+                verdict,
+                Seeds.format(result.seed()),
+                result.traceHash()));
+  }
+
+  private FollowUpCommands followUp(RunResult result) {
+    return new FollowUpCommands(
+        ShellQuoting.quote(context.command()),
+        ShellQuoting.quote(selection.named().toString()),
+        Seeds.format(result.seed()),
+        result.failure().isPresent(),
+        Optional.empty());
+  }
+
+  private static void requireWithinRun(long time, Scenario scenario) {
+    if (time > scenario.endsNanos()) {
+      throw new UserErrorException(
+          ExitCode.USAGE,
+          "--frame "
+              + VirtualTimes.clock(time)
+              + " is after the end of the run, "
+              + VirtualTimes.clock(scenario.endsNanos()));
+    }
+  }
+}

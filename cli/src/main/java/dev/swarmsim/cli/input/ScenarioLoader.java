@@ -1,0 +1,166 @@
+package dev.swarmsim.cli.input;
+
+import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.UserErrorException;
+import dev.swarmsim.cli.text.IoErrorText;
+import dev.swarmsim.cli.text.ShellQuoting;
+import dev.swarmsim.simulator.record.LockHeader;
+import dev.swarmsim.simulator.scenario.FileLimit;
+import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioCatalogue.Entry;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.stored.Checksum;
+import dev.swarmsim.simulator.text.Suggestions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Finds and reads scenario files. */
+public final class ScenarioLoader {
+  private final ScenarioReader reader;
+  private final Consumer<String> warnings;
+
+  /** Creates an instance that does not warn about changed lock files. */
+  public ScenarioLoader(ScenarioReader reader) {
+    this(reader, warning -> {});
+  }
+
+  /**
+   * @param warnings receives a line for each lock file that was changed since it was recorded
+   */
+  public ScenarioLoader(ScenarioReader reader, Consumer<String> warnings) {
+    this.reader = reader;
+    this.warnings = warnings;
+  }
+
+  /**
+   * Expands each directory to its {@code *.yaml} and {@code *.yml} files, sorted by name.
+   *
+   * @throws UserErrorException if a path does not exist, or a directory contains no scenario
+   */
+  public static List<Path> files(List<Path> named) {
+    var files = new ArrayList<Path>();
+    for (Path path : named) {
+      if (Files.isDirectory(path)) {
+        files.addAll(inDirectory(path));
+      } else if (Files.exists(path) || isBuiltIn(path)) {
+        files.add(path);
+      } else {
+        throw missing(path);
+      }
+    }
+    return List.copyOf(files);
+  }
+
+  /** Returns the error for a missing path, with a suggestion if a similar one exists. */
+  public static UserErrorException missing(Path path) {
+    var near = new ArrayList<>(BuiltInScenarios.names());
+    Path directory = path.getParent() == null ? Path.of("") : path.getParent();
+    try (var found = Files.list(directory)) {
+      found.map(other -> path.resolveSibling(other.getFileName()).toString()).forEach(near::add);
+    } catch (IOException nothingThere) {
+      // The directory itself is missing or unreadable, so it offers no suggestions.
+    }
+    near.sort(null);
+    String stem = String.valueOf(path.getFileName()).replaceFirst("\\.ya?ml$", "");
+    String hint =
+        Suggestions.nearest(path.toString(), near)
+            .or(() -> BuiltInScenarios.text(stem).map(text -> stem))
+            .map(meant -> "\n  did you mean: " + meant)
+            .orElse("");
+    return error("no such file or directory \"" + path + "\"" + hint);
+  }
+
+  /**
+   * Reads a scenario.
+   *
+   * @throws UserErrorException if the file cannot be read
+   * @throws ScenarioException if it is not a scenario
+   */
+  public Scenario read(Path file) throws ScenarioException {
+    Optional<Path> swarm = SwarmWithFaults.swarmFile(file);
+    if (swarm.isPresent()) {
+      return SwarmWithFaults.of(read(swarm.get()), reader);
+    }
+    if (isBuiltIn(file)) {
+      return reader.read(file.toString(), BuiltInScenarios.text(file.toString()).orElseThrow());
+    }
+    try {
+      byte[] bytes = FileLimit.ofScenario(file).read(file);
+      Checksum.Seal seal = LockHeader.seal(bytes);
+      if (seal == Checksum.Seal.BROKEN) {
+        warnings.accept(
+            ("warning: lock file \"%s\" was edited or damaged after it was recorded; using its"
+                    + " current content")
+                .formatted(file));
+      }
+      boolean lock = seal != Checksum.Seal.NONE || LockHeader.of(bytes).isPresent();
+      return (lock ? reader.ofChoicesMade() : reader).read(file);
+    } catch (IOException unreadable) {
+      throw error("cannot read \"" + file + "\": " + IoErrorText.of(unreadable));
+    }
+  }
+
+  /**
+   * Lists scenarios, each with the first sentence of its description.
+   *
+   * @param command the command that starts swarmsim
+   */
+  public List<Entry> entries(List<Path> named, String command) {
+    var entries = new ArrayList<Entry>();
+    for (Path file : files(named)) {
+      String about;
+      try {
+        about = firstSentence(read(file).about());
+      } catch (ScenarioException invalid) {
+        about = "(not valid; see: %s validate %s)".formatted(ShellQuoting.quote(command), file);
+      }
+      entries.add(new Entry(file.toString(), about));
+    }
+    return List.copyOf(entries);
+  }
+
+  /** Returns whether the path means a built-in scenario; a file of that name takes precedence. */
+  public static boolean isBuiltIn(Path path) {
+    return !Files.exists(path)
+        && (BuiltInScenarios.text(path.toString()).isPresent()
+            || SwarmWithFaults.swarmFile(path).isPresent());
+  }
+
+  private static List<Path> inDirectory(Path directory) {
+    try (Stream<Path> content = Files.list(directory)) {
+      List<Path> found =
+          content
+              .filter(ScenarioLoader::isYaml)
+              .filter(Files::isRegularFile)
+              .sorted((left, right) -> left.toString().compareTo(right.toString()))
+              .toList();
+      if (found.isEmpty()) {
+        throw error("no scenario files (*.yaml, *.yml) in \"" + directory + "\"");
+      }
+      return found;
+    } catch (IOException unreadable) {
+      throw error("cannot list \"" + directory + "\": " + IoErrorText.of(unreadable));
+    }
+  }
+
+  private static boolean isYaml(Path file) {
+    String name = file.toString();
+    return name.endsWith(".yaml") || name.endsWith(".yml");
+  }
+
+  private static String firstSentence(String about) {
+    int end = about.indexOf(". ");
+    return end < 0 ? about : about.substring(0, end + 1);
+  }
+
+  private static UserErrorException error(String message) {
+    return new UserErrorException(ExitCode.INVALID_SCENARIO, message);
+  }
+}

@@ -1,0 +1,46 @@
+package dev.swarmsim.cli.input;
+
+import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The scenario that {@code fuzz} makes of a swarm file: random faults, after which the swarm must
+ * converge. Its name, {@code FILE.swarm+faults}, opens it in every command, so a failing seed can
+ * be repeated.
+ */
+public final class SwarmWithFaults {
+  private static final String SUFFIX = "+faults";
+  private static final String TEMPLATE =
+      """
+      seeds: 0..999
+      network: {wire: direct}
+      swarm: {pick: 1..5, from: [crash, crash, kill, pause, partition, isolate, delay], during: 5s..2m}
+      liveness: {heal: 2m, core: all, converge-within: 16m}
+      """;
+
+  private SwarmWithFaults() {}
+
+  /** Returns the name with faults for a swarm file, and any other path unchanged. */
+  public static Path nameFor(Path file) {
+    return file.toString().endsWith(".swarm") ? Path.of(file + SUFFIX) : file;
+  }
+
+  /** Returns the existing swarm file behind such a name. */
+  static Optional<Path> swarmFile(Path name) {
+    return Optional.of(name.toString())
+        .filter(text -> text.endsWith(".swarm" + SUFFIX))
+        .map(text -> Path.of(text.substring(0, text.length() - SUFFIX.length())))
+        .filter(Files::exists);
+  }
+
+  static Scenario of(Scenario swarm, ScenarioReader reader) throws ScenarioException {
+    // Random partitions name machines, so the faults must be read together with the cluster.
+    Scenario withoutEnd = swarm.but().endsNanos(ScenarioReader.standardEndNanos(swarm)).build();
+    return reader.read(swarm.name() + SUFFIX, ScenarioWriter.write(withoutEnd) + TEMPLATE);
+  }
+}

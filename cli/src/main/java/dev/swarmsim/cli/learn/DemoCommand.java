@@ -1,0 +1,79 @@
+package dev.swarmsim.cli.learn;
+
+import dev.swarmsim.cli.command.CliCommand;
+import dev.swarmsim.cli.command.CliContext;
+import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.Simulator;
+import dev.swarmsim.cli.input.LessonLoader;
+import dev.swarmsim.cli.learn.lesson.Pager;
+import dev.swarmsim.cli.learn.lesson.TerminalLesson;
+import dev.swarmsim.cli.text.Seeds;
+import dev.swarmsim.simulator.lesson.Lesson;
+import dev.swarmsim.simulator.lesson.experiment.ExperimentCache;
+import dev.swarmsim.simulator.lesson.play.LessonPlay;
+import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Plays a lesson step by step on a simulated swarm. */
+@picocli.CommandLine.Command(
+    header = "Plays a step-by-step lesson on a simulated swarm.",
+    footer = {
+      "  swarmsim demo                         list the lessons",
+      "  swarmsim demo quorum-loss             make three managers lose their quorum",
+      "  swarmsim demo quorum-loss --no-pause  print all steps without waiting for Enter",
+      "  swarmsim demo quorum-loss --seed 7    vary the timing and task placement",
+      "  swarmsim demo my-lesson.yaml          play your own lesson"
+    })
+public final class DemoCommand extends CliCommand {
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "LESSON",
+      description = "Name of a lesson, or a lesson file (default: list the lessons).")
+  private Optional<String> name = Optional.empty();
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      converter = Seeds.class,
+      description = "Random seed, decimal or 0x... (default: the lesson's, usually 42).")
+  private Optional<Long> seed = Optional.empty();
+
+  @Option(
+      names = "--no-pause",
+      description = "Do not wait for guesses, commands or Enter (implied without a terminal).")
+  private boolean noPause;
+
+  private final Simulator simulator;
+  private final CliContext context;
+
+  public DemoCommand(Simulator simulator, CliContext context) {
+    this.simulator = simulator;
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws ScenarioException {
+    if (name.isEmpty()) {
+      LessonLoader.listing(simulator.reader()).forEach(this::print);
+      return ExitCode.HELD;
+    }
+    Lesson lesson = LessonLoader.load(name.get(), simulator.reader());
+    long usedSeed = seed.orElse(lesson.scenario().seed());
+    WorldStage stage = simulator.stage(lesson.scenario(), usedSeed, line -> {});
+    LessonPlay play = LessonPlay.alone(lesson, stage, usedSeed, new ExperimentCache());
+    boolean interactive = !noPause && context.inputIsTerminal() && context.outputIsTerminal();
+    var pager = new Pager(interactive, context.input(), context.interrupted(), this::print);
+    try {
+      new TerminalLesson(play, simulator.reader(), paint(context), pager)
+          .run(Seeds.format(usedSeed), context.command());
+      return ExitCode.HELD;
+    } catch (CancellationException interrupted) {
+      printError("interrupted");
+      return ExitCode.INTERRUPTED;
+    }
+  }
+}

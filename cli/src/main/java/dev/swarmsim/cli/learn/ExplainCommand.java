@@ -1,0 +1,103 @@
+package dev.swarmsim.cli.learn;
+
+import dev.swarmsim.cli.command.CliCommand;
+import dev.swarmsim.cli.command.CliContext;
+import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.Simulator;
+import dev.swarmsim.cli.command.UserErrorException;
+import dev.swarmsim.cli.recording.RerunNotice;
+import dev.swarmsim.cli.recording.RunSelection;
+import dev.swarmsim.cli.recording.Session;
+import dev.swarmsim.cli.text.DurationConverter;
+import dev.swarmsim.server.session.Journal;
+import dev.swarmsim.simulator.explain.ExplainRecorder;
+import dev.swarmsim.simulator.explain.Explanations;
+import dev.swarmsim.simulator.explain.NoSuchSubjectException;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Runs a scenario and explains its elections, services or tasks. */
+@picocli.CommandLine.Command(
+    header = "Explains the elections of a run, or what happened to a service or task.",
+    footer = {
+      "  swarmsim explain leader-crash elections                 candidates, votes, reasons",
+      "  swarmsim explain worker-lost web                        why its tasks moved",
+      "  swarmsim explain bad-update-pauses web                  why the update paused",
+      "  swarmsim explain pending-for-memory db.1 --at 70s",
+      "  swarmsim explain session1 elections                     from a recorded session"
+    })
+public final class ExplainCommand extends CliCommand {
+  @Mixin private RunSelection selection;
+
+  @Parameters(
+      index = "1..*",
+      arity = "1..*",
+      paramLabel = "SUBJECT",
+      description = "elections, a service (web), a task (web.3) or a task ID.")
+  private List<String> subjects;
+
+  @Option(
+      names = "--at",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description = "Stop at this virtual time, such as 1m30s (default: the end).")
+  private Optional<Long> at = Optional.empty();
+
+  private final Simulator simulator;
+  private final CliContext context;
+
+  public ExplainCommand(Simulator simulator, CliContext context) {
+    this.simulator = simulator;
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws ScenarioException {
+    Optional<Session> session = selection.session(simulator, at);
+    Explanations explanations = session.isPresent() ? ofSession(session.get()) : ofRun();
+    for (String subject : subjects) {
+      try {
+        explanations.of(subject).forEach(this::print);
+      } catch (NoSuchSubjectException unknown) {
+        throw new UserErrorException(ExitCode.USAGE, unknown.getMessage());
+      }
+    }
+    return ExitCode.HELD;
+  }
+
+  private Explanations ofRun() throws ScenarioException {
+    var explainRecorder = new ExplainRecorder();
+    Scenario scenario = selection.scenario(simulator, this::printError);
+    RerunNotice notice = selection.notice();
+    notice.printOrigin(this::printError);
+    RunResult result = simulator.run(scenario, options(explainRecorder), line -> {});
+    if (at.isEmpty()) {
+      notice.printComparison(result.traceHash(), this::printError);
+    }
+    return new Explanations(explainRecorder);
+  }
+
+  private Explanations ofSession(Session session) {
+    return session
+        .replay(
+            RunOptions.DEFAULT,
+            Journal.NONE,
+            simulator.reader(),
+            context.interrupted(),
+            this::printError)
+        .stage()
+        .explanations();
+  }
+
+  private RunOptions options(ExplainRecorder explainRecorder) {
+    RunOptions options = selection.options().explainedBy(explainRecorder);
+    return at.isPresent() ? options.until(at.get()) : options;
+  }
+}

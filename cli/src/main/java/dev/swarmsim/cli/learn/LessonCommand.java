@@ -1,0 +1,152 @@
+package dev.swarmsim.cli.learn;
+
+import dev.swarmsim.cli.command.CliCommand;
+import dev.swarmsim.cli.command.CliContext;
+import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.Simulator;
+import dev.swarmsim.cli.command.UserErrorException;
+import dev.swarmsim.cli.input.LessonLoader;
+import dev.swarmsim.cli.output.ReportSink;
+import dev.swarmsim.cli.text.Seeds;
+import dev.swarmsim.simulator.lesson.Lesson;
+import dev.swarmsim.simulator.lesson.LessonLibrary;
+import dev.swarmsim.simulator.lesson.page.LessonPage;
+import dev.swarmsim.simulator.lesson.play.LessonProblem;
+import dev.swarmsim.simulator.lesson.play.LessonRehearsal;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Checks a lesson against the simulation, and writes it as a page. */
+@picocli.CommandLine.Command(
+    header = "Checks a lesson, or writes it as a web page that needs no server.",
+    description =
+        "Plays every combination of the lesson's choices. Exits with code 1, and writes no page, if"
+            + " the simulation contradicts the lesson.",
+    footer = {
+      "  swarmsim lesson quorum-loss -o lesson.html        one self-contained page",
+      "  swarmsim lesson --all -o lessons                  all lessons, with an index",
+      "  swarmsim lesson quorum-loss --source > mine.yaml  start your own lesson",
+      "  swarmsim lesson mine.yaml                         check it"
+    })
+public final class LessonCommand extends CliCommand {
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "LESSON",
+      description = "Name of a lesson, or a lesson file (default: list the lessons).")
+  private Optional<String> name = Optional.empty();
+
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "PATH",
+      description = "HTML file to write; with --all, a directory.")
+  private Optional<Path> output = Optional.empty();
+
+  @Option(names = "--all", description = "Use all shipped lessons.")
+  private boolean all;
+
+  @Option(names = "--source", description = "Print the lesson's file instead.")
+  private boolean source;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      converter = Seeds.class,
+      description = "Random seed, decimal or 0x... (default: the lesson's).")
+  private Optional<Long> seed = Optional.empty();
+
+  private final Simulator simulator;
+  private final CliContext context;
+
+  public LessonCommand(Simulator simulator, CliContext context) {
+    this.simulator = simulator;
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws ScenarioException {
+    reject(all && name.isPresent(), "give either a lesson or --all");
+    reject(source && (name.isEmpty() || output.isPresent()), "--source takes one lesson and no -o");
+    if (all) {
+      return buildAll();
+    }
+    if (name.isEmpty()) {
+      reject(output.isPresent(), "-o needs a lesson, or --all");
+      LessonLoader.listing(simulator.reader()).forEach(this::print);
+      return ExitCode.HELD;
+    }
+    Lesson lesson = LessonLoader.load(name.get(), simulator.reader());
+    if (source) {
+      printData(lesson.source(), context);
+      return ExitCode.HELD;
+    }
+    reject(output.filter(this::isInput).isPresent(), "-o would overwrite the lesson's file");
+    return build(name.get(), lesson, output);
+  }
+
+  private int buildAll() {
+    List<Lesson> lessons = LessonLibrary.all(simulator.reader());
+    for (Lesson lesson : lessons) {
+      int exitCode =
+          build(
+              lesson.name(),
+              lesson,
+              output.map(directory -> directory.resolve(lesson.name() + ".html")));
+      if (exitCode != ExitCode.HELD) {
+        return exitCode;
+      }
+    }
+    output.ifPresent(
+        directory -> write(directory.resolve("index.html"), LessonPage.index(lessons)));
+    return ExitCode.HELD;
+  }
+
+  private int build(String file, Lesson lesson, Optional<Path> page) {
+    page.ifPresent(ReportSink::requireWritable);
+    var rehearsal =
+        new LessonRehearsal(lesson, seed.orElse(lesson.scenario().seed()), context.interrupted());
+    try {
+      List<LessonProblem> problems = rehearsal.check();
+      problems.forEach(
+          problem -> printError(file + ":" + problem.line() + ": " + problem.message()));
+      if (!problems.isEmpty()) {
+        return ExitCode.CHECK_FAILED;
+      }
+      int paths = rehearsal.paths().size();
+      print(
+          file
+              + ": the simulation confirms every step"
+              + (paths == 1 ? "" : ", for all " + paths + " combinations of choices"));
+      page.ifPresent(path -> write(path, LessonPage.html(rehearsal)));
+      return ExitCode.HELD;
+    } catch (CancellationException interrupted) {
+      printError("interrupted");
+      return ExitCode.INTERRUPTED;
+    }
+  }
+
+  private void write(Path file, String html) {
+    ReportSink.write(file, writer -> writer.print(html));
+    print("wrote " + file);
+  }
+
+  private boolean isInput(Path page) {
+    try {
+      return Files.exists(page) && Files.isSameFile(page, Path.of(name.orElseThrow()));
+    } catch (IOException shippedLesson) {
+      return false;
+    }
+  }
+
+  private static void reject(boolean wrong, String message) {
+    if (wrong) {
+      throw new UserErrorException(ExitCode.USAGE, message);
+    }
+  }
+}

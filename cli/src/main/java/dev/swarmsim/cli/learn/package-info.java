@@ -1,0 +1,7 @@
+/**
+ * The commands under "Learn" in the help: {@code demo}, {@code lesson}, {@code explain}, {@code
+ * compare} and {@code quorum}.
+ *
+ * <p>Internal: not a supported API.
+ */
+package dev.swarmsim.cli.learn;

@@ -1,6 +1,0 @@
-/**
- * Lessons in a terminal of 80 by 24 characters. {@link dev.swarmsim.cli.lesson.TerminalLesson}
- * turns typed lines into moves, {@code Screen} formats what is shown, and {@link
- * dev.swarmsim.cli.lesson.Pager} waits before anything scrolls away.
- */
-package dev.swarmsim.cli.lesson;

@@ -1,0 +1,113 @@
+package dev.swarmsim.cli.live;
+
+import dev.swarmsim.cli.command.CliContext;
+import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.UserErrorException;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import picocli.CommandLine.Option;
+
+/** HTTP client for the control port of a served swarm, with the {@code --control} option. */
+final class ControlPortClient {
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
+  private static final long POLL_MILLIS = 100;
+
+  @Option(
+      names = "--control",
+      paramLabel = "HOST:PORT",
+      defaultValue = "127.0.0.1:2374",
+      description = "Control address of the served swarm (default: 127.0.0.1:2374).")
+  private String control;
+
+  private final BooleanSupplier interrupted;
+
+  /**
+   * @param context reports Ctrl-C, which ends the wait for a response
+   */
+  ControlPortClient(CliContext context) {
+    this.interrupted = context.interrupted();
+  }
+
+  /**
+   * Sends a POST request.
+   *
+   * @return the response body
+   * @throws UserErrorException if the swarm rejects the request or is unreachable
+   */
+  String post(String path, String body) throws InterruptedException {
+    return send(request(path).POST(HttpRequest.BodyPublishers.ofString(body)).build());
+  }
+
+  /** Sends a GET request and returns the response body. */
+  String get(String path) throws InterruptedException {
+    return send(request(path).GET().build());
+  }
+
+  /** URL-encodes a query value. */
+  static String urlEncode(String word) {
+    return URLEncoder.encode(word, StandardCharsets.UTF_8);
+  }
+
+  private HttpRequest.Builder request(String path) {
+    try {
+      return HttpRequest.newBuilder(URI.create("http://" + control + path)).timeout(TIMEOUT);
+    } catch (IllegalArgumentException malformed) {
+      throw error("--control must be HOST:PORT, not \"" + control + "\"");
+    }
+  }
+
+  private String send(HttpRequest request) throws InterruptedException {
+    HttpResponse<String> response;
+    try (var client = HttpClient.newHttpClient()) {
+      response = await(client, request);
+    } catch (HttpTimeoutException late) {
+      throw error(
+          "no response from %s for %d minutes; if the swarm is paused, run: swarmsim live resume"
+              .formatted(control, TIMEOUT.toMinutes()));
+    } catch (IOException unreachable) {
+      throw error("cannot reach a swarm at %s; start one with: swarmsim serve".formatted(control));
+    }
+    if (response.statusCode() != 200) {
+      // Messages from the scenario reader already start with "error:".
+      throw error(response.body().strip().replaceFirst("^error: ", ""));
+    }
+    return response.body().stripTrailing();
+  }
+
+  private HttpResponse<String> await(HttpClient client, HttpRequest request)
+      throws IOException, InterruptedException {
+    CompletableFuture<HttpResponse<String>> response =
+        client.sendAsync(request, HttpResponse.BodyHandlers.ofString());
+    while (true) {
+      try {
+        return response.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
+      } catch (TimeoutException notYet) {
+        if (interrupted.getAsBoolean()) {
+          client.shutdownNow();
+          throw new UserErrorException(
+              ExitCode.INTERRUPTED, "interrupted; the swarm still executes the command");
+        }
+      } catch (ExecutionException failure) {
+        throw failure.getCause() instanceof IOException ioError
+            ? ioError
+            : new IOException(failure);
+      }
+    }
+  }
+
+  private static UserErrorException error(String message) {
+    return new UserErrorException(ExitCode.USAGE, message);
+  }
+}

@@ -1,0 +1,140 @@
+package dev.swarmsim.cli.live;
+
+import dev.swarmsim.cli.command.CliCommand;
+import dev.swarmsim.cli.command.CliContext;
+import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.UserErrorException;
+import dev.swarmsim.cli.text.ShellQuoting;
+import dev.swarmsim.simulator.docker.StackVariables;
+import dev.swarmsim.simulator.scenario.FileLimit;
+import dev.swarmsim.simulator.text.json.Json;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Runs the in-process docker command on a served swarm. */
+@picocli.CommandLine.Command(
+    header = "Runs a docker command on the served swarm, without Docker installed.",
+    description = {
+      "Start the swarm with swarmsim serve first. The command runs inside the simulation on virtual"
+          + " time, as it does in scenarios. Its output appears when it ends, after at most two"
+          + " virtual minutes.",
+      "",
+      "A stack file on standard input can use environment variables. Only those that it uses are"
+          + " sent and recorded. To set any other variable, put NAME=VALUE before COMMAND.",
+      "",
+      "Exit code: that of the docker command."
+    },
+    footer = {
+      "  swarmsim docker node ls",
+      "  swarmsim docker service create --name web --replicas 3 nginx",
+      "  swarmsim docker --on w1 ps                          run the command on node w1",
+      "  swarmsim docker stack deploy -c - shop < shop.yaml  pass a file on standard input"
+    })
+public final class DockerCommand extends CliCommand {
+  /** Arguments that make docker read standard input. */
+  private static final Set<String> READING =
+      Set.of("-", "-c-", "--compose-file=-", "-i", "--interactive", "--password-stdin", "unlock");
+
+  @Option(
+      names = "--on",
+      paramLabel = "NODE",
+      description = "Node to run on; must come before COMMAND (default: the first node).")
+  private Optional<String> node = Optional.empty();
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "COMMAND",
+      description = "The docker command, with its options and arguments.")
+  private List<String> words;
+
+  @Mixin private final ControlPortClient control;
+
+  private final CliContext context;
+
+  public DockerCommand(CliContext context) {
+    this.control = new ControlPortClient(context);
+    this.context = context;
+  }
+
+  @Override
+  public void configure(CommandLine parser) {
+    // Everything from the first positional argument on belongs to docker, including options.
+    parser.setStopAtPositional(true);
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    String on = node.map(name -> "?on=" + ControlPortClient.urlEncode(name)).orElse("");
+    Map<?, ?> printed = (Map<?, ?>) Json.parse(control.post("/docker" + on, line()));
+    printData(printed.get("out").toString(), context);
+    String err = printed.get("err").toString();
+    err.lines().forEach(this::printError);
+    words.stream()
+        .filter(word -> isLocalFile(word, err))
+        .findFirst()
+        .ifPresent(this::suggestStandardInput);
+    if (err.startsWith("unable to prepare context") || err.startsWith("lstat ")) {
+      printError(
+          "the served swarm cannot read local files; use the real docker command, or build - <"
+              + " Dockerfile");
+    }
+    return ((Long) printed.get("exit")).intValue();
+  }
+
+  /** Returns whether docker failed to open a file that exists locally, outside the simulation. */
+  private static boolean isLocalFile(String word, String err) {
+    return err.contains("open " + word + ":") && Files.exists(Path.of(word));
+  }
+
+  private void suggestStandardInput(String file) {
+    printError(
+        "the served swarm cannot read local files; replace %1$s with - and append < %1$s"
+            .formatted(file));
+  }
+
+  /** Returns the command line, with standard input and the variables that it uses, if needed. */
+  private String line() {
+    if (context.inputIsTerminal() || words.stream().noneMatch(READING::contains)) {
+      return quoted(words.stream());
+    }
+    String input = input();
+    List<String> variables = StackVariables.assignments(words, input, context.environment());
+    return quoted(Stream.concat(variables.stream(), words.stream()))
+        + " <<< "
+        + ShellQuoting.quote(input);
+  }
+
+  private static String quoted(Stream<String> words) {
+    return words.map(ShellQuoting::quote).collect(Collectors.joining(" "));
+  }
+
+  private String input() {
+    var text = new StringWriter();
+    try (Reader input = context.input()) {
+      char[] buffer = new char[8192];
+      for (int read = input.read(buffer); read >= 0; read = input.read(buffer)) {
+        text.write(buffer, 0, read);
+        if (text.getBuffer().length() > FileLimit.COMMAND_INPUT.maxBytes()) {
+          throw FileLimit.COMMAND_INPUT.exceeded();
+        }
+      }
+    } catch (IOException unreadable) {
+      throw new UserErrorException(
+          ExitCode.USAGE, "cannot read standard input: " + unreadable.getMessage());
+    }
+    return text.toString();
+  }
+}

@@ -1,0 +1,148 @@
+package dev.swarmsim.cli.live;
+
+import dev.swarmsim.cli.command.CliCommand;
+import dev.swarmsim.cli.command.CliContext;
+import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.UserErrorException;
+import dev.swarmsim.simulator.scenario.FaultCatalogue;
+import dev.swarmsim.simulator.scenario.FaultKey;
+import dev.swarmsim.simulator.scenario.FaultKind;
+import dev.swarmsim.simulator.scenario.FaultKind.Trait;
+import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
+import dev.swarmsim.simulator.scenario.ScenarioCatalogue.ActionEntry;
+import dev.swarmsim.simulator.text.Suggestions;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code swarmsim fault}: injects or heals a fault in a served swarm. */
+@picocli.CommandLine.Command(
+    header = "Injects or heals a fault in the swarm that swarmsim serve runs.",
+    footer = {
+      "  swarmsim fault crash m2                    cut the machine's power",
+      "  swarmsim fault restart m2                  start it again",
+      "  swarmsim fault pause leader --for 20s      suspend the daemon for 20 s",
+      "  swarmsim fault partition m1,w1 m2,m3,w2    block traffic between the groups",
+      "  swarmsim fault delay m1 --by 300ms         delay the node's traffic",
+      "  swarmsim fault heal                        end all link faults and slowdowns",
+      "  swarmsim list faults                       describe every fault",
+      "Targets are the same as in scenarios: m1, leader, followers, workers, worker-of web.1, ..."
+    })
+public final class FaultCommand extends CliCommand {
+  @Parameters(
+      index = "0",
+      paramLabel = "FAULT",
+      completionCandidates = Names.class,
+      description = "One of ${COMPLETION-CANDIDATES}.")
+  private String fault;
+
+  @Parameters(
+      index = "1..*",
+      arity = "0..*",
+      paramLabel = "TARGET",
+      description = "What it hits; for partition the groups, each with commas between its nodes.")
+  private List<String> targets = List.of();
+
+  @Option(names = "--for", paramLabel = "TIME", description = "Ends the fault after this time.")
+  private Optional<String> lasts = Optional.empty();
+
+  private final Map<String, OptionSpec> keys = new LinkedHashMap<>();
+
+  @Mixin private final ControlPortClient control;
+
+  public FaultCommand(CliContext surroundings) {
+    this.control = new ControlPortClient(surroundings);
+  }
+
+  /** Adds an option for every key in the fault catalogue; picocli calls it with the new model. */
+  @Spec
+  void addKeyOptions(CommandSpec command) {
+    // A key has one line of help for each of its meanings.
+    var help = new LinkedHashMap<String, List<String>>();
+    for (var option : FaultCatalogue.options().entrySet()) {
+      FaultKey<?> key = option.getKey();
+      String faults = String.join(", ", option.getValue());
+      help.computeIfAbsent(key.name(), unused -> new ArrayList<>())
+          .add("%s: %s (%s).".formatted(faults, key.help(), key.syntax()));
+    }
+    help.forEach(
+        (key, lines) ->
+            keys.put(
+                key,
+                OptionSpec.builder("--" + key)
+                    .type(String.class)
+                    .paramLabel("VALUE")
+                    .description(lines.toArray(String[]::new))
+                    .build()));
+    keys.values().forEach(command::addOption);
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    List<String> known = ScenarioCatalogue.actions().stream().map(ActionEntry::name).toList();
+    if (!known.contains(fault)) {
+      String hint =
+          Suggestions.nearest(fault, known).map(meant -> "\n  did you mean: " + meant).orElse("");
+      throw error("unknown fault \"" + fault + "\"" + hint);
+    }
+
+    print(control.post("/step", step()));
+    return ExitCode.HELD;
+  }
+
+  /** Returns the step in scenario syntax. */
+  private String step() {
+    var step = new StringBuilder("{").append(fault).append(": ").append(target());
+    lasts.ifPresent(value -> step.append(", for: ").append(value));
+    keys.forEach(
+        (key, option) -> {
+          String value = option.getValue();
+          if (value != null) {
+            step.append(", ").append(key).append(": ").append(list(value));
+          }
+        });
+    return step.append('}').toString();
+  }
+
+  private String target() {
+    Optional<FaultKind<?>> kind = FaultCatalogue.named(fault);
+    if (targets.isEmpty()) {
+      return kind.flatMap(row -> row.subject().defaultText())
+          .orElseThrow(
+              () ->
+                  error(
+                      fault + ": missing target, such as m2, leader, workers or worker-of web.1"));
+    }
+    if (kind.filter(row -> row.has(Trait.SPLITS)).isPresent()) {
+      return targets.stream().map(FaultCommand::list).toList().toString();
+    }
+    return targets.size() == 1 ? list(targets.getFirst()) : targets.toString();
+  }
+
+  private static UserErrorException error(String message) {
+    return new UserErrorException(ExitCode.USAGE, message);
+  }
+
+  /** Converts {@code m1,m2} to a YAML list; returns any other value unchanged. */
+  private static String list(String names) {
+    boolean yaml = names.startsWith("{") || names.startsWith("[");
+    return names.contains(",") && !yaml ? "[" + names.replace(",", ", ") + "]" : names;
+  }
+
+  /** The names of all faults, for the help. */
+  static final class Names implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return FaultCatalogue.kinds().stream().map(FaultKind::name).iterator();
+    }
+  }
+}

@@ -1,0 +1,245 @@
+package dev.swarmsim.cli.live;
+
+import dev.swarmsim.cli.command.CliCommand;
+import dev.swarmsim.cli.command.CliContext;
+import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.Simulator;
+import dev.swarmsim.cli.command.UserErrorException;
+import dev.swarmsim.cli.recording.Session;
+import dev.swarmsim.cli.text.ShellQuoting;
+import dev.swarmsim.server.EngineServer;
+import dev.swarmsim.server.ListenOptions;
+import dev.swarmsim.server.lesson.LessonSessions;
+import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.run.BrokenInvariantException;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.NodePlan;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Runs a swarm in real time behind the Docker Engine API. */
+@picocli.CommandLine.Command(
+    header = "Serves a simulated swarm that the real docker command can connect to.",
+    description = {
+      "Each node serves the Docker Engine API on its own port. Only this machine can connect unless"
+          + " you use --host with --expose. Clients are not authenticated unless you use"
+          + " --tlsverify."
+    },
+    footer = {
+      "  swarmsim serve                            3 managers and 2 workers on ports 2375 to 2379",
+      "  swarmsim serve --managers 5 --workers 20  a larger swarm",
+      "  swarmsim serve --nodes 3                  3 standalone Engines, for docker swarm init",
+      "  swarmsim serve --seats 30                 a class: one swarm for each student",
+      "  swarmsim serve --lesson quorum-loss       with a lesson in the page",
+      "  swarmsim serve --speed 10                 ten times faster than real time",
+      "  swarmsim serve --sockets /tmp/swarm       also on unix:///tmp/swarm/m1.sock, ...",
+      "  swarmsim serve --publish                  curl 127.0.1.1:8080 reaches the routing mesh",
+      "  swarmsim serve leader-crash --steps",
+      "  swarmsim serve --tlsverify --tlscacert ca.pem --tlscert cert.pem --tlskey key.pem",
+      "",
+      "While it runs, in another shell:",
+      "  docker -H tcp://127.0.0.1:2375 service create --name web --replicas 3 nginx",
+      "  swarmsim fault crash m2",
+      "  swarmsim live pause",
+      "",
+      "Afterwards, with the recording:",
+      "  swarmsim replay DIR                       replay the session offline",
+      "  swarmsim serve --resume DIR               continue where it ended",
+      "  swarmsim serve --resume DIR --at 5m       continue from an earlier time"
+    })
+public final class ServeCommand extends CliCommand {
+  private static final long POLL_MILLIS = 100;
+  private static final long SHUTDOWN_SECONDS = 10;
+
+  @Mixin private WorldOptions fresh;
+
+  @Mixin private ListenerOptions listeners;
+
+  @Mixin private SessionOptions recording;
+
+  @Option(
+      names = "--stop-on-breach",
+      description = "Exit with code 1 when a check breaks (default: report it and continue).")
+  private boolean stopOnBreach;
+
+  @Option(
+      names = "--seats",
+      paramLabel = "N",
+      description =
+          "Serve a class: up to N students each get a swarm of their own in a browser. They join at"
+              + " --host and --port with a code; the teacher's page is at --control-port.")
+  private Optional<Integer> seats = Optional.empty();
+
+  @Spec private CommandSpec arguments;
+
+  private final Simulator simulator;
+  private final CliContext context;
+
+  public ServeCommand(Simulator simulator, CliContext context) {
+    this.simulator = simulator;
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException, ScenarioException {
+    if (seats.isPresent()) {
+      ClassroomRunner.check(seats.get(), arguments.commandLine().getParseResult());
+      return new ClassroomRunner(simulator.reader(), context, this::print)
+          .serve(seats.get(), fresh, listeners.classPlan(command()));
+    }
+    ListenOptions plan = listeners.plan(command(), this::printError);
+    Optional<Session> resumed = recording.resumed(simulator.reader());
+    if (resumed.isPresent() && fresh.areGiven()) {
+      throw error(
+          "--resume uses the recorded swarm and speed; omit the options that describe a new swarm");
+    }
+    Session session = resumed.isPresent() ? resumed.get() : fresh.begin(simulator.reader());
+    long begunNanos = System.nanoTime();
+    var recorder = SessionRecording.begin(recording.directory(), session.header());
+    try {
+      var notes = new ArrayList<String>();
+      SessionWorld world =
+          session.replay(
+              recorder.watching(RunOptions.DEFAULT),
+              recorder.journal(),
+              simulator.reader(),
+              context.interrupted(),
+              notes::add);
+      fresh.lesson(simulator.reader()).ifPresent(lesson -> LessonSessions.begin(world, lesson));
+      long sinceNanos = resumed.isPresent() ? System.nanoTime() : begunNanos;
+      return serve(world, session, sinceNanos, plan, recorder, notes);
+    } finally {
+      recorder.close(context.command()).forEach(this::print);
+    }
+  }
+
+  private int serve(
+      SessionWorld world,
+      Session session,
+      long sinceNanos,
+      ListenOptions plan,
+      SessionRecording recorder,
+      List<String> notes)
+      throws InterruptedException {
+    ClusterPlan cluster = session.scenario().cluster();
+    try (LiveWorld live = world.live();
+        EngineServer server = EngineServer.open(world, cluster.names(), plan)) {
+      if (stopOnBreach) {
+        live.stopAtViolation();
+      }
+      Optional<Path> replaced = recorder.settle(!notes.isEmpty());
+      live.start(System::nanoTime, sinceNanos);
+      printAddresses(cluster, server);
+      recorder.place().ifPresent(place -> print("record:  " + place));
+      session.reached().ifPresent(reached -> print("resumed: " + reached));
+      notes.forEach(this::printError);
+      replaced.ifPresent(old -> printError("the earlier recording is kept: " + old));
+      if (live.speed() == 0) {
+        print("the swarm is paused; continue with: %s live resume".formatted(command()));
+      }
+      print("press Ctrl-C to stop");
+      return untilInterrupted(live, world.stage(), recorder);
+    } catch (IOException taken) {
+      throw error(taken.getMessage() + "; choose another --port or --control-port");
+    } catch (IllegalArgumentException unusable) {
+      throw error(unusable.getMessage());
+    }
+  }
+
+  private int untilInterrupted(LiveWorld world, WorldStage stage, SessionRecording recorder)
+      throws InterruptedException {
+    var warnings = new ServeWarnings(world, stage.beganNanos(), recorder, this::printError);
+    while (!context.interrupted().getAsBoolean()) {
+      warnings.poll();
+      Throwable failure = world.failure();
+      if (failure instanceof BrokenInvariantException breach) {
+        recorder.failed(stage, breach);
+        printError(breach.getMessage());
+        return ExitCode.CHECK_FAILED;
+      }
+      if (failure != null) {
+        recorder.failed(stage, failure);
+        throw new IllegalStateException("the simulated world failed", failure);
+      }
+      Thread.sleep(POLL_MILLIS);
+    }
+    CompletableFuture<?> ended =
+        world.submit(
+            now -> {
+              recorder.end(now);
+              // Stop serving now: later requests would be missing from the recording.
+              world.close();
+              return null;
+            });
+    try {
+      ended.get(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
+    } catch (ExecutionException | TimeoutException late) {
+      printError("warning: cannot finish the recording: " + late.getMessage());
+    }
+    return ExitCode.INTERRUPTED;
+  }
+
+  private void printAddresses(ClusterPlan cluster, EngineServer server) {
+    Map<String, InetSocketAddress> addresses = server.addresses();
+    int width = cluster.names().stream().mapToInt(String::length).reduce(5, Math::max);
+    cluster.nodes().forEach(node -> print(line(node, width, server)));
+    print("");
+    print("export DOCKER_HOST=tcp://" + text(addresses.get(cluster.names().getFirst())));
+    print("faults:  %s fault crash %s".formatted(command(), cluster.names().getLast()));
+    if (server.control().getPort() != ListenerOptions.CONTROL_PORT) {
+      print("         with --control %s".formatted(text(server.control())));
+    }
+    print("page:    http://%s/".formatted(text(server.control())));
+    print("metrics: http://%s/metrics".formatted(text(server.control())));
+  }
+
+  private static String line(NodePlan node, int nameWidth, EngineServer server) {
+    String part =
+        switch (node.part()) {
+          case MANAGER -> "manager";
+          case WORKER -> "worker";
+          case SPARE -> "no swarm";
+        };
+    String socket =
+        Optional.ofNullable(server.sockets().get(node.name()))
+            .map(path -> "  unix://" + path.toAbsolutePath())
+            .orElse("");
+    String published =
+        server
+            .publishedAt(node.name())
+            .map(address -> "  published ports at " + address.getHostAddress())
+            .orElse("");
+    return ("%-" + nameWidth + "s %-8s tcp://%s%s%s")
+        .formatted(node.name(), part, text(server.addresses().get(node.name())), socket, published);
+  }
+
+  private static String text(InetSocketAddress address) {
+    return address.getAddress().getHostAddress() + ":" + address.getPort();
+  }
+
+  /** Returns the shell-quoted command that starts swarmsim. */
+  private String command() {
+    return ShellQuoting.quote(context.command());
+  }
+
+  private static UserErrorException error(String message) {
+    return new UserErrorException(ExitCode.USAGE, message);
+  }
+}

@@ -1,0 +1,179 @@
+package dev.swarmsim.cli.live;
+
+import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.UserErrorException;
+import dev.swarmsim.cli.command.Version;
+import dev.swarmsim.cli.input.LessonLoader;
+import dev.swarmsim.cli.input.ScenarioLoader;
+import dev.swarmsim.cli.recording.Session;
+import dev.swarmsim.cli.text.Seeds;
+import dev.swarmsim.server.session.SessionHeader;
+import dev.swarmsim.simulator.lesson.Lesson;
+import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.NodeGroup;
+import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioWriter;
+import dev.swarmsim.simulator.time.VirtualClock;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Options of {@code serve} that describe a new swarm. */
+final class WorldOptions {
+  private static final int MAX_NODES = 10_000;
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "FILE",
+      description = "Scenario that supplies the cluster, settings and images.")
+  private Optional<Path> file = Optional.empty();
+
+  @Option(
+      names = "--managers",
+      paramLabel = "N",
+      description = "Number of managers, named m1, m2, ... (default: 3).")
+  private Optional<Integer> managers = Optional.empty();
+
+  @Option(
+      names = "--workers",
+      paramLabel = "N",
+      description = "Number of workers, named w1, w2, ... (default: 2).")
+  private Optional<Integer> workers = Optional.empty();
+
+  @Option(
+      names = "--nodes",
+      paramLabel = "N",
+      description =
+          "Number of standalone Engines, named n1, n2, ... Without --managers or --workers, no"
+              + " swarm is created.")
+  private Optional<Integer> nodes = Optional.empty();
+
+  @Option(
+      names = "--speed",
+      paramLabel = "X",
+      description = "Virtual seconds per real second, 0 to 10000 (default: 1).")
+  private Optional<Double> speed = Optional.empty();
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      converter = Seeds.class,
+      description = "Random seed, decimal or 0x... (default: the scenario's seed).")
+  private Optional<Long> seed = Optional.empty();
+
+  @Option(
+      names = "--steps",
+      description = "Also run the scenario's steps at their scheduled times.")
+  private boolean steps;
+
+  @Option(
+      names = "--lesson",
+      paramLabel = "LESSON",
+      description = "Start with a lesson in the page: its name, or a lesson file.")
+  private Optional<String> lesson = Optional.empty();
+
+  /** Reads the lesson of {@code --lesson}, if there is one. */
+  Optional<Lesson> lesson(ScenarioReader reader) throws ScenarioException {
+    return lesson.isPresent()
+        ? Optional.of(LessonLoader.load(lesson.get(), reader))
+        : Optional.empty();
+  }
+
+  /** Returns whether any of these options was given. */
+  boolean areGiven() {
+    return file.isPresent()
+        || isSized()
+        || speed.isPresent()
+        || seed.isPresent()
+        || steps
+        || lesson.isPresent();
+  }
+
+  private boolean isSized() {
+    return managers.isPresent() || workers.isPresent() || nodes.isPresent();
+  }
+
+  /**
+   * Creates a session that starts now. Its virtual clock starts at today's date.
+   *
+   * @throws UserErrorException if the options contradict each other
+   * @throws ScenarioException if the file is not a scenario
+   */
+  Session begin(ScenarioReader reader) throws ScenarioException {
+    double pace = speed.orElse(1.0);
+    if (!(pace >= 0 && pace <= 10_000)) {
+      throw error("--speed must be from 0 to 10000");
+    }
+    Scenario scenario = scenario(reader);
+    return Session.fresh(
+        new SessionHeader(
+            seed.orElseGet(scenario::seed),
+            Duration.between(VirtualClock.EPOCH, Instant.now()).toNanos(),
+            pace,
+            steps,
+            Version.build(),
+            ScenarioWriter.write(scenario)),
+        scenario);
+  }
+
+  private Scenario scenario(ScenarioReader reader) throws ScenarioException {
+    if (lesson.isPresent()) {
+      if (file.isPresent() || isSized() || steps) {
+        throw error(
+            "the lesson defines its swarm; omit the scenario file, --steps and the numbers of"
+                + " nodes");
+      }
+      return lesson(reader).orElseThrow().scenario();
+    }
+    if (steps && file.isEmpty()) {
+      throw error("--steps needs a scenario file");
+    }
+    if (file.isPresent()) {
+      if (isSized()) {
+        throw error("the scenario defines its nodes; omit --managers, --workers and --nodes");
+      }
+      return new ScenarioLoader(reader).read(file.get());
+    }
+    return reader
+        .read("serve", "scenario: 1\nname: serve\ncluster: {managers: 1}\n")
+        .but()
+        .cluster(cluster())
+        .build();
+  }
+
+  private ClusterPlan cluster() {
+    boolean onlyNodes = nodes.isPresent() && managers.isEmpty() && workers.isEmpty();
+    int managerCount = onlyNodes ? 0 : managers.orElse(3);
+    int workerCount = onlyNodes ? 0 : workers.orElse(2);
+    int nodeCount = nodes.orElse(0);
+    if (managerCount > ClusterPlan.MAX_MANAGERS) {
+      throw error(
+          "--managers must be at most "
+              + ClusterPlan.MAX_MANAGERS
+              + "; use --workers for the other nodes");
+    }
+    if (!onlyNodes && managerCount < 1) {
+      throw error("--managers must be from 1 to " + ClusterPlan.MAX_MANAGERS);
+    }
+    check(workerCount, 0, "--workers");
+    check(nodeCount, onlyNodes ? 1 : 0, "--nodes");
+    check(workerCount + nodeCount, 0, "the sum of --workers and --nodes");
+    return new ClusterPlan(
+        NodeGroup.of(managerCount), NodeGroup.of(workerCount), NodeGroup.of(nodeCount));
+  }
+
+  private static void check(int count, int least, String what) {
+    if (count < least || count > MAX_NODES) {
+      throw error("%s must be from %d to %d".formatted(what, least, MAX_NODES));
+    }
+  }
+
+  private static UserErrorException error(String message) {
+    return new UserErrorException(ExitCode.USAGE, message);
+  }
+}

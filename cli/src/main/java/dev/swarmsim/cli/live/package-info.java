@@ -1,0 +1,7 @@
+/**
+ * The commands under "Live swarm" in the help: {@code serve}, and {@code docker}, {@code fault} and
+ * {@code live}, which reach it through {@code ControlPortClient}.
+ *
+ * <p>Internal: not a supported API.
+ */
+package dev.swarmsim.cli.live;

@@ -1,0 +1,302 @@
+package dev.swarmsim.cli.operate;
+
+import dev.swarmsim.cli.command.CliCommand;
+import dev.swarmsim.cli.command.CliContext;
+import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.Simulator;
+import dev.swarmsim.cli.command.UserErrorException;
+import dev.swarmsim.cli.command.Version;
+import dev.swarmsim.cli.input.ScenarioLoader;
+import dev.swarmsim.cli.operate.advice.AdviceMarkdown;
+import dev.swarmsim.cli.operate.advice.AdvicePage;
+import dev.swarmsim.cli.operate.advice.AdviceText;
+import dev.swarmsim.cli.output.ReportSink;
+import dev.swarmsim.cli.report.LogCondenser;
+import dev.swarmsim.cli.report.LogPrinter;
+import dev.swarmsim.cli.text.IoErrorText;
+import dev.swarmsim.cli.text.JsonOutput;
+import dev.swarmsim.cli.text.Paint;
+import dev.swarmsim.cli.text.Seeds;
+import dev.swarmsim.cli.text.ShellQuoting;
+import dev.swarmsim.simulator.advice.Advice;
+import dev.swarmsim.simulator.advice.Block;
+import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.imported.HiddenValues;
+import dev.swarmsim.simulator.imported.SwarmFile;
+import dev.swarmsim.simulator.rehearsal.Rehearsal;
+import dev.swarmsim.simulator.rehearsal.RehearsalException;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioWriter;
+import dev.swarmsim.simulator.text.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Base class of the commands that examine a user's swarm: their common options and output. */
+abstract class AdviceCommand extends CliCommand {
+  /** The help of the parameter that names the swarm. */
+  static final String SWARM_HELP = "An imported swarm, or a scenario whose steps build one.";
+
+  private static final long MAX_DOWN_NANOS = TimeUnit.HOURS.toNanos(1);
+
+  enum Format {
+    TEXT,
+    JSON,
+    MARKDOWN,
+    HTML
+  }
+
+  @Option(
+      names = "--format",
+      paramLabel = "FORMAT",
+      description = "text, json, markdown or html (default: by the extension of -o, else text).")
+  private Optional<Format> format = Optional.empty();
+
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FILE",
+      description = "Write to FILE instead of standard output.")
+  private Optional<Path> output = Optional.empty();
+
+  @Option(names = "--show-run", description = "Print the log of the run behind the result instead.")
+  private boolean showRun;
+
+  @Option(
+      names = "--save-run",
+      paramLabel = "FILE",
+      description =
+          "Save that run as a scenario for run, explain and report. It includes every file and"
+              + " variable that the run reads.")
+  private Optional<Path> saveRun = Optional.empty();
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      converter = Seeds.class,
+      description = "Random seed, for other timings (default: the scenario's seed).")
+  private Optional<Long> seed = Optional.empty();
+
+  @Spec private CommandSpec parsed;
+
+  private final Simulator simulator;
+  private final CliContext context;
+  private final List<String> notes = new ArrayList<>();
+
+  AdviceCommand(Simulator simulator, CliContext context) {
+    this.simulator = simulator;
+    this.context = context;
+  }
+
+  /** Examines the swarm, calls {@link #present} and returns the exit code. */
+  abstract int advise() throws ScenarioException;
+
+  /** Returns whether the command line can be printed, which it cannot if it has private values. */
+  boolean mayRepeatArguments() {
+    return true;
+  }
+
+  @Override
+  public final Integer call() throws ScenarioException {
+    require(
+        !showRun || format() == Format.TEXT,
+        "--show-run prints text; for a page of the run, use --save-run and the command report");
+    outputs().forEach(ReportSink::requireWritable);
+    try {
+      return advise();
+    } catch (RehearsalException impossible) {
+      throw new UserErrorException(ExitCode.USAGE, impossible.getMessage());
+    } catch (CancellationException interrupted) {
+      return ExitCode.INTERRUPTED;
+    }
+  }
+
+  /** Throws a usage error unless the condition holds. */
+  static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new UserErrorException(ExitCode.USAGE, message);
+    }
+  }
+
+  /** Validates the duration of a reboot. */
+  static void requireDownTime(long nanos) {
+    require(nanos > 0 && nanos <= MAX_DOWN_NANOS, "--down must be more than 0s and at most 1h");
+  }
+
+  private List<Path> outputs() {
+    return Stream.concat(output.stream(), saveRun.stream()).toList();
+  }
+
+  /** Rejects an output file that would replace this input. */
+  final void protect(Path input) {
+    for (Path file : outputs()) {
+      try {
+        require(
+            !Files.exists(file) || !Files.isSameFile(file, input),
+            "\"" + file + "\" is an input of this command; write to another file");
+      } catch (IOException unreadable) {
+        throw ReportSink.error(file, IoErrorText.of(unreadable));
+      }
+    }
+  }
+
+  /** Reads an imported swarm or a scenario. */
+  final Scenario swarm(Path file) throws ScenarioException {
+    if (!Files.exists(file)) {
+      throw ScenarioLoader.missing(file);
+    }
+    protect(file);
+    Scenario scenario = new ScenarioLoader(simulator.reader(), this::printError).read(file);
+    SwarmFile.of(scenario).ifPresent(this::noteOrigin);
+    return scenario.but().seed(seed.orElse(scenario.seed())).build();
+  }
+
+  private void noteOrigin(SwarmFile file) {
+    notes.add(
+        "Simulated on the swarm as imported at "
+            + file.capturedAt().truncatedTo(ChronoUnit.SECONDS)
+            + ".");
+    file.notes().stream()
+        .filter(note -> !note.endsWith(HiddenValues.NOTE_ENDING) || !file.hidden().canCompare())
+        .forEach(note -> notes.add("Import: " + note));
+  }
+
+  /** Opens a rehearsal that Ctrl-C cancels. */
+  final Rehearsal rehearse(Path file) throws ScenarioException {
+    Rehearsal rehearsal = Rehearsal.open(swarm(file), context.interrupted());
+    require(
+        !rehearsal.state().nodes().isEmpty(),
+        "\"" + file + "\" has no swarm with a manager that is up");
+    rehearsal
+        .failedSetup()
+        .ifPresent(error -> notes.add("A step of " + file + " failed, in " + error));
+    return rehearsal;
+  }
+
+  /** Writes the advice as the options request. */
+  final void present(Advice advice) {
+    require(
+        advice.run().isPresent() || (!showRun && saveRun.isEmpty()),
+        "there is no run behind this result to show or save");
+    saveRun.ifPresent(
+        file -> ReportSink.writePrivate(file, ScenarioWriter.write(advice.run().orElseThrow())));
+    try (ReportSink sink = ReportSink.open(output, this)) {
+      Paint paint = sink.paint(context);
+      if (showRun) {
+        printRun(advice.run().orElseThrow(), paint, sink);
+      } else {
+        render(advice, paint).forEach(sink::line);
+      }
+      sink.commit();
+    }
+    output.ifPresent(file -> print(file + ": " + advice.verdict()));
+  }
+
+  private Format format() {
+    String extension =
+        output
+            .map(file -> file.toString().replaceFirst(".*\\.", "").toLowerCase(Locale.ROOT))
+            .orElse("");
+    return format.orElse(
+        switch (extension) {
+          case "json" -> Format.JSON;
+          case "md", "markdown" -> Format.MARKDOWN;
+          case "html", "htm" -> Format.HTML;
+          default -> Format.TEXT;
+        });
+  }
+
+  private List<String> render(Advice advice, Paint paint) {
+    return switch (format()) {
+      case TEXT -> AdviceText.lines(advice, footer(advice), paint);
+      case MARKDOWN -> AdviceMarkdown.lines(advice, footer(advice));
+      case HTML -> List.of(AdvicePage.html(advice, footer(advice)));
+      case JSON -> List.of(json(advice));
+    };
+  }
+
+  private String json(Advice advice) {
+    JsonObject json =
+        JsonOutput.by(Version.build())
+            .put("command", parsed.name())
+            .put("verdict", advice.verdict())
+            .put("notes", notes)
+            .put("showRun", advice.run().flatMap(run -> runCommand()).orElse(null));
+    advice.data().forEach(json::put);
+    return JsonOutput.text(json);
+  }
+
+  private List<Block> footer(Advice advice) {
+    var footer = new ArrayList<Block>();
+    notes.forEach(note -> footer.add(new Block.Paragraph(Tone.PLAIN, note)));
+    if (advice.run().isPresent()) {
+      Optional<String> command = runCommand();
+      footer.add(
+          new Block.Paragraph(
+              Tone.PLAIN,
+              "To see the run behind this"
+                  + (command.isPresent()
+                      ? ":"
+                      : ", put --show-run after the word " + parsed.name() + ".")));
+      command.ifPresent(
+          line -> footer.add(new Block.Commands(List.of(new Block.Command(line, "")))));
+    }
+    return footer;
+  }
+
+  /** Returns the shell command that shows the run: this one, without its output options. */
+  private Optional<String> runCommand() {
+    var words = new ArrayList<>(List.of(context.command()));
+    if (saveRun.isPresent()) {
+      words.addAll(List.of("run", saveRun.get().toString()));
+    } else if (mayRepeatArguments()) {
+      words.addAll(List.of(parsed.name(), "--show-run"));
+      words.addAll(arguments());
+    } else {
+      return Optional.empty();
+    }
+    return Optional.of(words.stream().map(ShellQuoting::quote).collect(Collectors.joining(" ")));
+  }
+
+  private List<String> arguments() {
+    var result = parsed.commandLine().getParseResult();
+    var words = new ArrayList<String>();
+    for (var option : result.matchedOptionsSet()) {
+      String name = option.shortestName();
+      if (option.arity().max() == 0) {
+        words.add(Boolean.FALSE.equals(option.getValue()) ? name + "=false" : name);
+      } else if (!List.of("-o", "--format").contains(name)) {
+        option.originalStringValues().forEach(value -> words.addAll(List.of(name, value)));
+      }
+    }
+    if (result.expandedArgs().contains("--")) {
+      words.add("--");
+    }
+    result
+        .matchedPositionalsSet()
+        .forEach(parameter -> words.addAll(parameter.originalStringValues()));
+    return words;
+  }
+
+  private void printRun(Scenario run, Paint paint, ReportSink sink) {
+    int width = run.cluster().names().stream().mapToInt(String::length).max().orElse(0);
+    var condenser = new LogCondenser(new LogPrinter(width, paint, sink::line)::print);
+    RunResult result = simulator.run(run, RunOptions.DEFAULT, condenser);
+    condenser.end();
+    sink.line("seed " + Seeds.format(result.seed()) + ", trace " + result.traceHash());
+  }
+}

@@ -1,0 +1,62 @@
+package dev.swarmsim.cli.operate;
+
+import dev.swarmsim.cli.command.CliContext;
+import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.Simulator;
+import dev.swarmsim.simulator.advice.Advice;
+import dev.swarmsim.simulator.recovery.QuorumRecovery;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Finds the steps that restore a lost quorum. */
+@picocli.CommandLine.Command(
+    header = "Finds the steps that restore a lost quorum, and what each way loses.",
+    description = {
+      "Tries restarting managers and --force-new-cluster on simulated copies of the swarm. The run"
+          + " behind the result is that of the last way.",
+      "Exit codes: 0 the swarm has a quorum, 7 there are steps to take, 8 no way works."
+    },
+    footer = {
+      "  swarmsim recover broken.swarm",
+      "  swarmsim recover shop.swarm --down manager-1,manager-2"
+    })
+public final class RecoverCommand extends AdviceCommand {
+  @Parameters(paramLabel = "SWARM", description = SWARM_HELP)
+  private Path swarm;
+
+  @Option(
+      names = "--down",
+      split = ",",
+      paramLabel = "NODE",
+      description = "Nodes that have failed since the import.")
+  private List<String> down = new ArrayList<>();
+
+  @Option(
+      names = "--from",
+      paramLabel = "NODE",
+      description = "Manager on which to force a new cluster (default: the first that is up).")
+  private Optional<String> from = Optional.empty();
+
+  @Mixin private RunsOption runs;
+
+  public RecoverCommand(Simulator simulator, CliContext context) {
+    super(simulator, context);
+  }
+
+  @Override
+  int advise() throws ScenarioException {
+    Advice advice = QuorumRecovery.of(rehearse(swarm), down, from, runs.count());
+    present(advice);
+    return switch (advice.tone()) {
+      case GOOD, PLAIN -> ExitCode.HELD;
+      case WARNING -> ExitCode.CHANGES;
+      case BAD -> ExitCode.BLOCKED;
+    };
+  }
+}

@@ -1,0 +1,64 @@
+package dev.swarmsim.cli.operate;
+
+import dev.swarmsim.cli.command.CliContext;
+import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.Simulator;
+import dev.swarmsim.cli.text.DurationConverter;
+import dev.swarmsim.simulator.advice.Advice;
+import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.maintenance.NodeSafety;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Checks whether a node can be demoted, drained, rebooted or removed. */
+@picocli.CommandLine.Command(
+    header = "Checks whether it is safe to demote, drain, reboot or remove a node.",
+    description = {
+      "Tries each operation on a simulated copy of the swarm.",
+      "Exit codes: 0 safe, perhaps with caution, 9 unsafe."
+    },
+    footer = {
+      "  swarmsim safe shop.swarm manager-2",
+      "  swarmsim safe shop.swarm worker-7 --to reboot --down 5m"
+    })
+public final class SafeCommand extends AdviceCommand {
+  @Parameters(index = "0", paramLabel = "SWARM", description = SWARM_HELP)
+  private Path swarm;
+
+  @Parameters(index = "1", paramLabel = "NODE", description = "The node's name or id.")
+  private String node;
+
+  @Option(
+      names = "--to",
+      paramLabel = "WHAT",
+      split = ",",
+      description = "demote, drain, reboot (without a drain) or remove (default: each).")
+  private List<NodeSafety.Operation> operations = new ArrayList<>();
+
+  @Option(
+      names = "--down",
+      paramLabel = "TIME",
+      defaultValue = "2m",
+      converter = DurationConverter.class,
+      description = "How long a reboot takes (default: 2m).")
+  private long downNanos;
+
+  @Mixin private RunsOption runs;
+
+  public SafeCommand(Simulator simulator, CliContext context) {
+    super(simulator, context);
+  }
+
+  @Override
+  int advise() throws ScenarioException {
+    requireDownTime(downNanos);
+    Advice advice = NodeSafety.of(rehearse(swarm), node, operations, downNanos, runs.count());
+    present(advice);
+    return advice.tone() == Tone.BAD ? ExitCode.AT_RISK : ExitCode.HELD;
+  }
+}

@@ -1,0 +1,96 @@
+package dev.swarmsim.cli.operate;
+
+import dev.swarmsim.cli.command.CliContext;
+import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.Simulator;
+import dev.swarmsim.simulator.rehearsal.Rehearsal;
+import dev.swarmsim.simulator.rehearsal.SwarmState;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.survive.Loss;
+import dev.swarmsim.simulator.survive.Losses;
+import dev.swarmsim.simulator.survive.SurvivalAdvice;
+import dev.swarmsim.simulator.survive.SurvivalTable;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Shows what each failure of nodes or zones would do. */
+@picocli.CommandLine.Command(
+    header = "Shows which failures of nodes and zones would hurt.",
+    description = {
+      "Computes every failure with the scheduler, and verifies some by full runs.",
+      "Exit codes: 0 no lasting harm, 9 a failure costs the quorum or tasks."
+    },
+    footer = {
+      "  swarmsim survive shop.swarm --lose 1,2             every node and every pair",
+      "  swarmsim survive shop.swarm --by rack              also whole racks",
+      "  swarmsim survive shop.swarm --only zone=b,worker-7 one failure"
+    })
+public final class SurviveCommand extends AdviceCommand {
+  private static final String ZONE = "zone";
+  private static final int MAX_RUNS = 1000;
+
+  @Parameters(paramLabel = "SWARM", description = SWARM_HELP)
+  private Path swarm;
+
+  @Option(
+      names = "--lose",
+      paramLabel = "N",
+      split = ",",
+      description = "How many nodes or zones fail together (default: 1).")
+  private List<Integer> sizes = new ArrayList<>();
+
+  @Option(
+      names = "--by",
+      paramLabel = "LABEL",
+      split = ",",
+      description = "Label whose nodes fail together, or none (default: zone, if nodes have it).")
+  private List<String> labels = new ArrayList<>();
+
+  @Option(
+      names = "--only",
+      paramLabel = "NODE",
+      split = ",",
+      description = "Examine the failure of exactly these nodes or LABEL=VALUE groups.")
+  private List<String> only = new ArrayList<>();
+
+  @Option(
+      names = "--verify",
+      paramLabel = "N",
+      description = "Full runs: half of the worst failures, half of random ones (default: 8).")
+  private int runs = 8;
+
+  @Option(names = "--all", description = "Give every failure a row.")
+  private boolean all;
+
+  public SurviveCommand(Simulator simulator, CliContext context) {
+    super(simulator, context);
+  }
+
+  @Override
+  int advise() throws ScenarioException {
+    require(sizes.stream().allMatch(size -> size >= 1), "--lose must be at least 1");
+    require(runs >= 0 && runs <= MAX_RUNS, "--verify must be from 0 to " + MAX_RUNS);
+    require(
+        only.isEmpty() || (sizes.isEmpty() && labels.isEmpty()),
+        "--only names one failure; omit --lose and --by");
+    Rehearsal rehearsal = rehearse(swarm);
+    SurvivalTable table = SurvivalTable.of(rehearsal, losses(rehearsal.state()), runs);
+    present(SurvivalAdvice.of(table, all));
+    return table.harmful().isEmpty() ? ExitCode.HELD : ExitCode.AT_RISK;
+  }
+
+  private List<Loss> losses(SwarmState state) {
+    if (!only.isEmpty()) {
+      return List.of(Losses.named(state, only));
+    }
+    List<String> groups =
+        labels.isEmpty() && Losses.labels(state).contains(ZONE) ? List.of(ZONE) : labels;
+    return Losses.all(
+        state,
+        sizes.isEmpty() ? List.of(1) : sizes,
+        groups.equals(List.of("none")) ? List.of() : groups);
+  }
+}

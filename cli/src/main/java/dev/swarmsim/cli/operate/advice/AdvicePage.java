@@ -1,0 +1,118 @@
+package dev.swarmsim.cli.operate.advice;
+
+import dev.swarmsim.cli.text.Paint;
+import dev.swarmsim.simulator.advice.Advice;
+import dev.swarmsim.simulator.advice.Block;
+import dev.swarmsim.simulator.rehearsal.Rehearsal;
+import dev.swarmsim.simulator.report.DiagramAssets;
+import dev.swarmsim.simulator.scenario.Scenario;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+
+/** Renders advice as a self-contained HTML page. */
+public final class AdvicePage {
+  /** Beyond this, the player is too crowded to be worth a second run. */
+  private static final int MAX_PLAYER_NODES = 200;
+
+  private AdvicePage() {}
+
+  /**
+   * Returns the page.
+   *
+   * @param footer the blocks about the origin of the advice
+   */
+  public static String html(Advice advice, List<Block> footer) {
+    return """
+    <!doctype html>
+    <html lang="en">
+    <meta charset="utf-8">
+    <meta name="viewport" content="width=device-width, initial-scale=1">
+    <link rel="icon" href="data:,">
+    <title>%1$s</title>
+    <style>%2$s</style>
+    <main>
+    <div class="advice"><h1>%1$s</h1><p class="summary %3$s">%4$s</p>
+    %5$s</div>
+    %7$s
+    <footer class="advice">%6$s</footer>
+    </main>
+    </html>\
+    """
+        .formatted(
+            Markup.text(advice.title()),
+            DiagramAssets.style() + resource("advice.css"),
+            Markup.style(advice.tone()),
+            Markup.text(advice.verdict()),
+            Markup.each(advice.blocks(), AdvicePage::block),
+            Markup.each(footer, AdvicePage::block),
+            advice.run().map(AdvicePage::player).orElse(""));
+  }
+
+  private static String player(Scenario run) {
+    OptionalLong startNanos = Rehearsal.firstStepNanos(run);
+    if (startNanos.isEmpty() || run.cluster().names().size() > MAX_PLAYER_NODES) {
+      return "";
+    }
+    return """
+    <div class="advice"><h2>The run behind this</h2></div>
+    <div id="run" data-start="%s"></div>
+    <script type="application/json" id="recording">%s</script>
+    <script type="module">%s</script>
+    """
+        .formatted(
+            TimeUnit.NANOSECONDS.toMicros(startNanos.getAsLong()),
+            RedactedDiagram.record(run),
+            DiagramAssets.script(resource("advice.js")));
+  }
+
+  private static String block(Block block) {
+    return switch (block) {
+      case Block.Heading(var text) -> Markup.element("h2", text);
+      case Block.Paragraph(var tone, var text) ->
+          "<p class=\"%s\">%s</p>\n".formatted(Markup.style(tone), Markup.text(text));
+      case Block.Table(var header, var rows) ->
+          "<div class=\"rows\" tabindex=\"0\"><table><tr>%s</tr>%s</table></div>\n"
+              .formatted(
+                  Markup.each(header, cell -> Markup.element("th", cell)),
+                  Markup.each(rows, AdvicePage::row));
+      case Block.Commands(var commands) ->
+          preformatted(
+              commands.stream().map(command -> AdviceText.command(command, Paint.PLAIN)).toList());
+      case Block.Diff(var entries) -> Markup.each(entries, AdvicePage::entry);
+      case Block.Picture picture -> AdvicePictures.draw(picture);
+    };
+  }
+
+  private static String row(Block.Row row) {
+    return "<tr class=\"%s\">%s</tr>\n"
+        .formatted(
+            Markup.style(row.tone()), Markup.each(row.cells(), cell -> Markup.element("td", cell)));
+  }
+
+  private static String entry(Block.Entry entry) {
+    return "<article>"
+        + Markup.element("h2", entry.sign() + " " + entry.subject())
+        + preformatted(entry.settings())
+        + Markup.each(entry.effects(), AdvicePage::block)
+        + "</article>\n";
+  }
+
+  private static String preformatted(List<String> lines) {
+    return lines.isEmpty()
+        ? ""
+        : "<pre>" + Markup.each(lines, line -> Markup.text(line) + "\n") + "</pre>";
+  }
+
+  private static String resource(String name) {
+    try (InputStream in = AdvicePage.class.getResourceAsStream(name)) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+}

@@ -1,0 +1,155 @@
+package dev.swarmsim.cli.operate.advice;
+
+import dev.swarmsim.simulator.advice.Block;
+import dev.swarmsim.simulator.advice.Prose;
+import dev.swarmsim.simulator.advice.Tone;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Draws the pictures of an advice page as static HTML and SVG. */
+final class AdvicePictures {
+  private static final int MAX_SERIES = 24;
+  private static final int CHART_WIDTH = 1000;
+  private static final int CHART_HEIGHT = 40;
+
+  /** The width of the levels before time 0 and after the last change. */
+  private static final int CHART_MARGIN = 30;
+
+  private static final int CELL = 22;
+  private static final int CHARACTER_WIDTH = 8;
+
+  private AdvicePictures() {}
+
+  static String draw(Block.Picture picture) {
+    return switch (picture) {
+      case Block.Chart(var series) -> series.isEmpty() ? "" : chart(series);
+      case Block.NodeMap(var nodes) ->
+          figure(
+              "Tasks on each node: + starts, − stops",
+              "<div class=\"machines\">" + Markup.each(nodes, AdvicePictures::card) + "</div>");
+      case Block.Matrix matrix ->
+          figure(
+              "Each pair of nodes, and each node alone at the end of its row: × lasting harm, !"
+                  + " interruption or data left behind",
+              matrix(matrix));
+    };
+  }
+
+  private static String figure(String caption, String content) {
+    return "<figure>" + Markup.element("figcaption", caption) + content + "</figure>";
+  }
+
+  private static String chart(List<Block.Series> all) {
+    List<Block.Series> shown = all.stream().limit(MAX_SERIES).toList();
+    long endNanos =
+        TimeUnit.SECONDS.toNanos(
+            Math.max(
+                1,
+                Prose.seconds(
+                    shown.stream()
+                        .mapToLong(series -> series.points().getLast().nanos())
+                        .max()
+                        .orElseThrow())));
+    return figure(
+        "Running tasks over time"
+            + (shown.size() < all.size()
+                ? ", " + shown.size() + " of " + all.size() + " services"
+                : ""),
+        "<div class=\"levels\">%s<span></span><div class=\"scale\"><span>0s</span><span>%s</span></div></div>"
+            .formatted(
+                Markup.each(shown, series -> series(series, endNanos)), Prose.duration(endNanos)));
+  }
+
+  private static String series(Block.Series series, long endNanos) {
+    List<Block.Point> points = series.points();
+    var range = points.stream().mapToInt(Block.Point::running).summaryStatistics();
+    var path = new StringBuilder("M0 " + CHART_HEIGHT);
+    for (int i = 0; i < points.size(); i++) {
+      long x =
+          i == 0
+              ? 0
+              : CHART_MARGIN
+                  + Math.round(
+                      (double) points.get(i).nanos() / endNanos * (CHART_WIDTH - 2 * CHART_MARGIN));
+      path.append('H')
+          .append(x)
+          .append('V')
+          .append(
+              CHART_HEIGHT
+                  - points.get(i).running() * (CHART_HEIGHT - 2) / Math.max(1, range.getMax()));
+    }
+    path.append("H" + CHART_WIDTH + "V" + CHART_HEIGHT);
+    int first = points.getFirst().running();
+    Tone ending = points.getLast().running() < first ? Tone.WARNING : Tone.GOOD;
+    String summary = first + " → " + points.getLast().running() + ", fewest " + range.getMin();
+    return """
+    <div>%s<small>%s</small></div>
+    <svg class="%s" viewBox="0 0 %s %s" preserveAspectRatio="none" aria-hidden="true"><path d="%s"/></svg>
+    """
+        .formatted(
+            Markup.text(series.name()),
+            summary,
+            Markup.style(first > 0 && range.getMin() == 0 ? Tone.BAD : ending),
+            CHART_WIDTH,
+            CHART_HEIGHT,
+            path);
+  }
+
+  private static String card(Block.Card node) {
+    return "<div class=\"%s\">%s%s<ul>%s</ul></div>"
+        .formatted(
+            Markup.style(node.tone()),
+            Markup.element("b", node.name()),
+            Markup.element("small", node.status()),
+            tasks(node.kept(), "", Tone.PLAIN)
+                + tasks(node.stopped(), "− ", Tone.BAD)
+                + tasks(node.started(), "+ ", Tone.GOOD));
+  }
+
+  private static String tasks(List<String> services, String sign, Tone tone) {
+    var counts = new LinkedHashMap<String, Integer>();
+    services.forEach(name -> counts.merge(name, 1, Integer::sum));
+    return Markup.each(
+        counts.keySet(),
+        name ->
+            "<li class=\"%s\">%s</li>"
+                .formatted(
+                    Markup.style(tone),
+                    Markup.text(
+                        sign + name + (counts.get(name) > 1 ? " ×" + counts.get(name) : ""))));
+  }
+
+  private static String matrix(Block.Matrix matrix) {
+    int margin =
+        CHARACTER_WIDTH * (1 + matrix.names().stream().mapToInt(String::length).max().orElse(0));
+    int side = CELL * matrix.names().size();
+    var svg = new StringBuilder();
+    for (int row = 0; row < matrix.names().size(); row++) {
+      String name = Markup.text(matrix.names().get(row));
+      int middle = row * CELL + CELL / 2;
+      svg.append("<text x=\"-6\" y=\"%s\">%s</text>".formatted(middle, name));
+      svg.append(
+          "<text transform=\"translate(%s %s) rotate(-90)\">%s</text>"
+              .formatted(middle, side + 6, name));
+      for (int column = 0; column <= row; column++) {
+        svg.append(cell(matrix.rows().get(row).get(column), column * CELL, row * CELL));
+      }
+    }
+    return "<svg class=\"pairs\" role=\"img\" aria-label=\"Outcome for each pair of nodes\" width=\"%1$s\" viewBox=\"-%2$s 0 %1$s %1$s\">%3$s</svg>"
+        .formatted(margin + side, margin, svg);
+  }
+
+  private static String cell(Block.Paragraph cell, int x, int y) {
+    String mark =
+        switch (cell.tone()) {
+          case PLAIN, GOOD -> "";
+          case WARNING -> "!";
+          case BAD -> "×";
+        };
+    return """
+    <g class="%s" transform="translate(%s %s)">%s<rect width="20" height="20" rx="3"/><text x="10" y="10">%s</text></g>
+    """
+        .formatted(Markup.style(cell.tone()), x, y, Markup.element("title", cell.text()), mark);
+  }
+}

@@ -1,0 +1,7 @@
+/**
+ * The commands under "Your own swarm" in the help: {@code import}, and the questions that extend
+ * {@code AdviceCommand}, such as {@code plan} and {@code survive}.
+ *
+ * <p>Internal: not a supported API.
+ */
+package dev.swarmsim.cli.operate;

@@ -1,6 +1,0 @@
-/**
- * The tables of {@code swarmsim quorum}, which compare the majority rule with the often-quoted
- * formulas and with simulation results. Start at {@link dev.swarmsim.cli.quorum.QuorumReport}. The
- * experiment itself runs in the simulator.
- */
-package dev.swarmsim.cli.quorum;

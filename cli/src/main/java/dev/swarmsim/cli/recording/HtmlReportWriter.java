@@ -1,0 +1,100 @@
+package dev.swarmsim.cli.recording;
+
+import dev.swarmsim.cli.command.CliContext;
+import dev.swarmsim.cli.command.Version;
+import dev.swarmsim.cli.text.Seeds;
+import dev.swarmsim.cli.text.ShellQuoting;
+import dev.swarmsim.simulator.cause.Cause;
+import dev.swarmsim.simulator.report.Report;
+import dev.swarmsim.simulator.report.ReportPage;
+import dev.swarmsim.simulator.report.RunTimeline;
+import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.scenario.Scenario;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Writes HTML reports that include the command to reproduce the run. */
+public final class HtmlReportWriter {
+  private final CliContext context;
+  private final String note;
+
+  public HtmlReportWriter(CliContext context) {
+    this(context, "");
+  }
+
+  /**
+   * @param note a notice about the origin of the run; may be empty
+   */
+  public HtmlReportWriter(CliContext context, String note) {
+    this.context = context;
+    this.note = note;
+  }
+
+  /**
+   * Writes the report of a run.
+   *
+   * @param file the scenario path as given
+   */
+  public void write(
+      Path file, Scenario scenario, RunResult result, RunTimeline frames, Appendable out) {
+    write(file, scenario, result, frames, Optional.empty(), out);
+  }
+
+  /**
+   * Writes the report of a run with its cause analysis.
+   *
+   * @param cause when the failure became inevitable, if known
+   */
+  public void write(
+      Path file,
+      Scenario scenario,
+      RunResult result,
+      RunTimeline frames,
+      Optional<Cause> cause,
+      Appendable out) {
+    String repeat = command("run", file) + " --seed " + Seeds.format(result.seed());
+    write(scenario, result, frames, repeat, cause, out);
+  }
+
+  /**
+   * Writes the report of a recorded session.
+   *
+   * @param directory the session path as given
+   */
+  public void writeSession(
+      Path directory, Scenario scenario, RunResult result, RunTimeline frames, Appendable out) {
+    Path name = SessionDirectory.of(directory).path().toAbsolutePath().normalize().getFileName();
+    write(
+        scenario.but().name("Session " + name).build(),
+        result,
+        frames,
+        command("replay", directory),
+        Optional.empty(),
+        out);
+  }
+
+  /** Returns the shell command that applies a subcommand to a file. */
+  private String command(String name, Path file) {
+    return "%s %s %s"
+        .formatted(
+            ShellQuoting.quote(context.command()), name, ShellQuoting.quote(file.toString()));
+  }
+
+  private void write(
+      Scenario scenario,
+      RunResult result,
+      RunTimeline frames,
+      String repeat,
+      Optional<Cause> cause,
+      Appendable out) {
+    String seed = Seeds.format(result.seed());
+    try {
+      ReportPage.write(
+          new Report(scenario, result, frames, repeat, seed, Version.ofBuild(), note, cause), out);
+    } catch (IOException unwritable) {
+      throw new UncheckedIOException(unwritable);
+    }
+  }
+}

@@ -1,0 +1,7 @@
+/**
+ * Recordings of runs ({@code RunDirectory}) and of sessions ({@code SessionDirectory}), and {@code
+ * RunSelection}, with which a command takes a scenario, a run or a session.
+ *
+ * <p>Internal: not a supported API.
+ */
+package dev.swarmsim.cli.recording;

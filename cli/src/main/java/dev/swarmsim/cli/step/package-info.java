@@ -1,5 +1,0 @@
-/**
- * The interactive shell of {@code swarmsim step}. {@link dev.swarmsim.cli.step.StepShell} parses
- * commands and prints events; the simulator's runner module moves through the run.
- */
-package dev.swarmsim.cli.step;

@@ -1,0 +1,69 @@
+package dev.swarmsim.cli.testing;
+
+import dev.swarmsim.cli.command.Simulator;
+import dev.swarmsim.cli.command.UserErrorException;
+import dev.swarmsim.cli.recording.RunDirectory;
+import dev.swarmsim.cli.text.Seeds;
+import dev.swarmsim.simulator.record.Recording;
+import dev.swarmsim.simulator.record.RunRecorder;
+import dev.swarmsim.simulator.record.TraceLevel;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.StoryLine;
+import dev.swarmsim.simulator.scenario.Scenario;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Records each failing run in its own directory for replay. A run that holds writes nothing: its
+ * last events are only in a ring buffer in memory.
+ */
+final class FailureRecordingSimulator extends ForwardingSimulator {
+  private final Path base;
+  private final Consumer<String> problems;
+  private Optional<Path> kept = Optional.empty();
+
+  /**
+   * @param base parent of the recordings, which are named by scenario and seed
+   * @param problems receives the reason if a run cannot be saved; the run still counts
+   */
+  FailureRecordingSimulator(Simulator delegate, Path base, Consumer<String> problems) {
+    super(delegate);
+    this.base = base;
+    this.problems = problems;
+  }
+
+  /** Returns the directory of the last run, if it was saved. */
+  Optional<Path> kept() {
+    return kept;
+  }
+
+  @Override
+  public RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
+    kept = Optional.empty();
+    var recorder = new RunRecorder(scenario, options, TraceLevel.LAST);
+    List<StoryLine> lines = new ArrayList<>();
+    RunResult result = super.run(scenario, recorder.watching(), log.andThen(lines::add));
+    if (!result.held()) {
+      kept = keep(recorder.recording(result), lines);
+    }
+    return result;
+  }
+
+  private Optional<Path> keep(Recording recording, List<StoryLine> lines) {
+    RunResult result = recording.result();
+    Path directory =
+        base.resolve(
+            RunDirectories.plain(result.scenario()) + "-seed-" + Seeds.format(result.seed()));
+    try {
+      RunDirectory.prepare(directory).write(recording, lines);
+      return Optional.of(directory);
+    } catch (UserErrorException unwritable) {
+      problems.accept(unwritable.getMessage() + "; use --failures DIR to save failures elsewhere");
+      return Optional.empty();
+    }
+  }
+}

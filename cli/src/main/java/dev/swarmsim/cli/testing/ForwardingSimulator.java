@@ -1,0 +1,47 @@
+package dev.swarmsim.cli.testing;
+
+import dev.swarmsim.cli.command.Simulator;
+import dev.swarmsim.simulator.run.QuorumExperiment;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.StoryLine;
+import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
+import dev.swarmsim.simulator.scenario.ScenarioReader;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Base class for decorators that add behaviour to each run of a {@link Simulator}. */
+public abstract class ForwardingSimulator implements Simulator {
+  private final Simulator delegate;
+
+  public ForwardingSimulator(Simulator delegate) {
+    this.delegate = delegate;
+  }
+
+  @Override
+  public ScenarioReader reader() {
+    return delegate.reader();
+  }
+
+  @Override
+  public List<ScenarioCatalogue.Entry> checks() {
+    return delegate.checks();
+  }
+
+  @Override
+  public RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
+    return delegate.run(scenario, options, log);
+  }
+
+  @Override
+  public WorldStage stage(Scenario scenario, long seed, Consumer<StoryLine> log) {
+    return delegate.stage(scenario, seed, log);
+  }
+
+  @Override
+  public QuorumExperiment quorumExperiment() {
+    return delegate.quorumExperiment();
+  }
+}

@@ -1,0 +1,193 @@
+package dev.swarmsim.cli.testing;
+
+import dev.swarmsim.cli.command.CliContext;
+import dev.swarmsim.cli.command.Simulator;
+import dev.swarmsim.cli.command.Version;
+import dev.swarmsim.cli.input.ScenarioLoader;
+import dev.swarmsim.cli.report.FollowUpCommands;
+import dev.swarmsim.cli.report.LogCondenser;
+import dev.swarmsim.cli.report.LogPrinter;
+import dev.swarmsim.cli.report.MachineReport;
+import dev.swarmsim.cli.report.Outcome;
+import dev.swarmsim.cli.report.ReportFormat;
+import dev.swarmsim.cli.report.TextReport;
+import dev.swarmsim.cli.text.Paint;
+import dev.swarmsim.cli.text.Seeds;
+import dev.swarmsim.cli.text.ShellQuoting;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.StoryLine;
+import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Runs scenario files in order until all are done or the user interrupts. */
+final class ScenarioBatch {
+  private final Simulator simulator;
+  private final ScenarioLoader loader;
+  private final RunOptions options;
+  private final boolean verbose;
+  private final CliContext context;
+  private final Paint paint;
+  private final RunViews views;
+  private final Supplier<Optional<Path>> kept;
+  private final Consumer<String> progress;
+
+  /**
+   * @param kept supplies the directory of the last saved run
+   * @param progress receives messages that are not part of the report
+   */
+  ScenarioBatch(
+      Simulator simulator,
+      RunOptions options,
+      boolean verbose,
+      CliContext context,
+      Paint paint,
+      RunViews views,
+      Supplier<Optional<Path>> kept,
+      Consumer<String> progress) {
+    this.simulator = simulator;
+    this.loader = new ScenarioLoader(simulator.reader(), progress);
+    this.options = options;
+    this.verbose = verbose;
+    this.context = context;
+    this.paint = paint;
+    this.views = views;
+    this.kept = kept;
+    this.progress = progress;
+  }
+
+  /** Runs with text output: the log for a single file, or one line each for several. */
+  List<Outcome> printText(List<Path> files, Consumer<String> lines) {
+    var report = new TextReport(paint, lines);
+    boolean single = files.size() == 1;
+    var outcomes = new ArrayList<Outcome>();
+    for (Path file : files) {
+      Outcome outcome = run(file, printsLog(single) ? printer(lines) : Listener.NONE, lines);
+      switch (outcome) {
+        case Outcome.Ran ran when single -> report.whole(ran);
+        case Outcome.Invalid invalid when single ->
+            invalid
+                .problems()
+                .forEach(problem -> progress.accept(problem.render().stripTrailing()));
+        case Outcome.Ran ran -> report.brief(ran);
+        case Outcome.Invalid invalid -> report.brief(invalid);
+      }
+      outcomes.add(outcome);
+      if (interruptedBefore(files, outcomes)) {
+        break;
+      }
+    }
+    if (!single) {
+      report.total(outcomes);
+    }
+    return outcomes;
+  }
+
+  private boolean printsLog(boolean single) {
+    return (single || verbose) && !views.replacesLog();
+  }
+
+  /** Runs with JSON or JUnit output; {@code lines} receives only the report. */
+  List<Outcome> report(List<Path> files, ReportFormat format, Consumer<String> lines) {
+    var brief = new TextReport(Paint.PLAIN, progress);
+    var outcomes = new ArrayList<Outcome>();
+    for (Path file : files) {
+      Outcome outcome = run(file, Listener.NONE, progress);
+      brief.brief(outcome);
+      outcomes.add(outcome);
+      if (interruptedBefore(files, outcomes)) {
+        break;
+      }
+    }
+    lines.accept(MachineReport.text(format, outcomes, Version.build()));
+    return outcomes;
+  }
+
+  private boolean interruptedBefore(List<Path> files, List<Outcome> outcomes) {
+    if (!context.interrupted().getAsBoolean()) {
+      return false;
+    }
+    int left = files.size() - outcomes.size();
+    progress.accept(left == 0 ? "interrupted" : "interrupted; " + left + " not run");
+    return true;
+  }
+
+  private Outcome run(Path file, Listener listener, Consumer<String> lines) {
+    Scenario scenario;
+    try {
+      scenario = loader.read(file);
+    } catch (ScenarioException invalid) {
+      return new Outcome.Invalid(file.toString(), invalid.problems());
+    }
+    var logLines = new ArrayList<StoryLine>();
+    Consumer<StoryLine> log =
+        listener
+            .start(scenario)
+            .andThen(
+                line -> {
+                  if (verbose) {
+                    logLines.add(line);
+                  }
+                });
+    RunOptions watched = views.on(options, scenario, paint, lines);
+    long beganNanos = System.nanoTime();
+    RunResult result = simulator.run(scenario, watched, log);
+    long wallNanos = System.nanoTime() - beganNanos;
+    listener.end();
+    views.done(file, scenario, result);
+    return new Outcome.Ran(file.toString(), result, logLines, followUp(file, result), wallNanos);
+  }
+
+  private FollowUpCommands followUp(Path file, RunResult result) {
+    return new FollowUpCommands(
+        ShellQuoting.quote(context.command()),
+        ShellQuoting.quote(file.toString()),
+        Seeds.format(result.seed()),
+        result.failure().isPresent(),
+        kept.get().map(Path::toString).map(ShellQuoting::quote));
+  }
+
+  private Listener printer(Consumer<String> lines) {
+    return new Listener() {
+      private LogCondenser condenser;
+
+      @Override
+      public Consumer<StoryLine> start(Scenario scenario) {
+        int width = scenario.cluster().names().stream().mapToInt(String::length).max().orElse(0);
+        var printer = new LogPrinter(width, paint, lines);
+        condenser = new LogCondenser(printer::print);
+        return verbose ? printer::print : condenser;
+      }
+
+      @Override
+      public void end() {
+        condenser.end();
+      }
+    };
+  }
+
+  /** Receives the log of a run in progress. */
+  private interface Listener {
+    /** Discards the log. */
+    Listener NONE =
+        new Listener() {
+          @Override
+          public Consumer<StoryLine> start(Scenario scenario) {
+            return line -> {};
+          }
+
+          @Override
+          public void end() {}
+        };
+
+    Consumer<StoryLine> start(Scenario scenario);
+
+    void end();
+  }
+}

@@ -1,0 +1,76 @@
+package dev.swarmsim.cli.command;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.swarmsim.cli.TestTerminal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The command line before the real world. */
+class WorldSimulatorTest {
+  private final TestTerminal shell = new TestTerminal(new WorldSimulator());
+
+  @Test
+  void runIsTheSameWhenItIsRepeated() {
+    var first = shell.type("run", TestTerminal.SCENARIOS + "/two.yaml", "--seed", "7", "-v");
+    var second = shell.type("run", TestTerminal.SCENARIOS + "/two.yaml", "--seed", "7", "-v");
+
+    assertEquals(0, first.exitCode(), first.err());
+    assertTrue(first.out().contains("becomes leader in term"), first.out());
+    assertEquals(first.out(), second.out());
+  }
+
+  @Test
+  void checksOfTheSimulatorAreListed() {
+    assertTrue(shell.type("list", "checks").out().contains("writable-iff-quorum"));
+  }
+
+  @Test
+  void unmetExpectationFailsTheRun(@TempDir Path directory) throws Exception {
+    Path file = directory.resolve("hope.yaml");
+    Files.writeString(
+        file,
+        """
+        scenario: 1
+        name: hope
+        about: One manager cannot elect a leader when it is off.
+        cluster: {managers: 1}
+        steps:
+          - {at: 5s, crash: m1}
+        expect:
+          eventually:
+            - {after: 6s, within: 10s, that: "leader exists"}
+        """);
+
+    var result =
+        shell.type("run", file.toString(), "--failures", directory.resolve("kept").toString());
+
+    assertEquals(1, result.exitCode(), result.err());
+    assertTrue(result.out().contains("  broken     within 10s of 6s: leader exists"), result.out());
+    assertTrue(
+        result.out().contains("repeat with: swarmsim run " + file + " --seed 42\n"), result.out());
+  }
+
+  @Test
+  void unknownDockerCommandIsAScenarioError(@TempDir Path directory) throws Exception {
+    Path file = directory.resolve("typo.yaml");
+    Files.writeString(
+        file,
+        """
+        scenario: 1
+        name: typo
+        about: Nobody knows this command.
+        cluster: {managers: 1}
+        steps:
+          - {at: 5s, on: m1, docker: servcie ls}
+        """);
+
+    var result = shell.type("validate", file.toString());
+
+    assertEquals(3, result.exitCode());
+    assertTrue(result.err().contains("typo.yaml:6:"), result.err());
+  }
+}

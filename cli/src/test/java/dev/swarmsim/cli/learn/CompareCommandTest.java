@@ -1,0 +1,55 @@
+package dev.swarmsim.cli.learn;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.swarmsim.cli.TestTerminal;
+import dev.swarmsim.cli.command.WorldSimulator;
+import dev.swarmsim.simulator.text.json.Json;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CompareCommandTest {
+  private static final String WORKER_LOST = "../scenarios/worker-lost.yaml";
+
+  private final TestTerminal shell = new TestTerminal(new WorldSimulator());
+
+  @Test
+  void tableContinuesUntilKubernetesReplacesThePods() {
+    String table = shell.type("compare", WORKER_LOST).out();
+
+    assertTrue(
+        table.matches(
+            "(?s).*\\+(1[5-9]|2\\d) s  Swarm +a new task of web runs \\(2 times\\).*the run"
+                + " ends.*\\+353 s  Kubernetes  new pods.*not simulated.*"),
+        table);
+  }
+
+  @Test
+  void recordedRunGivesTheSameTable(@TempDir Path directory) {
+    String recording = directory.resolve("run").toString();
+    shell.type("run", WORKER_LOST, "--record", recording);
+
+    var compared = shell.type("compare", recording);
+    assertEquals(0, compared.exitCode(), compared.err());
+    assertEquals(shell.type("compare", WORKER_LOST).out(), compared.out());
+  }
+
+  @Test
+  void jsonHasThePhasesWithTheirTimes() {
+    var json = (Map<?, ?>) Json.parse(shell.type("compare", WORKER_LOST, "--format", "json").out());
+
+    var last = (Map<?, ?>) ((List<?>) json.get("phases")).getLast();
+    assertEquals("evicted", last.get("phase"));
+    assertEquals(413_000_000_000L, last.get("fromNanos"));
+  }
+
+  @Test
+  void runThatStopsBeforeItsFaultSaysSo() {
+    assertTrue(
+        shell.type("compare", WORKER_LOST, "--at", "50s").out().contains("No fault or change"));
+  }
+}

@@ -1,0 +1,166 @@
+package dev.swarmsim.cli.learn;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.swarmsim.cli.Swarmsim;
+import dev.swarmsim.cli.command.CliContext;
+import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.WorldSimulator;
+import dev.swarmsim.simulator.lesson.LessonLibrary;
+import java.io.PrintWriter;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class DemoCommandTest {
+  private static final String PROMPT = "(?m)^-- .* --\n";
+
+  private final StringWriter out = new StringWriter();
+  private final StringWriter err = new StringWriter();
+
+  @Test
+  void withoutATerminalTheLessonNeverWaits() {
+    assertEquals(ExitCode.HELD, run(CliContext.none(), "demo", "quorum-loss"), err.toString());
+
+    assertEquals(1, screens().size());
+    assertShows(
+        "The swarm does not have a leader. It's possible that too few managers are online. Make"
+            + " sure more than half of the managers are online.");
+    assertShows("1 < 2: no leader can be elected, nothing can be committed.");
+    assertShows("Result: 10 The failed command happened after all.");
+    assertShows("swarmsim quorum 4");
+  }
+
+  /** Leaves out the slowest experiment; more-managers prints the same table. */
+  static Stream<String> lessons() {
+    return LessonLibrary.names().stream().filter(name -> !name.equals("random-timeouts"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("lessons")
+  void everyScreenFits80By24(String lesson) {
+    assertEquals(
+        ExitCode.HELD,
+        run(typing("\n".repeat(200)), "demo", lesson, "--seed", "7"),
+        err.toString());
+
+    assertEquals(
+        List.of(), screens().stream().filter(screen -> screen.lines().count() > 22).toList());
+    // A token cannot be broken.
+    assertEquals(
+        List.of(),
+        out.toString()
+            .lines()
+            .filter(line -> line.length() > 80 && !line.contains("SWMTKN-"))
+            .toList());
+    assertFalse(out.toString().contains("This swarm differs"), out.toString());
+  }
+
+  @Test
+  void learnerGuessesAndTypesCommands() {
+    run(
+        typing("9\n1\ncrahs m2\nw1 docker info --format '{{.Name}}!'\n?\nshutdown m2\n"),
+        "demo",
+        "quorum-loss");
+
+    assertFalse(screens().getFirst().contains("majority"));
+    assertShows("did you mean: crash");
+    assertShows("w1! Not done yet.");
+    assertShows("One solution: {crash: m2}");
+    assertShows("You guessed right: Yes");
+    assertShows("Right guesses: 1 of 1.");
+    assertFalse(out.toString().contains("> crash m2"));
+  }
+
+  @Test
+  void choiceChangesTheOutcome() {
+    run(typing("6\n1\n"), "demo", "crash-any-managers");
+
+    assertShows("Not what you guessed. Result: There is no leader");
+  }
+
+  @Test
+  void listKeepsTheReleasedNames() {
+    run(CliContext.none(), "demo");
+
+    assertTrue(
+        out.toString()
+            .lines()
+            .map(line -> line.replaceFirst(" .*", ""))
+            .toList()
+            .containsAll(
+                List.of("quorum-loss", "leader-election", "lost-worker", "force-new-cluster")));
+  }
+
+  @Test
+  void equalSeedsPrintTheSame() {
+    run(CliContext.none(), "demo", "lost-worker", "--seed", "0x5");
+    String first = out.toString();
+    out.getBuffer().setLength(0);
+
+    run(CliContext.none(), "demo", "lost-worker", "--seed", "5");
+
+    assertEquals(first, out.toString());
+  }
+
+  @Test
+  void redirectedOutputAndNoPauseNeverWait() {
+    run(terminal(false, "", false), "demo", "one-commit");
+    run(typing(""), "demo", "one-commit", "--no-pause");
+
+    assertEquals(1, screens().size());
+  }
+
+  @Test
+  void controlCEndsTheLessonAtTheNextPrompt() {
+    assertEquals(ExitCode.INTERRUPTED, run(terminal(true, "", true), "demo", "quorum-loss"));
+
+    assertShows("== 1/5");
+    assertFalse(out.toString().contains("== 2/5"));
+  }
+
+  @Test
+  void unknownNameGetsASuggestion() {
+    assertEquals(ExitCode.USAGE, run(CliContext.none(), "demo", "quorum-los"));
+
+    assertEquals(
+        List.of("error: unknown lesson \"quorum-los\"", "  did you mean: quorum-loss"),
+        err.toString().lines().toList());
+  }
+
+  private void assertShows(String words) {
+    assertTrue(out.toString().replaceAll("\\s+", " ").contains(words), words + " in\n" + out);
+  }
+
+  private List<String> screens() {
+    return List.of(out.toString().split(PROMPT, -1));
+  }
+
+  private int run(CliContext context, String... arguments) {
+    return new Swarmsim(new WorldSimulator(), context)
+        .execute(new PrintWriter(out), new PrintWriter(err), arguments);
+  }
+
+  private static CliContext typing(String typed) {
+    return terminal(true, typed, false);
+  }
+
+  private static CliContext terminal(boolean output, String typed, boolean interrupted) {
+    return new CliContext(
+        new TreeMap<>(Map.of("NO_COLOR", "1")),
+        output,
+        output,
+        true,
+        new StringReader(typed),
+        () -> interrupted,
+        "swarmsim");
+  }
+}

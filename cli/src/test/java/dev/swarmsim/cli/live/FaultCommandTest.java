@@ -1,0 +1,44 @@
+package dev.swarmsim.cli.live;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.swarmsim.cli.TestTerminal;
+import dev.swarmsim.cli.command.WorldSimulator;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class FaultCommandTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "clock m1 --jump -3s | {clock: m1, jump: -3s}",
+        "registry --on m1,w1 --for 3s | {registry: down, for: 3s, on: [m1, w1]}",
+        "partition m1,w1 m2 | {partition: [[m1, w1], m2]}",
+        "heal | {heal: all}"
+      })
+  void argumentsAreSentAsAStep(String arguments, String step) throws IOException {
+    var echo = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    echo.createContext(
+        "/step",
+        exchange -> {
+          try (exchange) {
+            byte[] body = exchange.getRequestBody().readAllBytes();
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+          }
+        });
+    echo.start();
+    try {
+      String line = "fault " + arguments + " --control 127.0.0.1:" + echo.getAddress().getPort();
+
+      assertEquals(step + "\n", new TestTerminal(new WorldSimulator()).type(line.split(" ")).out());
+    } finally {
+      echo.stop(0);
+    }
+  }
+}
