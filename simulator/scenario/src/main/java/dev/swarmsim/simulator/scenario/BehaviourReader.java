@@ -40,11 +40,6 @@ final class BehaviourReader {
     this.scalars = new Scalars(problems);
   }
 
-  /** Returns all keys, so that a test can check that they are documented. */
-  static List<List<String>> keys() {
-    return List.of(KEYS, FAILURE_KEYS, EXIT_KEYS, MEMORY_KEYS, HEALTH_KEYS, LOG_KEYS);
-  }
-
   /** Reads the behaviours by image or service name. */
   SortedMap<String, Behaviour> behaviours(Optional<Node> node, String what) {
     var behaviours = new TreeMap<String, Behaviour>();

@@ -10,7 +10,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Faults of disks.
+ * Faults of disks. A failed write or sync stops the node's manager and agent, which then restart;
+ * the Engine and its containers keep running.
  *
  * <p>Later releases add cases, so a switch needs a default.
  */
@@ -40,7 +41,7 @@ public sealed interface DiskFault extends Fault {
             .traits(LASTS)
             .random("{full: $NODES}")
             .help(
-                "fills the disk; the next write that needs space stops the daemon",
+                "fills the disk; the next write that needs space stops the manager and the agent",
                 "{full: m1, for: 20s}"),
         FaultKind.of(
                 "disk-error",
@@ -53,7 +54,7 @@ public sealed interface DiskFault extends Fault {
             .random(
                 "{disk-error: $NODES, on: {any: [write, sync, any]}, times: {any: [1, 1, 2, 9]}}")
             .help(
-                "the next writes or syncs fail, which stops the daemon",
+                "the next writes or syncs fail, which stops the manager and the agent",
                 "{disk-error: m1, on: sync, times: 2, for: 20s}"),
         FaultKind.of("misdirect", Misdirect.class, v -> new Misdirect(v.get(TARGET)))
             .key(TARGET, Misdirect::target)

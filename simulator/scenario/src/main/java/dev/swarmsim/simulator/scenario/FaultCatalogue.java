@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * <p>To add a fault, add its record and its {@linkplain FaultKind row} to one of the five families,
  * such as {@link NodeFault}. The compiler then asks for its effect in the runner's {@code
  * FaultRunner}. Parsing, writing, suggestions, help, command-line options, campaigns, shrinking,
- * reports and the tables in {@code docs/reference/scenario.md} follow from the row.
+ * reports and the tables in {@code docs/generated/scenario-keys.md} follow from the row.
  */
 public final class FaultCatalogue {
   private static final List<FaultKind<?>> KINDS =

@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The page that describes the format says what the reader does. */
+/** The manual's examples of scenarios are valid, and its pages of keys and schemas are current. */
 final class FormatPageTest {
-  private static final Path PAGE = Path.of("../../docs/reference/scenario.md");
+  private static final Path DOCS = Path.of("../../docs");
+  private static final Path PAGE = DOCS.resolve("reference/scenario.md");
   private static final Pattern EXAMPLE = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL);
 
   @Test
@@ -27,43 +28,31 @@ final class FormatPageTest {
     assertFalse(examples.isEmpty());
   }
 
-  /** {@code -Dgolden.rewrite=true} rewrites the generated parts of the page. */
   @Test
-  void generatedTablesMatchTheCatalogues() throws IOException {
-    String expected = Files.readString(PAGE);
-    for (var table : FormatTables.all().entrySet()) {
-      String marker = "<!-- generated: " + table.getKey() + " -->\n";
-      int start = expected.indexOf(marker);
-      assertTrue(start >= 0, marker);
-      expected =
-          expected.substring(0, start)
-              + marker
-              + "\n"
-              + table.getValue()
-              + "\n"
-              + expected.substring(expected.indexOf("<!-- end -->", start));
-    }
-    if (Boolean.getBoolean("golden.rewrite")) {
-      Files.writeString(PAGE, expected);
-    }
-
-    assertEquals(expected, Files.readString(PAGE), "run this test with -Dgolden.rewrite=true");
+  void pagesOfKeysAreUpToDate() throws IOException {
+    assertGenerated("generated/scenario-keys.md", FormatTables.scenarioPage());
+    assertGenerated("generated/lesson-keys.md", FormatTables.lessonPage());
   }
 
   @Test
-  void pageNamesEveryKeyOfABehaviour() throws IOException {
-    String page = Files.readString(PAGE);
-
-    for (List<String> keys : BehaviourReader.keys()) {
-      for (String key : keys) {
-        assertTrue(page.contains("`" + key + "`"), key);
-      }
-    }
+  void schemasAreUpToDate() throws IOException {
+    assertGenerated("schema/scenario.schema.json", ScenarioKeys.schema());
+    assertGenerated("schema/lesson.schema.json", LessonKeys.schema());
   }
 
   @Test
   void everyTargetAndFactOfTheCatalogueHasItsLine() {
     assertEquals(Target.Group.values().length + 4, ScenarioCatalogue.targets().size());
     ScenarioCatalogue.facts().forEach(fact -> assertTrue(fact.description().length() > 8));
+  }
+
+  private static void assertGenerated(String path, String expected) throws IOException {
+    Path file = DOCS.resolve(path);
+    if (Boolean.getBoolean("golden.rewrite")) {
+      Files.writeString(file, expected);
+    }
+    assertTrue(
+        expected.equals(Files.readString(file)),
+        path + " is out of date; run this test with -Dgolden.rewrite=true");
   }
 }

@@ -1,32 +1,104 @@
 package dev.swarmsim.simulator.scenario;
 
 import dev.swarmsim.simulator.scenario.FaultKind.Trait;
+import dev.swarmsim.simulator.scenario.KeyTable.KeyRow;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Generates the tables of {@code docs/reference/scenario.md} from the catalogues. */
+/** Generates the manual's pages of keys from the {@link KeyTable}s and the catalogues. */
 final class FormatTables {
+  private static final String GENERATED = "<!-- FormatPageTest generates this page. -->\n";
+
   private FormatTables() {}
 
-  /** Returns the Markdown of each generated part, by the name in its marker. */
-  static Map<String, String> all() {
-    return Map.of(
-        "commands",
-        commands(),
-        "faults",
-        faults(),
-        "fault keys",
-        faultKeys(),
-        "random faults",
-        code(SwarmCatalogue.faults()) + "\n",
-        "targets",
-        entries("target", ScenarioCatalogue.targets()),
-        "facts",
-        entries("fact", ScenarioCatalogue.facts()),
-        "marks",
-        entries("mark", ScenarioCatalogue.marks()));
+  static String scenarioPage() {
+    return """
+    # Scenario keys
+
+    These tables list everything that a scenario file can contain. [Scenario files](../reference/scenario.md) explains
+    the parts with examples, and the [syntax of values](../reference/scenario.md#values).
+
+    - What happens: [step](#step), [commands](#commands), [faults](#faults), [targets](#targets), [clients](#clients), [random steps](#random-steps)
+    - What is expected: [expectations](#expectations), [facts](#facts), [marks](#marks), [liveness](#liveness)
+    - Where it happens: [cluster](#cluster), [settings](#settings), [network](#network), [behaviour of containers](#behaviour)
+
+    """
+        + GENERATED
+        + tables(ScenarioKeys.SCENARIO, StepKeys.STEP, StepKeys.TRIGGER)
+        + section("Commands", commands())
+        + tables(StepKeys.COMMAND)
+        + section("Faults", "The examples omit `at`.\n\n" + faults())
+        + section("Keys of faults", faultKeys())
+        + section("Targets", entries("target", ScenarioCatalogue.targets()))
+        + tables(
+            ScenarioKeys.EXPECTATIONS,
+            ScenarioKeys.INVARIANT,
+            ScenarioKeys.INSTANT,
+            ScenarioKeys.DEADLINE,
+            ScenarioKeys.HISTORY,
+            ScenarioKeys.FAILING)
+        + section("Facts", entries("fact", ScenarioCatalogue.facts()))
+        + section("Marks", entries("mark", ScenarioCatalogue.marks()))
+        + tables(
+            ScenarioKeys.CLUSTER,
+            ScenarioKeys.GROUP,
+            ScenarioKeys.MACHINE,
+            ScenarioKeys.PLUGINS,
+            ScenarioKeys.SETTINGS,
+            ScenarioKeys.NETWORK,
+            ScenarioKeys.DISK,
+            ScenarioKeys.CLOCKS)
+        + tables(
+            ScenarioKeys.BEHAVIOUR,
+            ScenarioKeys.FAILURE,
+            ScenarioKeys.EXIT,
+            ScenarioKeys.MEMORY,
+            ScenarioKeys.HEALTH,
+            ScenarioKeys.LOG)
+        + tables(ScenarioKeys.CLIENTS, ScenarioKeys.RANDOM)
+        + section("Random faults", code(SwarmCatalogue.faults()) + "\n")
+        + tables(
+            ScenarioKeys.SERIES,
+            ScenarioKeys.VARIATION,
+            ScenarioKeys.LIVENESS,
+            ScenarioKeys.LIMITS);
+  }
+
+  static String lessonPage() {
+    return """
+    # Lesson keys
+
+    These tables list everything that a lesson file can contain; [Write a lesson](../guides/writing-lessons.md) explains it.
+    A lesson also has these [keys of a scenario](scenario-keys.md#scenario), of which `name` and `cluster` are required:
+    %s.
+    An action is one of those below, or any [step of a scenario](scenario-keys.md#step) without `at` and `when`.
+
+    """
+            .formatted(code(LessonKeys.SHARED))
+        + GENERATED
+        + tables(
+            LessonKeys.LESSON,
+            LessonKeys.STEP,
+            LessonKeys.OPTION,
+            LessonKeys.CHOICE,
+            LessonKeys.ACTION);
+  }
+
+  private static String tables(KeyTable... tables) {
+    var text = new StringBuilder();
+    for (KeyTable table : tables) {
+      var rows = header("key", "value", "meaning", "default");
+      for (KeyRow key : table.keys()) {
+        rows.append(row(code(key.name()), key.value().syntax(), key.meaning(), key.fallback()));
+      }
+      text.append(section(table.title(), rows.toString()));
+    }
+    return text.toString();
+  }
+
+  private static String section(String title, String body) {
+    return "\n## " + title + "\n\n" + body;
   }
 
   private static String commands() {
@@ -91,7 +163,7 @@ final class FormatTables {
     return "`" + text + "`";
   }
 
-  private static String code(List<String> texts) {
+  static String code(List<String> texts) {
     return texts.stream().map(FormatTables::code).collect(Collectors.joining(", "));
   }
 }

@@ -1,0 +1,26 @@
+# Valid lessons that together have every kind of mapping that a scenario lacks.
+lesson: 1
+name: steps
+title: Steps
+cluster: {managers: 1}
+steps:
+  - title: A step
+    choose: [{text: One}, {text: Two}]
+    ask: Which?
+    options: [This, {text: That, if: writable}]
+    task: Crash m1.
+    do: {crash: m1}
+---
+lesson: 1
+name: actions
+title: Actions
+cluster: {managers: 1}
+files: {a.txt: text}
+steps: {title: A step}
+setup:
+  - wait: 1s
+  - until: writable
+  - show: swarm
+  - file: a.txt
+  - election-timeouts: 150ms
+  - commit-times: 3

@@ -1,0 +1,170 @@
+package dev.swarmsim.simulator.scenario;
+
+import static dev.swarmsim.simulator.scenario.KeyTable.object;
+import static dev.swarmsim.simulator.scenario.KeyTable.optional;
+import static dev.swarmsim.simulator.scenario.KeyTable.required;
+import static dev.swarmsim.simulator.scenario.ValueSchema.CONDITION;
+import static dev.swarmsim.simulator.scenario.ValueSchema.DISTRIBUTION;
+import static dev.swarmsim.simulator.scenario.ValueSchema.DURATION;
+import static dev.swarmsim.simulator.scenario.ValueSchema.DURATION_RANGE;
+import static dev.swarmsim.simulator.scenario.ValueSchema.TEXT;
+import static dev.swarmsim.simulator.scenario.ValueSchema.either;
+import static dev.swarmsim.simulator.scenario.ValueSchema.integer;
+import static dev.swarmsim.simulator.scenario.ValueSchema.words;
+
+import dev.swarmsim.simulator.scenario.KeyTable.KeyRow;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The keys of a lesson file. */
+final class LessonKeys {
+  /** The keys that a lesson has in common with a scenario. */
+  static final List<String> SHARED =
+      List.of(
+          "name",
+          "about",
+          "seed",
+          "cluster",
+          "settings",
+          "network",
+          "disk",
+          "clocks",
+          "images",
+          "services",
+          "files");
+
+  private static final ValueSchema LINES = TEXT.as("texts").oneOrList(1, 20);
+  private static final KeyRow TRIALS =
+      optional(
+          "trials",
+          integer(1, 1000),
+          "beside `election-timeouts` or `commit-times`: the number of seeds",
+          "`1000`");
+
+  /** Each action, followed by the keys that may stand beside it. */
+  private static final List<List<KeyRow>> OWN_ACTIONS =
+      List.of(
+          List.of(required("wait", DURATION, "lets time pass")),
+          List.of(
+              required("until", CONDITION, "waits until the condition holds"),
+              optional("takes", DURATION_RANGE, "beside `until`: checks how long the wait takes")),
+          List.of(
+              required(
+                  "show",
+                  words("swarm", "log", "elections", "messages"),
+                  "`swarm` shows the machines and the arithmetic of the quorum. `log` shows the"
+                      + " last 60 events of the step, and `elections` its candidates, votes and"
+                      + " reasons. `messages` shows appends, disk writes, acknowledgements and"
+                      + " commits since the latest command or fault")),
+          List.of(required("file", TEXT.as("path"), "shows one of the `files`")),
+          List.of(
+              required(
+                  "election-timeouts",
+                  DISTRIBUTION.as("durations or ranges").oneOrList(1, 6),
+                  "measures the time without a leader for each timeout, as in figure 16 of the Raft"
+                      + " paper"),
+              TRIALS),
+          List.of(
+              required(
+                  "commit-times",
+                  integer(1, 15).as("numbers").oneOrList(1, 6),
+                  "measures the time of a write for each number of managers, up to 15"),
+              TRIALS));
+
+  static final KeyTable ACTION =
+      new KeyTable(
+          "Action",
+          OWN_ACTIONS.stream()
+              .flatMap(List::stream)
+              .distinct()
+              .map(
+                  key ->
+                      optional(
+                          key.name(),
+                          key.value(),
+                          key.meaning(),
+                          key.fallback().replace("required", "")))
+              .toList());
+
+  private static final ValueSchema ACTIONS =
+      either(
+              Stream.concat(OWN_ACTIONS.stream().map(KeyTable::object), Stream.of(StepKeys.UNTIMED))
+                  .toArray(ValueSchema[]::new))
+          .as("[actions](#action)")
+          .named("action")
+          .oneOrList(1, 50);
+
+  static final KeyTable CHOICE =
+      new KeyTable(
+          "Choice",
+          required("text", TEXT, "the alternative, as the learner sees it"),
+          optional("do", ACTIONS, "what happens after the guess if the learner chooses it"));
+
+  static final KeyTable OPTION =
+      new KeyTable(
+          "Option",
+          required("text", TEXT, "the guess, as the learner sees it"),
+          optional(
+              "if", CONDITION, "the option is right only if this holds at the end of the step"),
+          optional(
+              "shows",
+              LINES,
+              "the option is right only if the step's output contains this. With a `goal`, only the"
+                  + " output of `then` counts"),
+          optional(
+              "why",
+              TEXT,
+              "comes before the step's `why` if this option is right; for outcomes that depend on a"
+                  + " choice or on the seed"));
+
+  static final KeyTable STEP =
+      new KeyTable(
+          "Lesson step",
+          required("title", TEXT, "the heading"),
+          optional("say", TEXT, "the introduction"),
+          optional(
+              "choose",
+              CHOICE.value().as("[choices](#choice)").oneOrList(2, 9),
+              "alternatives for the learner; a lesson may have 64 combinations of them"),
+          optional("ask", TEXT, "the question"),
+          optional(
+              "options",
+              either(TEXT, OPTION.value()).as("texts or [options](#option)").oneOrList(2, 9),
+              "the possible answers; one that is only a text is never right"),
+          optional("task", TEXT, "what the learner must do"),
+          optional("do", ACTIONS, "the actions that do the task on request"),
+          optional(
+              "goal",
+              CONDITION,
+              "the state in which the task is done, by whatever means; tested every 100 ms",
+              "the learner can only run `do`"),
+          optional("then", ACTIONS, "actions that show the consequences"),
+          optional("why", TEXT, "the explanation"));
+
+  static final KeyTable LESSON =
+      new KeyTable(
+          "Lesson",
+          required("lesson", ValueSchema.of("`1`", "const", 1), "the version of the format"),
+          required("title", TEXT, "the heading"),
+          optional("setup", ACTIONS, "actions before the first step, whose output is not shown"),
+          required(
+              "steps",
+              STEP.value().as("[steps](#lesson-step)").oneOrList(1, 50),
+              "the steps, in order"),
+          optional("remember", LINES, "the points of the closing summary"),
+          optional(
+              "next",
+              LINES,
+              "swarmsim commands that the terminal suggests at the end, such as `demo"
+                  + " quorum-loss`"));
+
+  private LessonKeys() {}
+
+  static String schema() {
+    Stream<KeyRow> shared =
+        ScenarioKeys.SCENARIO.keys().stream().filter(key -> SHARED.contains(key.name()));
+    return object(Stream.concat(LESSON.keys().stream(), shared).toList())
+        .with("title", "swarmsim lesson")
+        .file();
+  }
+}
