@@ -211,7 +211,6 @@ public final class FileDisk implements Disk {
   }
 
   private record OpenFile(String path, FileChannel channel) implements DiskFile {
-    // Tried without gain: writing them in smaller pieces.
     private static final byte[] ZEROS = new byte[256 << 10];
 
     @Override
@@ -253,7 +252,6 @@ public final class FileDisk implements Disk {
           path,
           () -> {
             // fdatasync: syncs a changed length, but not the modification time.
-            // Tried without gain: O_DIRECT, with and without O_DSYNC.
             channel.force(false);
             return path;
           });

@@ -1,0 +1,157 @@
+package dev.swarmsim.manual;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.swarmsim.cli.Main;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Follows a page as its reader would, with a new process for each command: runs the {@code console}
+ * blocks and compares their output, saves the {@code yaml} block, and applies the {@code diff}
+ * block. The only change is that the live swarm gets free ports.
+ */
+@Tag("slow")
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class TutorialTest {
+  private static final Pattern BLOCK = Pattern.compile("(?s)```(console|yaml|diff)\n(.*?)```");
+  private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
+  private static final Pattern PAGE = Pattern.compile("http://(127\\.0\\.0\\.1:\\d+)/");
+  private static final String GAP = "...";
+
+  @TempDir private Path directory;
+  private final List<Process> processes = new ArrayList<>();
+  private String controlPort = "";
+
+  @AfterEach
+  void stopProcesses() throws InterruptedException {
+    for (Process process : processes) {
+      process.destroyForcibly().waitFor();
+    }
+  }
+
+  @Test
+  void tutorialPrintsWhatItShows() throws IOException {
+    follow("docs/start/tutorial.md");
+  }
+
+  @Test
+  void readmePrintsWhatItShows() throws IOException {
+    follow("README.md");
+  }
+
+  private void follow(String page) throws IOException {
+    Path scenario = directory.resolve("first.yaml");
+    for (MatchResult block :
+        BLOCK.matcher(Files.readString(Path.of("..", page))).results().toList()) {
+      List<String> lines = block.group(2).lines().toList();
+      switch (block.group(1)) {
+        case "yaml" -> Files.write(scenario, lines);
+        case "diff" ->
+            Files.writeString(
+                scenario,
+                Files.readString(scenario)
+                    .replace(lines.get(0).substring(1), lines.get(1).substring(1)));
+        default -> {
+          for (String transcript : block.group(2).split("(?m)^(?=\\$ )", -1)) {
+            check(transcript.lines().toList());
+          }
+        }
+      }
+    }
+    assertFalse(processes.isEmpty(), page + " has no command");
+  }
+
+  /** Runs the command in the first line, whose output must match the other lines. */
+  private void check(List<String> transcript) throws IOException {
+    List<String> words =
+        WORD.matcher(transcript.getFirst().substring("$ ./swarmsim ".length()))
+            .results()
+            .map(word -> Objects.requireNonNullElse(word.group(1), word.group()))
+            .toList();
+    boolean serves = words.getFirst().equals("serve");
+    BufferedReader reader = start(words).inputReader(StandardCharsets.UTF_8);
+    var output = new StringBuilder();
+    for (String line = reader.readLine(); line != null; line = reader.readLine()) {
+      output.append(line.stripTrailing()).append('\n');
+      if (serves && line.contains("Ctrl-C")) {
+        break;
+      }
+    }
+    Matcher page = PAGE.matcher(output);
+    if (serves && page.find()) {
+      controlPort = page.group(1);
+    }
+
+    assertTrue(
+        pattern(transcript.subList(1, transcript.size())).matcher(output).matches(),
+        () ->
+            "the page shows\n%s\nbut the output is\n%s"
+                .formatted(String.join("\n", transcript), output));
+  }
+
+  /** A gap stands for any lines if it is alone in its line, and otherwise for any text. */
+  private static Pattern pattern(List<String> lines) {
+    var regex = new StringBuilder();
+    for (String line : lines) {
+      regex.append(
+          line.equals(GAP)
+              ? "(?s:.*\n)?"
+              : Stream.of(line.split(Pattern.quote(GAP), -1))
+                  .map(Pattern::quote)
+                  .collect(Collectors.joining(".*", "", "\n")));
+    }
+    return Pattern.compile(regex.toString());
+  }
+
+  private Process start(List<String> words) throws IOException {
+    String classPath =
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+            .map(entry -> Path.of(entry).toAbsolutePath().toString())
+            .collect(Collectors.joining(File.pathSeparator));
+    var command =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "--enable-native-access=ALL-UNNAMED",
+                "-Djava.io.tmpdir=" + directory,
+                "-Dswarmsim.command=./swarmsim",
+                "-cp",
+                classPath,
+                Main.class.getName(),
+                words.getFirst()));
+    switch (words.getFirst()) {
+      case "serve" -> command.addAll(List.of("--port", "0", "--control-port", "0"));
+      case "docker", "fault", "live" -> command.addAll(List.of("--control", controlPort));
+      default -> {}
+    }
+    command.addAll(words.subList(1, words.size()));
+    var builder =
+        new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
+    builder.environment().clear();
+    Process process = builder.start();
+    processes.add(process);
+    process.getOutputStream().close();
+    return process;
+  }
+}
