@@ -62,12 +62,12 @@ class LibraryPageTest {
         import dev.swarmsim.raft.transport.*;
         import java.nio.file.Path;
         class Secured {
-          void start(RaftSettings settings, StateMachine machine, Path chain, Path key, Path authorities) {
+          void start(RaftServerOptions options, StateMachine machine, Path chain, Path key, Path authorities) {
             %s
           }
         }
         """
-            .formatted(examples().get(1)));
+            .formatted(examples().getLast()));
   }
 
   private static List<String> examples() throws IOException {
