@@ -34,7 +34,11 @@ import java.util.random.RandomGenerator;
  * other threads.
  */
 final class MemberHost implements EffectPump.Handler, Transport.Listener<RaftEnvelope> {
-  private final RaftServerOptions options;
+  /** Receives each step before its effects are performed. */
+  interface StepListener {
+    void stepped(RaftNode raft, Input input, List<Effect> effects);
+  }
+
   private final EventLoop loop;
   private final LogStore store;
   private final EffectPump pump;
@@ -55,6 +59,7 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<RaftEnv
 
   private final GroupCommit group = new GroupCommit();
   private final LoopAlarm groupAlarm;
+  private StepListener steps = (raft, input, effects) -> {};
   private boolean leading;
   private boolean stopped;
 
@@ -92,6 +97,13 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<RaftEnv
             this,
             this::fail);
     membershipChanged(raft.configuration());
+  }
+
+  /**
+   * Sets the listener through which a simulation checks the member. Call it before {@link #listen}.
+   */
+  void onStep(StepListener listener) {
+    steps = listener;
   }
 
   /** Opens the port, then starts the Raft node. */
@@ -213,7 +225,7 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<RaftEnv
 
   @Override
   public void stepped(Input input, List<Effect> effects) {
-    // Nothing to do: each effect is performed separately.
+    steps.stepped(pump.raft(), input, effects);
   }
 
   @Override

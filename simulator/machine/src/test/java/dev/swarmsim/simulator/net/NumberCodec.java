@@ -5,7 +5,7 @@ import dev.swarmsim.raft.transport.WireCodec;
 import io.netty.buffer.ByteBuf;
 
 /** Carries numbers. Even ones await a reply. */
-final class NumberCodec implements WireCodec<Long> {
+public final class NumberCodec implements WireCodec<Long> {
   @Override
   public void encode(Long message, ByteBuf out) {
     out.writeLong(message);

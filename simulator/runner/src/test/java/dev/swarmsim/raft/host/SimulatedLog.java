@@ -5,15 +5,15 @@ import dev.swarmsim.raft.DurableState;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.storage.WriteAheadLog;
 import dev.swarmsim.simulator.disk.SimDisk;
+import dev.swarmsim.simulator.machine.SimProcess;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
 
 /** The log of a member on a simulated disk. Between a write and its sync a crash loses it. */
 final class SimulatedLog implements LogStore {
   private final SimDisk disk;
-  private final ObjLongConsumer<Runnable> later;
+  private final SimProcess process;
   private final WriteAheadLog log;
   private final DurableState found;
 
@@ -21,11 +21,10 @@ final class SimulatedLog implements LogStore {
    * Opens what is on the disk.
    *
    * @param founders the membership of a group that is new
-   * @param later lets something happen after so many nanoseconds, if the process still runs then
    */
-  SimulatedLog(SimDisk disk, Configuration founders, ObjLongConsumer<Runnable> later) {
+  SimulatedLog(SimDisk disk, Configuration founders, SimProcess process) {
     this.disk = disk;
-    this.later = later;
+    this.process = process;
     WriteAheadLog.Opened opened = WriteAheadLog.open(disk, "raft", WriteAheadLog.Options.DEFAULT);
     this.log = opened.log();
     DurableState state = opened.state();
@@ -53,10 +52,14 @@ final class SimulatedLog implements LogStore {
       failed.accept(cause);
       return;
     }
-    later.accept(() -> sync(done, failed), disk.syncNanos());
+    process.afterVirtual(disk.syncNanos(), () -> sync(done, failed));
   }
 
   private void sync(Runnable done, Consumer<Throwable> failed) {
+    if (disk.faults().stalled()) {
+      disk.faults().await(() -> process.run(() -> sync(done, failed)));
+      return;
+    }
     try {
       log.sync();
     } catch (RuntimeException cause) {

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import dev.swarmsim.raft.RaftConfig;
+import dev.swarmsim.simulator.generate.ScenarioGenerator;
+import dev.swarmsim.simulator.machine.Infrastructure;
+import dev.swarmsim.simulator.machine.InfrastructurePlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -47,15 +50,23 @@ class GroupCommitLoadTest {
   void heldProposalFailsUnwrittenWhenTheLeaderStops(long seed) {
     var load = new Load(seed, GROUPED);
     load.ofWaitingClients(1);
-    load.store.runUntil(load.nowNanos() + SECOND);
+    load.runUntil(load.nowNanos() + SECOND);
 
-    CompletableFuture<ByteString> written = load.store.propose(load.leader, COMMAND);
-    CompletableFuture<ByteString> held = load.store.propose(load.leader, COMMAND);
-    load.store.stop(load.leader);
-    load.store.runUntil(load.nowNanos());
+    CompletableFuture<ByteString> written = load.leader.propose(COMMAND);
+    CompletableFuture<ByteString> held = load.leader.propose(COMMAND);
+    load.leader.close();
+    load.runUntil(load.nowNanos());
 
     assertInstanceOf(RaftException.OutcomeUnknown.class, written.exceptionNow());
     assertInstanceOf(RaftException.Stopped.class, held.exceptionNow());
+  }
+
+  private static InfrastructurePlan plan(long seed) {
+    return InfrastructurePlan.of(
+        ScenarioGenerator.concrete(
+            KeyValueUnderFaultsTest.scenario(
+                "cluster: {managers: 3, workers: 0}\ndisk: {sync: {min: 0.2ms, exp: 1ms}}"),
+            seed));
   }
 
   private static long median(List<Long> values) {
@@ -64,15 +75,18 @@ class GroupCommitLoadTest {
 
   /** One second of proposals to three members. Its methods return the latency of each result. */
   private static final class Load {
-    private final SimulatedStore store;
-    private final int leader;
+    private final Infrastructure machines;
+    private final StoreNode leader;
     private final long endNanos;
     private final List<Long> latencyNanos = new ArrayList<>();
 
     Load(long seed, RaftConfig config) {
-      store = new SimulatedStore(seed, 3, config, SimulatedStore.RuleOverrides.NOTHING);
-      store.runUntil(5 * SECOND);
-      leader = store.leader();
+      machines = new Infrastructure(plan(seed));
+      var store = new SimulatedStore(machines, config);
+      machines.install(store);
+      machines.boot();
+      runUntil(5 * SECOND);
+      leader = store.node(store.facts().leader().orElseThrow());
       endNanos = nowNanos() + SECOND;
     }
 
@@ -80,7 +94,7 @@ class GroupCommitLoadTest {
       for (int i = 0; i < clients; i++) {
         proposeAfterEachResult();
       }
-      store.runUntil(endNanos);
+      runUntil(endNanos);
       return latencyNanos;
     }
 
@@ -91,10 +105,10 @@ class GroupCommitLoadTest {
     }
 
     List<Long> ofRate(int perSecond) {
-      RandomGenerator random = store.streams().stream("arrivals");
+      RandomGenerator random = machines.streams().stream("arrivals");
       while (nowNanos() < endNanos) {
         propose(() -> {});
-        store.runUntil(nowNanos() + random.nextLong(2 * SECOND / perSecond));
+        runUntil(nowNanos() + random.nextLong(2 * SECOND / perSecond));
       }
       return latencyNanos;
     }
@@ -102,8 +116,8 @@ class GroupCommitLoadTest {
     private void propose(Runnable next) {
       long sentNanos = nowNanos();
       var unused =
-          store
-              .propose(leader, COMMAND)
+          leader
+              .propose(COMMAND)
               .thenRun(
                   () -> {
                     latencyNanos.add(nowNanos() - sentNanos);
@@ -111,8 +125,16 @@ class GroupCommitLoadTest {
                   });
     }
 
+    void runUntil(long nanos) {
+      while (machines.queue().nextNanos() <= nanos) {
+        machines.queue().step();
+      }
+      machines.queue().advanceTo(nanos);
+      machines.throwFailure();
+    }
+
     private long nowNanos() {
-      return store.queue().nowNanos();
+      return machines.queue().nowNanos();
     }
   }
 }

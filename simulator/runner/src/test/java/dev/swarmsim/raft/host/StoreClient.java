@@ -5,6 +5,7 @@ import dev.swarmsim.raft.history.Recorder;
 import dev.swarmsim.raft.history.Register;
 import dev.swarmsim.raft.session.SessionAnswer;
 import dev.swarmsim.raft.session.SessionCommand;
+import dev.swarmsim.simulator.machine.Infrastructure;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -13,59 +14,74 @@ import java.util.concurrent.CompletionException;
 import java.util.random.RandomGenerator;
 
 /**
- * A client of a {@link SimulatedStore}, one request after the other. It reads at any member; a
- * write that comes to nothing it repeats, within its session, at whichever member may lead.
+ * A client of a {@link SimulatedStore} with one request at a time. It reads at any member, and
+ * retries a write within its session at the member that it takes for the leader.
  */
 final class StoreClient {
+  /** A planted bug. */
+  enum Bug {
+    NONE,
+    /** Reads come from a member's own state, without a quorum. */
+    READS_WITHOUT_QUORUM,
+    /** Writes are retried outside a session, so they can be applied twice. */
+    NO_SESSIONS
+  }
+
   private static final long MILLI = 1_000_000L;
-  private static final long THINKS_NANOS = 30 * MILLI;
-  private static final long WAITS_NANOS = 700 * MILLI;
+  private static final long THINK_NANOS = 30 * MILLI;
+  private static final long TIMEOUT_NANOS = 700 * MILLI;
   private static final long ATTEMPT_GAP_NANOS = 50 * MILLI;
   private static final int MAX_ATTEMPTS = 8;
   private static final int KEYS = 3;
 
+  private final Infrastructure infrastructure;
   private final SimulatedStore store;
+  private final Bug bug;
   private final Recorder<Register.Call<Optional<String>>, Register.Answer<Optional<String>>>
       recorder;
   private final int number;
   private final long untilNanos;
   private final RandomGenerator random;
   private final SortedMap<String, String> seen = new TreeMap<>();
-  private int asks;
+  private String member;
   private long session;
   private long sequence;
   private int writes;
   private int finished;
 
   StoreClient(
+      Infrastructure infrastructure,
       SimulatedStore store,
+      Bug bug,
       Recorder<Register.Call<Optional<String>>, Register.Answer<Optional<String>>> recorder,
       int number,
       long untilNanos) {
+    this.infrastructure = infrastructure;
     this.store = store;
+    this.bug = bug;
     this.recorder = recorder;
     this.number = number;
     this.untilNanos = untilNanos;
-    this.random = store.streams().stream("client", Integer.toString(number));
-    this.asks = number % store.size();
+    this.random = infrastructure.streams().stream("client", Integer.toString(number));
+    this.member = anyMember();
   }
 
-  /** How many operations have an outcome, if only that it is unknown. */
+  /** Returns the number of finished operations, including those with an unknown outcome. */
   int finished() {
     return finished;
   }
 
-  /** Begins to work, after a while. */
+  /** Starts after a random delay. */
   void start() {
-    later(random.nextLong(THINKS_NANOS), this::next);
+    later(random.nextLong(THINK_NANOS), this::next);
   }
 
   private void later(long nanos, Runnable what) {
-    var unused = store.queue().after(nanos, what);
+    var unused = infrastructure.queue().after(nanos, what);
   }
 
   private void next() {
-    if (store.queue().nowNanos() >= untilNanos) {
+    if (infrastructure.queue().nowNanos() >= untilNanos) {
       return;
     }
     if (session == 0) {
@@ -92,7 +108,7 @@ final class StoreClient {
 
   private void open() {
     reply(
-        store.propose(asks, new SessionCommand.Open().encode()),
+        store.node(member).propose(new SessionCommand.Open().encode()),
         (result, failure) -> {
           if (result != null
               && SessionAnswer.decode(result) instanceof SessionAnswer.Opened(var s)) {
@@ -105,25 +121,29 @@ final class StoreClient {
         });
   }
 
-  /** The member that the last one named, or the next one. */
+  private String anyMember() {
+    return infrastructure.names().get(random.nextInt(infrastructure.names().size()));
+  }
+
+  /** Switches to the leader that a failure names, or to a random member. */
   private void turnTo(Throwable failure) {
     if (failure instanceof RaftException.NotLeader moved && moved.leader().isPresent()) {
-      asks = store.placeOf(moved.leader().get());
+      member = moved.leader().get().name();
     } else {
-      asks = random.nextInt(store.size());
+      member = anyMember();
     }
   }
 
   private interface ResultHandler<T> {
-    /** Either is null; both are if nothing was heard in time. */
+    /** One of the two is null; both are after a timeout. */
     void onResult(T result, Throwable failure);
   }
 
-  /** Waits for an answer for a while; answers take their time to come. */
+  /** Waits for a result until a timeout, and adds a random delay to it. */
   private <T> void reply(CompletableFuture<T> result, ResultHandler<T> received) {
     var open = new boolean[] {true};
     later(
-        WAITS_NANOS,
+        TIMEOUT_NANOS,
         () -> {
           if (open[0]) {
             open[0] = false;
@@ -149,7 +169,7 @@ final class StoreClient {
         : failure;
   }
 
-  /** One operation until its outcome. */
+  /** One operation with its retries. */
   private final class Work {
     private final String key;
     private final Register.Call<Optional<String>> what;
@@ -177,7 +197,7 @@ final class StoreClient {
       }
       switch (what) {
         case Register.Read<Optional<String>>() ->
-            reply(store.read(random.nextInt(store.size()), key), this::read);
+            reply(readAt(store.node(anyMember())), this::read);
         case Register.Write<Optional<String>>(var value) ->
             write("put %s %s".formatted(key, value.orElseThrow()));
         case Register.CompareAndSet<Optional<String>>(var expected, var value) ->
@@ -186,6 +206,10 @@ final class StoreClient {
                     ? "cas %s %s %s".formatted(key, expected.get(), value.orElseThrow())
                     : "create %s %s".formatted(key, value.orElseThrow()));
       }
+    }
+
+    private CompletableFuture<Optional<String>> readAt(StoreNode node) {
+      return bug == Bug.READS_WITHOUT_QUORUM ? node.readLocally(key) : node.read(key);
     }
 
     private void again() {
@@ -204,10 +228,10 @@ final class StoreClient {
     private void write(String line) {
       ByteString plain = ByteString.copyFromUtf8(line);
       SessionCommand command =
-          store.plant() == SimulatedStore.RuleOverrides.NO_SESSIONS
+          bug == Bug.NO_SESSIONS
               ? new SessionCommand.Alone(plain)
               : new SessionCommand.InSession(session, sequence, sequence, plain);
-      reply(store.propose(asks, command.encode()), this::written);
+      reply(store.node(member).propose(command.encode()), this::written);
     }
 
     private void written(ByteString result, Throwable failure) {
@@ -237,7 +261,7 @@ final class StoreClient {
       };
     }
 
-    /** Reads change nothing; of a write it may be certain that it was not done. */
+    /** Drops a read, or a write that was certainly not applied, from the history. */
     private void giveUp() {
       end(
           () -> {
@@ -250,7 +274,7 @@ final class StoreClient {
     private void end(Runnable outcome) {
       outcome.run();
       finished++;
-      later(random.nextLong(THINKS_NANOS), StoreClient.this::next);
+      later(random.nextLong(THINK_NANOS), StoreClient.this::next);
     }
   }
 }
