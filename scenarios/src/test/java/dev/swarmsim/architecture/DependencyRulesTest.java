@@ -47,6 +47,39 @@ class DependencyRulesTest {
   }
 
   @Test
+  void machinesKnowNoOrchestrator() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(
+            "dev.swarmsim.simulator.machine..",
+            "dev.swarmsim.simulator.net..",
+            "dev.swarmsim.simulator.disk..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            "dev.swarmsim.scheduler..",
+            "dev.swarmsim.simulator.engine..",
+            "dev.swarmsim.simulator.world..")
+        .check(classes);
+  }
+
+  @Test
+  void stepsReachSwarmOnlyThroughTheInterface() {
+    noClasses()
+        .that()
+        .haveNameMatching(
+            ".*\\.run\\.(ScenarioRun|StepRunner|CommandSteps|StepVerdict|ExpectationWatch|TriggerWatch)(\\$.*)?")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            "dev.swarmsim.scheduler..",
+            "dev.swarmsim.simulator.docker..",
+            "dev.swarmsim.simulator.engine..",
+            "dev.swarmsim.simulator.world..")
+        .check(classes);
+  }
+
+  @Test
   void raftDoesNotImportSwarm() {
     noClasses()
         .that()

@@ -39,6 +39,7 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<RaftEnv
     void stepped(RaftNode raft, Input input, List<Effect> effects);
   }
 
+  private final RaftServerOptions options;
   private final EventLoop loop;
   private final LogStore store;
   private final EffectPump pump;

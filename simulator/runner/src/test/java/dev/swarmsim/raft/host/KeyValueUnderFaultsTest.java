@@ -149,7 +149,8 @@ class KeyValueUnderFaultsTest {
             seed,
             RaftConfig.local(),
             new ArrayList<>(),
-            "cluster: {managers: 1, workers: 0}\nsteps: [{at: 1s, id: oops, registry: down, on: m1}]");
+            "cluster: {managers: 1, workers: 0}\n"
+                + "steps: [{at: 1s, id: oops, registry: down, on: m1}]");
 
     assertEquals(1, result.findings().size(), result.toString());
     assertTrue(result.findings().getFirst().matches("oops .* had no effect"), result.toString());

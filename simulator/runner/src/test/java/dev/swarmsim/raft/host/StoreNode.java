@@ -76,7 +76,7 @@ final class StoreNode implements NodeSoftware {
     Wiring wiring = ((NettyWires) infrastructure.wires()).wiring(process.gate());
     host =
         new MemberHost(
-            settings(),
+            settings().toOptions(),
             new SessionMachine(values),
             wiring,
             log,
