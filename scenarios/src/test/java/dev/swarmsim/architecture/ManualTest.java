@@ -14,8 +14,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The manual's links resolve, and its examples do what it says. */
@@ -58,6 +61,86 @@ class ManualTest {
     String hash = run("scenarios/quorum-loss.yaml").traceHash();
 
     assertTrue(Files.readString(SourceTree.root().resolve("README.md")).contains(hash), hash);
+  }
+
+  @Test
+  void everyPageIsAtMostTwoLinksFromTheIndex() throws IOException {
+    Path docs = SourceTree.root().resolve("docs");
+    var reached = new TreeSet<>(List.of(docs.resolve("README.md")));
+    for (int step = 0; step < 2; step++) {
+      for (Path page : List.copyOf(reached)) {
+        LINK.matcher(Files.readString(page))
+            .results()
+            .filter(link -> link.group(1).endsWith(".md"))
+            .forEach(link -> reached.add(page.resolveSibling(link.group(1)).normalize()));
+      }
+    }
+    reached.add(docs.resolve("your-swarm.md")); // Only a message of version 0.1.0 leads there.
+
+    assertEquals(
+        List.of(),
+        SourceTree.pages().stream()
+            .filter(page -> page.startsWith(docs) && !reached.contains(page))
+            .toList());
+  }
+
+  @Test
+  void figuresOfTheReadmeAreThoseOfTheBenchmarks() throws IOException {
+    String readme = read("README.md");
+    String measured =
+        readme.substring(readme.indexOf("[Measured]"), readme.indexOf("## Documentation"));
+
+    assertAllIn("docs/benchmarks.md", matches("(\\d[\\d,.]*\\d)", measured));
+  }
+
+  @Test
+  void examplesNameThisVersion() throws IOException {
+    String version = matches("<version>(.*)</version>", read("pom.xml")).getFirst();
+    var named = new TreeSet<String>();
+    for (String page :
+        List.of(
+            "start/install.md",
+            "guides/ci.md",
+            "guides/junit.md",
+            "examples/cluster/kubernetes-job.yaml")) {
+      named.addAll(
+          matches(
+              "(?:swarmsim[-_:]|testkit</artifactId>\\s*<version>)(\\d+\\.\\d+\\.\\d+)",
+              read("docs/" + page)));
+    }
+
+    assertEquals(Set.of(version), named);
+    assertAllIn("CHANGELOG.md", List.of("## " + version));
+  }
+
+  /** The differential test accepts a difference only if it finds these words on the page. */
+  @Test
+  void differencesThatTheDifferentialTestQuotesAreListed() throws IOException {
+    var quotes = new ArrayList<String>();
+    try (Stream<Path> scripts = Files.list(SourceTree.root().resolve("scripts/difftest/kinds"))) {
+      for (Path script : scripts.filter(Files::isRegularFile).toList()) {
+        quotes.addAll(matches("Listed\\(\\s*\"([^\"]+)\"", Files.readString(script)));
+      }
+    }
+
+    assertAllIn("docs/reference/differences.md", quotes);
+  }
+
+  private static void assertAllIn(String page, List<String> texts) throws IOException {
+    String whole = read(page).replaceAll("\\s+", " ");
+    assertFalse(texts.isEmpty());
+    assertEquals(
+        List.of(),
+        texts.stream().filter(text -> !whole.contains(text)).toList(),
+        "missing in " + page);
+  }
+
+  private static List<String> matches(String regex, String text) {
+    return Pattern.compile(regex).matcher(text).results().map(match -> match.group(1)).toList();
+  }
+
+  private static String read(String path) throws IOException {
+    return Files.readString(SourceTree.root().resolve(path));
   }
 
   private static RunResult run(String file) throws IOException, ScenarioException {

@@ -56,7 +56,13 @@ final class SourceTree {
   /** Returns the Markdown pages of the manual. */
   static List<Path> pages() throws IOException {
     Stream<Path> top =
-        Stream.of("README", "ARCHITECTURE", "CONTRIBUTING", "CHANGELOG", "scenarios/README")
+        Stream.of(
+                "README",
+                "ARCHITECTURE",
+                "CONTRIBUTING",
+                "CHANGELOG",
+                "SECURITY",
+                "scenarios/README")
             .map(name -> root().resolve(name + ".md"));
     try (Stream<Path> docs = Files.walk(root().resolve("docs"))) {
       return Stream.concat(top, docs.filter(file -> file.toString().endsWith(".md")))

@@ -8,7 +8,10 @@ import io.netty.buffer.ByteBuf;
  * @param <M> message type
  */
 public interface WireCodec<M> {
-  /** Returns about how many bytes {@link #encode} writes; the buffer grows if they are more. */
+  /**
+   * Returns about how many bytes {@link #encode} writes. The buffer grows if they are more, which
+   * copies it and so costs throughput.
+   */
   default int expectedBytes(M message) {
     return 256;
   }
