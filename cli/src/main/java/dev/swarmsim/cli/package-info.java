@@ -8,5 +8,7 @@
  * {@link dev.swarmsim.cli.command.Simulator}, and reach the terminal, environment and Ctrl-C
  * through {@link dev.swarmsim.cli.command.CliContext}, so tests can replace both. Results go to
  * standard output; progress and problems go to standard error.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.cli;

@@ -224,16 +224,19 @@ final class SignatureReader {
     return all;
   }
 
-  /** Leaves out what every object, record or enum has, and what comes from other libraries. */
+  /** Leaves out what every object, record or enum has, and what other libraries implement. */
   private static boolean isListed(Element member, TypeElement type) {
     var owner = (TypeElement) member.getEnclosingElement();
     boolean notInherited =
         owner.getKind().isInterface()
             && member.getKind() == ElementKind.METHOD
             && member.getModifiers().contains(Modifier.STATIC);
+    boolean mustBeImplemented =
+        member.getModifiers().contains(Modifier.ABSTRACT)
+            && type.getModifiers().contains(Modifier.ABSTRACT);
     return isAccessible(member)
         && (member instanceof ExecutableElement || member.getKind().isField())
-        && owner.getQualifiedName().toString().startsWith(ROOT)
+        && (owner.getQualifiedName().toString().startsWith(ROOT) || mustBeImplemented)
         && (owner.equals(type) || !notInherited)
         && !member.toString().matches("toString\\(\\)|hashCode\\(\\)|equals\\(java.lang.Object\\)")
         && !(type.getKind() == ElementKind.ENUM

@@ -1,12 +1,12 @@
 package dev.swarmsim.scenarios;
 
 import com.sun.management.ThreadMXBean;
-import dev.swarmsim.simulator.explain.ExplainRecorder;
-import dev.swarmsim.simulator.report.TimelineRecorder;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.why.Chronicle;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
  * @param cpuSeconds CPU time of the simulation thread and of the collector
  * @param allocatedBytes a measure of work that does not depend on the machine's speed
  */
+@SuppressWarnings("deprecation") // Older checkouts have only the old names.
 record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
   private static final String CREATE = "service create -d --constraint node.role==worker --name ";
 
@@ -75,8 +76,8 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
     var scenario = ScenarioRunner.reader().read("growth", scenario(work, workers, tasks));
     RunOptions options =
         switch (work) {
-          case EXPLAINED -> RunOptions.DEFAULT.explainedBy(new ExplainRecorder());
-          case REPORTED, STOPPED -> new TimelineRecorder(scenario).on(RunOptions.DEFAULT);
+          case EXPLAINED -> RunOptions.DEFAULT.withChronicle(new Chronicle());
+          case REPORTED, STOPPED -> reported(scenario);
           default -> RunOptions.DEFAULT;
         };
     var thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -90,6 +91,27 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
         cpuSeconds(thread) - seconds,
         thread.getCurrentThreadAllocatedBytes() - bytes,
         result.traceHash());
+  }
+
+  /**
+   * Adds the report's recorder by reflection, because its package was {@code picture} in 6a13389.
+   */
+  private static RunOptions reported(Scenario scenario) {
+
+    Class<?> recorder =
+        Class.forName(
+            RunOptions.class.getModule(), "dev.swarmsim.simulator.report.TimelineRecorder");
+    try {
+      recorder =
+          recorder != null
+              ? recorder
+              : Class.forName("dev.swarmsim.simulator.picture.TimelineRecorder");
+      Object instance = recorder.getConstructor(Scenario.class).newInstance(scenario);
+      return (RunOptions)
+          recorder.getMethod("on", RunOptions.class).invoke(instance, RunOptions.DEFAULT);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("this checkout has another recorder", e);
+    }
   }
 
   private static double cpuSeconds(ThreadMXBean thread) {

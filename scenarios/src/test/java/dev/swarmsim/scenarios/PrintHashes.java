@@ -14,6 +14,7 @@ import java.util.Locale;
  * for {@code scripts/trace-hashes}, which runs this file with the jar of any checkout. So it uses
  * nothing but the simulator.
  */
+@SuppressWarnings("deprecation") // It also runs with the jars of older checkouts.
 final class PrintHashes {
   private PrintHashes() {}
 

@@ -15,5 +15,7 @@
  *
  * <p>Behavior follows SwarmKit's source and recordings of a real swarm (dockerd 20.10.24). A class
  * that deliberately differs says so.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.scheduler;

@@ -8,5 +8,8 @@
  * seeds and shrinks a failure.
  *
  * <p>The simulation uses one thread and no real time, so a seed reproduces a test exactly.
+ *
+ * <p>Supported API: {@code FaultSchedule}, {@code ScenarioTests}, {@code SimulatedSwarm}, {@code
+ * SwarmArbitraries}, {@code SwarmBuilder}, {@code SwarmCampaign}. The other types are internal.
  */
 package dev.swarmsim.testkit;

@@ -4,5 +4,7 @@
  * dev.swarmsim.cli.report.TextReport} for its verdict, and {@link
  * dev.swarmsim.cli.report.CampaignReport} for campaigns. The HTML report is rendered by the
  * simulator's runner module.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.cli.report;

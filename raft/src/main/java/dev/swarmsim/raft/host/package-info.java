@@ -7,5 +7,10 @@
  * settings. {@link dev.swarmsim.raft.host.LocalGroup} runs a whole group in one process for tests
  * and benchmarks. {@link dev.swarmsim.raft.host.Rescue} recovers from permanent quorum loss. {@link
  * dev.swarmsim.raft.host.EffectPump} orders a member's effects; the simulator uses it too.
+ *
+ * <p>Supported API: {@code CannotListenException}, {@code LocalGroup}, {@code LostLogException},
+ * {@code RaftException}, {@code RaftMetrics}, {@code RaftServer}, {@code RaftServerOptions}, {@code
+ * RaftSettings}, {@code RaftStatus}, {@code Rescue}, {@code StateMachine}, {@code Storage}. The
+ * other types are internal.
  */
 package dev.swarmsim.raft.host;

@@ -11,5 +11,7 @@
  * limit, a new session evicts the least recently used one. A command in an expired session is
  * rejected, because it may have been applied already. Snapshots include sessions and cached
  * results. Source: Ongaro, "Consensus: Bridging Theory and Practice", §6.3.
+ *
+ * <p>Supported API: {@code SessionCommand}, {@code SessionMachine}. The other types are internal.
  */
 package dev.swarmsim.raft.session;

@@ -10,5 +10,8 @@
  * <p>A log consists of segments ({@code log-SEQUENCE.wal}) and at most one current snapshot ({@code
  * snapshot-INDEX-TERM.snap}). See {@link dev.swarmsim.raft.storage.SegmentFormat} and
  * docs/reference/raft-storage.md for the formats.
+ *
+ * <p>Supported API: {@code CorruptLogException}, {@code DiskException}. The other types are
+ * internal.
  */
 package dev.swarmsim.raft.storage;

@@ -9,5 +9,7 @@
  *
  * <p>IPv6 addresses are not allocated. Source: SwarmKit, {@code manager/allocator}, and
  * libnetwork's {@code ipam}.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.scheduler.allocator;

@@ -7,5 +7,7 @@
  * Specs are stored as the client sent them; {@link dev.swarmsim.scheduler.Defaults} supplies the
  * unset values. This package handles no HTTP or JSON. Source: SwarmKit, {@code manager/controlapi},
  * and the responses of a real swarm.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.scheduler.control;

@@ -6,5 +6,7 @@
  * silent node is down. Followers redirect agents with {@link
  * dev.swarmsim.scheduler.dispatcher.FollowerReplies}. The dispatcher does not place or replace
  * tasks; the scheduler and the orchestrators do.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.scheduler.dispatcher;

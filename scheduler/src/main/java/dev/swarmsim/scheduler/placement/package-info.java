@@ -12,5 +12,7 @@
  *
  * <p>Cluster (CSI) volumes are not supported. Source: SwarmKit, {@code manager/scheduler} and
  * {@code manager/constraint}.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.scheduler.placement;

@@ -8,5 +8,7 @@
  * anyway.
  *
  * <p>Seats have no Engine ports, no recordings and no access to the host's files.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.server.classroom;

@@ -6,5 +6,7 @@
  * event runs. It starts at the virtual time that gives it today's date. No other product code links
  * virtual time to real time, so the modules below {@code server} stay deterministic. This package
  * neither handles HTTP nor records requests.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.server.live;

@@ -17,5 +17,7 @@
  *
  * <p>{@link dev.swarmsim.server.session.Branches} replays the input that {@code InputLog} keeps in
  * memory into further worlds, for the page.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.server.session;

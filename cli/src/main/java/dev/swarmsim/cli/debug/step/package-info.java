@@ -1,5 +1,7 @@
 /**
  * The interactive shell of {@code swarmsim step}. {@link dev.swarmsim.cli.debug.step.StepShell}
  * parses commands and prints events; the simulator's runner module moves through the run.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.cli.debug.step;

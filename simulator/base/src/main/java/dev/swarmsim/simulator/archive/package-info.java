@@ -7,5 +7,7 @@
  * same bytes for the same tree.
  *
  * <p>Owners, modes and times are not kept. No real file is accessed.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.archive;

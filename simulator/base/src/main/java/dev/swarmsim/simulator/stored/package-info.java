@@ -3,5 +3,7 @@
  * {@link dev.swarmsim.simulator.stored.Checksum} detects damage, and {@link
  * dev.swarmsim.simulator.stored.StoredLines} reads JSON Lines files. The packages that write the
  * files define their content; docs/reference/stored-data.md lists all formats.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.stored;

@@ -6,5 +6,7 @@
  * TemplateOperand} nodes, and {@code TemplateExecution} executes it. Not supported are {@code
  * define}, {@code template} and {@code block}, which one-line formats do not need, and the
  * functions {@code call}, {@code html}, {@code js} and {@code urlquery}.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.template;

@@ -28,5 +28,7 @@
  * earlier containers in it, so an additional container does not affect the rest.
  *
  * <p>No real process is started, and this package decides neither placement nor restarts.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.container;

@@ -9,5 +9,7 @@
  *
  * <p>RUN is left to the node's simulated shell. {@link RunInstruction} prepares it. Of BuildKit,
  * the builder has the syntax: {@link Heredoc}, {@link RunMount} and {@link Platforms}.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.builder;

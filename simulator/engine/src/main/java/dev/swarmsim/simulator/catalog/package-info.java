@@ -3,5 +3,7 @@
  * name: from the facts in {@link CatalogEntry} if it is well known, otherwise from defaults.
  *
  * <p>Nothing is downloaded, and the files of these images are unknown.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.catalog;

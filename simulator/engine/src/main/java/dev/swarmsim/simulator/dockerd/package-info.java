@@ -18,5 +18,7 @@
  * update it. Adding or reordering requests changes stored runs.
  *
  * <p>This package has no state, knows no HTTP and prints nothing.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.dockerd;

@@ -3,5 +3,7 @@
  *
  * <p>These are immutable values. Their JSON is in {@code json}, well-known images are in {@code
  * catalog}, and which node has an image is in {@code container}.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.image;

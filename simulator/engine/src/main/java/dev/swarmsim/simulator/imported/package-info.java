@@ -7,5 +7,7 @@
  * ObservedBehaviours} and {@code ObservedTimings} infer how containers behave. {@code HiddenValues}
  * replaces the {@code PrivateFields} with placeholders, and {@code UnchangedValues} recognizes them
  * in later requests. Nothing here does I/O.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.imported;

@@ -17,5 +17,7 @@
  * caller.
  *
  * <p>This package does not depend on HTTP or the docker command; both use it.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.json;

@@ -9,5 +9,7 @@
  *
  * <p>Which container is at an address is decided in the world. There is no TLS and no token
  * authentication.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.registry;

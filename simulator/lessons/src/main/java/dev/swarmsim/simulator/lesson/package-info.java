@@ -5,5 +5,7 @@
  * dev.swarmsim.simulator.lesson.Lesson}, and {@link dev.swarmsim.simulator.lesson.LessonLibrary}
  * has the shipped ones. Nothing here runs a swarm: {@code play} does that, {@code experiment}
  * measures over many seeds, and {@code page} serves browsers.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.lesson;

@@ -7,5 +7,7 @@
  *
  * <p>Everything is in memory, and there is no clock: the disk draws a {@link Latency}, and its host
  * waits for it in virtual time.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.disk;

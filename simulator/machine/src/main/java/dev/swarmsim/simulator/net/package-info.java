@@ -20,5 +20,7 @@
  * timeout.
  *
  * <p>This package opens no sockets and does not choose which links fail; the scenario's faults do.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.net;

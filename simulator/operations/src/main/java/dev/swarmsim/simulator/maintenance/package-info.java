@@ -5,5 +5,7 @@
  * turn, and {@code Rebalancing} spreads tasks again, with {@code SpreadModel} choosing the
  * services. Each records its steps in a {@code Procedure}, whose {@code Assessment} has the
  * commands and their cost.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.maintenance;

@@ -5,5 +5,7 @@
  * computes their {@code LossOutcome}s with the scheduler alone, and {@code LossRun} verifies some
  * by full runs. Start at {@code SurvivalTable}, which does both; {@code SurvivalAdvice} words the
  * result. Partitions and the load on the remaining tasks are not covered.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.survive;

@@ -8,5 +8,7 @@
  *
  * <p>No second orchestrator is simulated: the rules apply timings of Kubernetes 1.36 and place no
  * pods.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.kubernetes;

@@ -14,5 +14,7 @@
  *
  * <p>This package prints nothing, starts no threads and reads no clock. The caller supplies the
  * executor and the clock, so tests can control both.
+ *
+ * <p>Supported API: {@code CampaignTotals}, {@code DefaultCampaign}. The other types are internal.
  */
 package dev.swarmsim.simulator.campaign;

@@ -7,5 +7,7 @@
  * messages in flight, stay in effect.
  *
  * <p>This package has no clock, threads or output of its own; the caller supplies them.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.cause;

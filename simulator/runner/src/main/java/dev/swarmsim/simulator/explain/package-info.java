@@ -17,5 +17,7 @@
  *
  * <p>Scenarios match these texts with {@code shows:}; read {@code run.FirstWording} before
  * rewording one.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.explain;

@@ -86,12 +86,20 @@ public record RunOptions(
     return but().trace(lines).build();
   }
 
-  /** Returns a copy that records the reasons that {@code explain} shows. */
+  /**
+   * Returns a copy that records the reasons that {@code explain} shows.
+   *
+   * <p>Internal: not a supported API.
+   */
   public RunOptions explainedBy(ExplainRecorder recorder) {
     return withChronicle(new Chronicle(recorder));
   }
 
-  /** Returns the recorder from {@link #explainedBy}. */
+  /**
+   * Returns the recorder from {@link #explainedBy}.
+   *
+   * <p>Internal: not a supported API.
+   */
   public Optional<ExplainRecorder> explainRecorder() {
     return chronicle.map(Chronicle::recorder);
   }

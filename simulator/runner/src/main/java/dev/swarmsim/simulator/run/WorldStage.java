@@ -359,7 +359,11 @@ public final class WorldStage implements Stage {
     return world.mesh().route(node, PortConfig.Protocol.TCP, port);
   }
 
-  /** Returns the explanations, with times relative to the start of this world. */
+  /**
+   * Returns the explanations, with times relative to the start of this world.
+   *
+   * <p>Internal: not a supported API.
+   */
   public Explanations explanations() {
     return new Explanations(explainRecorder, beganNanos);
   }

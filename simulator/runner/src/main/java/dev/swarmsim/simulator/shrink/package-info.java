@@ -10,5 +10,7 @@
  * <p>Shrinking removes faults, steps and machines and rounds numbers; it does not remove single
  * messages. The caller supplies the clock and the threads. Delta debugging follows Zeller and
  * Hildebrandt (IEEE Transactions on Software Engineering 28, 2002).
+ *
+ * <p>Supported API: {@code ShrinkResult}. The other types are internal.
  */
 package dev.swarmsim.simulator.shrink;

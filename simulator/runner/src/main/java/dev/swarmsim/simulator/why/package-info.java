@@ -1,2 +1,6 @@
-/** Deprecated names of the types in {@link dev.swarmsim.simulator.explain}. */
+/**
+ * Deprecated names of the types in {@link dev.swarmsim.simulator.explain}.
+ *
+ * <p>Internal: not a supported API.
+ */
 package dev.swarmsim.simulator.why;

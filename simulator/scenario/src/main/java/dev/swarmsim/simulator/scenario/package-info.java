@@ -9,5 +9,12 @@
  *
  * <p>This package runs nothing. The runner executes the steps, calls {@code TargetResolver} for
  * each, and evaluates the conditions of {@link dev.swarmsim.simulator.scenario.expression}.
+ *
+ * <p>Supported API: {@code Action}, {@code Behaviour}, {@code Behaviours}, {@code ClockFault},
+ * {@code ClockModel}, {@code ClusterPlan}, {@code ContainerFault}, {@code DiskFault}, {@code
+ * DiskModel}, {@code Distribution}, {@code Fault}, {@code LinkFault}, {@code NetworkModel}, {@code
+ * NodeFault}, {@code NodeGroup}, {@code Scenario}, {@code ScenarioBuilder}, {@code
+ * ScenarioException}, {@code ScenarioReader}, {@code Settings}, {@code Step}, {@code Target}. The
+ * other types are internal.
  */
 package dev.swarmsim.simulator.scenario;

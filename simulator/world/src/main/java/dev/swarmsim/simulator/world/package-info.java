@@ -65,5 +65,7 @@
  * dev.swarmsim.scheduler}), machines, links and disks ({@code simulator.machine}), the behaviour of
  * a single container ({@code simulator.container}), and running a scenario ({@code simulator.run}).
  * Nothing here starts a thread or reads the real clock.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.world;

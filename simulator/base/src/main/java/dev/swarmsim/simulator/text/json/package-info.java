@@ -5,5 +5,7 @@
  * dev.swarmsim.simulator.text.json.JsonView} reads one.
  *
  * <p>This package knows no Docker object; the Engine API's are in {@code simulator.json}.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.text.json;

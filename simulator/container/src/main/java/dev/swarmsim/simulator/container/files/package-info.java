@@ -8,5 +8,7 @@
  *
  * <p>Files are {@link dev.swarmsim.simulator.archive.FileContent} in memory, without owners, modes
  * or times. No real file is accessed.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.container.files;

@@ -3,5 +3,7 @@
  *
  * <p>Start at {@code Subcommand}. A command holds its flags, validates them in {@code check} and
  * runs against a {@code CommandContext}. This package knows no individual command.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.docker.command;

@@ -3,5 +3,7 @@
  *
  * <p>{@code LogOptions} prints lines, and {@code LogWatch} implements {@code --follow}. The
  * commands choose the containers.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.docker.log;

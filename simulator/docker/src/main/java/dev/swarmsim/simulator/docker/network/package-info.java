@@ -3,5 +3,7 @@
  *
  * <p>The daemon decides whether a network belongs to the node or to the swarm. The network flags of
  * services are in {@code docker.service}.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.docker.network;

@@ -3,5 +3,7 @@
  *
  * <p>They read and update node objects on a manager. Joining and leaving are in {@code
  * docker.swarm}.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.docker.node;

@@ -3,5 +3,7 @@
  *
  * <p>The {@code Payload} classes hold what the two groups share. The flags that attach secrets and
  * configs to a service are in {@code docker.service}.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.docker.payload;

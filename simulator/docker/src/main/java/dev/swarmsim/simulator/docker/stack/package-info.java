@@ -3,5 +3,7 @@
  *
  * <p>The daemon knows no stacks: {@code StackDeployment} creates ordinary objects with a namespace
  * label. Compose files are parsed and converted in {@code simulator.stack}.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.docker.stack;

@@ -4,5 +4,7 @@
  *
  * <p>{@code ClusterOptions} has the flags that init and update share. Role changes are in {@code
  * docker.node}.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.docker.swarm;

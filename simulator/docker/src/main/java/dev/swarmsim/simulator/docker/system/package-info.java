@@ -4,5 +4,7 @@
  * read-only {@code plugin} commands.
  *
  * <p>Plugins come from the scenario; commands cannot install them.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.docker.system;

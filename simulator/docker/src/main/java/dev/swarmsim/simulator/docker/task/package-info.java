@@ -3,5 +3,7 @@
  *
  * <p>Start at {@code TasksCommand}, which reads the tasks and applies the daemon's filter; {@code
  * TaskTable} prints them. The commands themselves are in their groups.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.docker.task;

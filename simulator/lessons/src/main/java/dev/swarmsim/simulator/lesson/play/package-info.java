@@ -6,5 +6,7 @@
  * restores the learner's progress. Its {@code LessonActionRunner} produces {@link
  * dev.swarmsim.simulator.lesson.play.Evidence}, which the front ends display. {@link
  * dev.swarmsim.simulator.lesson.play.LessonRehearsal} plays every combination of choices.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.lesson.play;

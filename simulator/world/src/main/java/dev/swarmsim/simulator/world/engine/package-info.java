@@ -6,5 +6,7 @@
  * publish events to the {@link EventLog}. {@link EngineHost} is their only view of the daemon.
  *
  * <p>State that survives a restart of the daemon is in {@code simulator.host}.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.world.engine;

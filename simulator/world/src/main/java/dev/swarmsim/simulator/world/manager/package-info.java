@@ -6,5 +6,7 @@
  * their transactions. {@link ControlGateway} forwards control requests to the leader.
  *
  * <p>When a manager starts or stops is decided in {@code world.membership}.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.world.manager;

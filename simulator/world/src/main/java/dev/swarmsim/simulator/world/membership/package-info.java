@@ -8,5 +8,7 @@
  * the certificate. {@link SwarmSupervisor} restarts the manager and the agent after a fatal error.
  *
  * <p>The leader's decision about a join is in {@code scheduler.leader}.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.world.membership;

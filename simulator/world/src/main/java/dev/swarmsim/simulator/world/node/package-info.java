@@ -7,5 +7,7 @@
  * the simulation as an {@link Environment}.
  *
  * <p>Nothing here depends on the daemon itself or on faults.
+ *
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.world.node;

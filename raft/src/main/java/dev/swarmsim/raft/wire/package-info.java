@@ -1,0 +1,6 @@
+/**
+ * Raft's messages and log records, generated from the files in {@code src/main/proto}.
+ *
+ * <p>Internal: not a supported API.
+ */
+package dev.swarmsim.raft.wire;

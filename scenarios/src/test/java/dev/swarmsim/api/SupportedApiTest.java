@@ -1,0 +1,172 @@
+package dev.swarmsim.api;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Holds the rules of {@code api/README.md} for the list of supported types. */
+class SupportedApiTest {
+  private static final Path ROOT = Path.of("..");
+
+  /** Released records that have a successor. */
+  private static final Map<String, String> SUCCESSORS =
+      Map.of("raft.host.RaftSettings", "raft.host.RaftServerOptions");
+
+  private static MavenModules modules;
+  private static SignatureReader reader;
+  private static SupportedTypes supported;
+  private static List<Release> releases;
+
+  @BeforeAll
+  static void read() throws IOException {
+    modules = MavenModules.of(ROOT);
+    reader = SignatureReader.of(modules);
+    supported = SupportedTypes.of(ROOT, modules);
+    releases = Release.in(ROOT.resolve("api/released"));
+  }
+
+  @Test
+  void everySupportedTypeIsPublic() {
+    assertFalse(supported.names().isEmpty());
+    assertNone(
+        "not a public type",
+        supported.names().stream().filter(name -> reader.signatures(name).isEmpty()).toList());
+  }
+
+  @Test
+  void newSupportedSignaturesNameNoInternalType() {
+    var leaks = new ArrayList<String>();
+    supportedSignatures()
+        .forEach(
+            (type, signatures) -> {
+              for (Signature signature : signatures) {
+                if (!SignatureReader.typesIn(signature).stream().allMatch(supported::contains)
+                    && !isReleased(type, signature)
+                    && !isInternal(type, signature)) {
+                  leaks.add(type + ": " + signature);
+                }
+              }
+            });
+
+    assertNone(
+        "add the internal type to api/supported.txt, or add to the member's Javadoc: "
+            + InternalMembers.MARK,
+        leaks);
+  }
+
+  @Test
+  void everyPackageSaysWhatItSupports() throws IOException {
+    var wrong = new ArrayList<String>();
+    for (MavenModules.Module module : modules.all()) {
+      Path root = module.directory().resolve("src/main/java/dev/swarmsim");
+      if (!Files.exists(root)) {
+        continue;
+      }
+      try (Stream<Path> files = Files.walk(root)) {
+        for (Path file : files.filter(path -> path.endsWith("package-info.java")).toList()) {
+          String paragraph =
+              paragraphFor(
+                  root.relativize(file.getParent())
+                      .toString()
+                      .replace(file.getFileSystem().getSeparator(), "."),
+                  module);
+          if (!ReleasedApiTest.oneLine(file).contains(paragraph + " */")) {
+            wrong.add(ROOT.relativize(file) + " must end with: " + paragraph);
+          }
+        }
+      }
+    }
+
+    assertNone("package introductions disagree with api/supported.txt", wrong);
+  }
+
+  @Test
+  void successorIsAcceptedWhereverItsRecordIs() {
+    var missing = new ArrayList<String>();
+    SortedMap<String, List<Signature>> all = supportedSignatures();
+    SUCCESSORS.forEach(
+        (record, successor) -> {
+          assertTrue(
+              all.get(record).stream().anyMatch(s -> s.text().matches(successor + " to\\w+\\(\\)")),
+              record + " does not convert");
+          all.forEach(
+              (type, signatures) ->
+                  signatures.stream()
+                      .filter(signature -> signature.text().matches(".*\\(.*" + record + "[,)].*"))
+                      .map(
+                          signature ->
+                              new Signature(
+                                  signature.modifiers(),
+                                  signature.text().replace(record, successor)))
+                      .filter(overload -> !signatures.contains(overload))
+                      .forEach(overload -> missing.add(type + ": " + overload)));
+        });
+
+    assertNone("overloads are missing", missing);
+  }
+
+  private static SortedMap<String, List<Signature>> supportedSignatures() {
+    var all = new TreeMap<String, List<Signature>>();
+    var pending = new ArrayDeque<>(supported.names());
+    while (!pending.isEmpty()) {
+      String type = pending.remove();
+      all.put(type, reader.signatures(type).orElseThrow());
+      pending.addAll(reader.nestedIn(type));
+    }
+    return all;
+  }
+
+  private static boolean isReleased(String type, Signature signature) {
+    return releases.stream()
+        .flatMap(release -> Stream.ofNullable(release.types().get(type)))
+        .flatMap(released -> released.signatures().stream())
+        .anyMatch(released -> released.text().equals(signature.text()));
+  }
+
+  private static boolean isInternal(String type, Signature signature) {
+    return modules
+        .source(type)
+        .filter(source -> InternalMembers.in(ReleasedApiTest.oneLine(source), type, signature))
+        .isPresent();
+  }
+
+  private static String paragraphFor(String packageName, MavenModules.Module module)
+      throws IOException {
+    Pattern inPackage = Pattern.compile(Pattern.quote(packageName) + "\\.\\w+");
+    List<String> names =
+        supported.names().stream()
+            .filter(inPackage.asMatchPredicate())
+            .map(name -> "{@code " + name.substring(packageName.length() + 1) + "}")
+            .toList();
+    if (names.isEmpty()) {
+      return InternalMembers.MARK;
+    }
+    boolean whole =
+        ReleaseSignatures.typesOf(module).stream()
+            .filter(inPackage.asMatchPredicate())
+            .allMatch(
+                type ->
+                    supported.contains(type.replaceFirst("OrBuilder$", ""))
+                        || reader.signatures(type).isEmpty());
+    return whole
+        ? "<p>Supported API: all public types."
+        : "<p>Supported API: %s. The other types are internal.".formatted(String.join(", ", names));
+  }
+
+  private static void assertNone(String advice, List<String> findings) {
+    assertTrue(findings.isEmpty(), () -> advice + "\n" + String.join("\n", findings) + "\n");
+  }
+}
