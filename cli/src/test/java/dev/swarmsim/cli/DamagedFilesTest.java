@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One changed byte in a stored file is found, or changes nothing of what is read from it. */
+/** One changed byte in a stored file is detected, or does not change what is read from it. */
 class DamagedFilesTest {
   private static final int CHANGES = 150;
   private static final Path SCENARIOS = Path.of("src/test/resources/stored/70f2199");
@@ -112,7 +112,7 @@ class DamagedFilesTest {
         // The header of the packed file has bytes without a meaning.
         assertTrue(read.equals(lines) || isRejected(read));
       } catch (IOException | UncheckedIOException found) {
-        // Packed files have a checksum of their own.
+        // Compressed files have their own checksum.
       }
     }
   }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** A world in which every run ends as a test says, after the same short story. */
+/** A simulator whose runs print the same short log and end as the test chooses. */
 public final class FakeSimulator implements Simulator {
   public static final CheckResult HELD =
       check("always one-leader-per-term", CheckResult.Outcome.HELD, "", 7);
@@ -53,13 +53,13 @@ public final class FakeSimulator implements Simulator {
     return new FakeSimulator(false, List.of(checks));
   }
 
-  /** The same, and this happens at the start of every run. */
+  /** The same, with an action that runs at the start of every run. */
   public FakeSimulator before(Runnable action) {
     beforeRun = action;
     return this;
   }
 
-  /** With what options it was run, run for run. */
+  /** The options of each run, in order. */
   public List<RunOptions> asked() {
     return asked;
   }

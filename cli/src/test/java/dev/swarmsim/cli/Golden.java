@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Expected outputs in files; {@code -Dgolden.rewrite=true} writes them anew. Reports name the
- * commit that was built and real times, which are not compared.
+ * Golden files; {@code -Dgolden.rewrite=true} rewrites them. The commit and the real times in
+ * reports are not compared.
  */
 public final class Golden {
   private static final Path DIRECTORY = Path.of("src/test/resources/dev/swarmsim/cli/golden");

@@ -54,7 +54,7 @@ class HelpTest {
     assertTrue(example < help.indexOf("\nUsage: "), help);
   }
 
-  /** What the help says to type about a scenario that is there, and that writes no file. */
+  /** Returns the help's examples that use an existing scenario and write no file. */
   static List<String> examples() {
     var shell = new TestTerminal(FakeSimulator.held());
     return Stream.of("explain", "inspect", "replay", "run", "step", "validate")

@@ -11,8 +11,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A source tree with the real launcher in it, but with a Maven and with JDKs that only say how they
- * were called. The folder's name has a space.
+ * A source tree with the real launcher, and a fake Maven and JDKs that only print how they were
+ * called. The directory's name contains a space.
  */
 final class LauncherTree {
   private static final Path LAUNCHER = Path.of("..", "swarmsim");
@@ -22,7 +22,7 @@ final class LauncherTree {
   private final SortedMap<String, String> variables = new TreeMap<>();
 
   /**
-   * @param root an empty folder; its JDKs and tools come beside the tree
+   * @param root an empty directory; the JDKs and tools are created beside the tree
    */
   LauncherTree(Path root) {
     this.root = root;
@@ -60,7 +60,7 @@ final class LauncherTree {
     return home.resolve(name);
   }
 
-  /** A folder beside the tree. */
+  /** Returns a directory beside the tree. */
   Path beside(String name) {
     return root.resolve(name);
   }
@@ -79,7 +79,7 @@ final class LauncherTree {
     return jdk;
   }
 
-  /** Makes Maven do this, in the tree's folder; it counts how often it was called. */
+  /** Sets the script that the fake Maven runs in the tree's directory. Its calls are counted. */
   void maven(String action) {
     script(root.resolve("bin/mvn"), "echo called >>'" + root.resolve("builds") + "'\n" + action);
   }

@@ -134,7 +134,7 @@ class OlderFilesTest {
     var ran = shell.type("run", lock, "--failures", "off");
     var valid = shell.type("validate", lock);
 
-    // Who wins the election of a failed run depends on the build.
+    // The winner of the election in a failed run depends on the build.
     int worst = run.endsWith("failed") ? ExitCode.CHECK_FAILED : ExitCode.HELD;
     assertTrue(ran.exitCode() <= worst, ran.out());
     assertEquals("", ran.err());
@@ -213,7 +213,7 @@ class OlderFilesTest {
     assertTrue(ran.out().contains("trace f7e706df7ff0e848"), ran.out());
   }
 
-  /** The recorded hash stands for a version that behaves otherwise. */
+  /** The recorded hash simulates a version that behaves differently. */
   @Test
   void runThatNowDiffersIsReportedAsDifferent() throws IOException {
     Path lock = directory.resolve("70f2199/run/run.lock.yaml");

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** The whole program, whose output goes somewhere. */
+/** Runs the program in a new JVM whose standard output is full or closed. */
 @EnabledOnOs(OS.LINUX)
 @Timeout(60)
 @Tag("slow")

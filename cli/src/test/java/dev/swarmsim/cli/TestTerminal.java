@@ -9,9 +9,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
-/** Somebody who types command lines and reads what comes of them. */
+/** Runs command lines in-process and captures their output. */
 public final class TestTerminal {
-  /** Folders of scenarios; tests run in the module's folder. */
+  /** Directories of scenarios. Tests run in the module's directory. */
   public static final String SCENARIOS = "src/test/resources/dev/swarmsim/cli/stories";
 
   public static final String ONE = SCENARIOS + "/one.yaml";
@@ -25,13 +25,13 @@ public final class TestTerminal {
   private String command = "swarmsim";
   private String typed = "";
 
-  /** A shell in which failing runs are not kept, unless a test says where. */
+  /** Returns a terminal that keeps no failing runs, unless a test names a directory. */
   public TestTerminal(Simulator simulator) {
     this.simulator = simulator;
     environment.put("SWARMSIM_FAILURES", "off");
   }
 
-  /** In a terminal that knows colours. */
+  /** Simulates a terminal that supports colours. */
   public TestTerminal inTerminal() {
     terminal = true;
     return with("TERM", "xterm");
@@ -47,13 +47,13 @@ public final class TestTerminal {
     return this;
   }
 
-  /** Somebody types that into the program's standard input. */
+  /** Sets the program's standard input. */
   public TestTerminal typing(String text) {
     typed = text;
     return this;
   }
 
-  /** The program is started with that word. */
+  /** Sets the name under which the program was started. */
   public TestTerminal calling(String word) {
     command = word;
     return this;
@@ -77,9 +77,9 @@ public final class TestTerminal {
     return new CommandResult(exitCode, out.toString(), err.toString());
   }
 
-  /** What came of a command line. */
+  /** Exit code and output of a command line. */
   public record CommandResult(int exitCode, String out, String err) {
-    /** The line of the output that begins so; empty if there is none. */
+    /** Returns the output line with that prefix; empty if there is none. */
     public String line(String start) {
       return out.lines().filter(line -> line.startsWith(start)).findFirst().orElse("");
     }

@@ -9,7 +9,7 @@ import dev.swarmsim.raft.Message.ReadRequest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How a leader makes few large appends of many small ones. */
+/** Tests how a leader batches small appends. */
 class AppendBatchingTest {
   private static final RaftConfig GATHERING =
       Harness.PLAIN.but().checkQuorum(true).gatherBytes(1000).build();

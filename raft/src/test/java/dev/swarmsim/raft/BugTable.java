@@ -15,7 +15,7 @@ import java.util.TreeSet;
 
 /**
  * Plants every bug of the catalogue under several master seeds, then runs groups without any, and
- * writes down how fast which check noticed what.
+ * records how soon each check detects each bug.
  *
  * <p>Arguments: the file to write; how many seeds to try for a bug under each master seed; how many
  * seeds of each profile to run without a bug.

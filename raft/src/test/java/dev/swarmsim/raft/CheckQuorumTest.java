@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A leader that hears no quorum goes, and who hears a leader lets nobody else be elected. */
+/** A leader without quorum contact steps down, and a follower with a leader grants no votes. */
 class CheckQuorumTest {
   private static final RaftConfig CHECK_QUORUM = Harness.config(false, true);
 
@@ -152,7 +152,7 @@ class CheckQuorumTest {
     assertEquals(Role.FOLLOWER, removed.node().role());
     assertEquals(Optional.of(new MemberId(2)), removed.node().leader());
     removed.group().pass(30);
-    assertEquals(Optional.empty(), removed.node().leader(), "nobody is heard any more");
+    assertEquals(Optional.empty(), removed.node().leader(), "no member replies any more");
     assertEquals(2, removed.node().term());
   }
 

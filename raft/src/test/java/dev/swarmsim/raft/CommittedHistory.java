@@ -8,12 +8,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the group has done, as those who applied it first show it, and whether that is what its
- * clients were told.
+ * The entries that the group applied, and the check of the clients' results against them.
  *
- * <p>The log is the witness of linearizability: each operation took effect at one place in it (a
- * write where it was applied, a read behind what it saw), so it is enough to see that nothing took
- * effect before what had ended when it began.
+ * <p>The log proves linearizability: each operation took effect at one index (a write where it was
+ * applied, a read after what it saw). It is therefore enough to check that no operation took effect
+ * before one that had ended when it began.
  */
 final class CommittedHistory {
   private record Happening(long stamp, SimClients.Operation operation, boolean end) {}
@@ -21,7 +20,7 @@ final class CommittedHistory {
   private final List<Entry> entries = new ArrayList<>();
   private final SortedMap<String, Long> effects = new TreeMap<>();
 
-  /** Somebody applied an entry; if it is the first to do so, that is what the group did. */
+  /** Records an applied entry. The first member to apply an index defines the history. */
   void applied(Entry entry, Optional<KvMachine.Put> effect) {
     if (entry.index() != entries.size() + 1L) {
       return;
@@ -35,7 +34,7 @@ final class CommittedHistory {
     }
   }
 
-  /** Looks at all that the clients were told. */
+  /** Checks all results that clients received. */
   void check(List<SimClients.Operation> history) {
     for (SimClients.Operation operation : history) {
       if (ended(operation) && operation.writes() && !effects.containsKey(operation.put().name())) {

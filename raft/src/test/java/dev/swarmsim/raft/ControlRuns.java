@@ -37,7 +37,7 @@ final class ControlRuns {
         Profile.stalledReads());
   }
 
-  /** How many of these seeds alarm; tells of the first few. */
+  /** Returns how many of these seeds raise an alarm, and prints the first few. */
   static int alarms(Profile profile, long from, long to, PrintStream out) {
     int alarms = 0;
     for (long seed = from; seed < to; seed++) {

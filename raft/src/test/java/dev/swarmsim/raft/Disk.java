@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What a member's finished writes add up to, as a durable log would keep it. */
+/** The state that a member's finished writes leave, as in a durable log. */
 public final class Disk {
   private HardState hardState;
   private Optional<Snapshot> snapshot;
@@ -59,7 +59,7 @@ public final class Disk {
     entries.subList(kept, entries.size()).clear();
   }
 
-  /** What a member finds here when it starts: nothing behind a gap. */
+  /** Returns the state that a member recovers: no entries after a gap. */
   public DurableState state() {
     long next = snapshot.map(found -> found.last().index()).orElse(0L) + 1;
     return new DurableState(hardState, snapshot, firstIndex() > next ? List.of() : entries);

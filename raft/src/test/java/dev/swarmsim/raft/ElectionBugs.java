@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** Rows of the catalogue about votes, terms and who leads. */
+/** Planted bugs in votes, terms and leadership. */
 final class ElectionBugs {
   private ElectionBugs() {}
 
@@ -169,7 +169,7 @@ final class ElectionBugs {
             LINEARIZABILITY));
   }
 
-  /** Acts upon messages of one kind whatever their term. */
+  /** Processes messages of one kind regardless of their term. */
   static final class AcceptsOldTerms extends SafetyRules {
     private final Class<? extends Message> kind;
 
@@ -226,7 +226,7 @@ final class ElectionBugs {
     }
   }
 
-  /** Stays as long as anybody hears it. */
+  /** Stays leader as long as any follower replies. */
   private static final class StaysWithOneFollower extends SafetyRules {
     private final SimMember self;
 

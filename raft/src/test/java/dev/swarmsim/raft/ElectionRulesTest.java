@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Who stands, who votes, and what becomes of them. */
+/** Tests which members start elections and which vote. */
 class ElectionRulesTest {
   private static final Optional<MemberId> TWO = Optional.of(new MemberId(2));
 

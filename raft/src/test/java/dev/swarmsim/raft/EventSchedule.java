@@ -3,7 +3,7 @@ package dev.swarmsim.raft;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-/** What is going to happen in a simulated group, in order of time, then of planning. */
+/** Pending events of a simulated group, ordered by time, then by insertion. */
 final class EventSchedule {
   private record Event(long atNanos, long order, Runnable happening) {}
 
@@ -16,7 +16,7 @@ final class EventSchedule {
     return nowNanos;
   }
 
-  /** A number that is larger each time: what has the larger one happened later. */
+  /** Returns an increasing number, which orders events. */
   long stamp() {
     return order++;
   }
@@ -25,7 +25,7 @@ final class EventSchedule {
     events.add(new Event(nowNanos + delayNanos, order++, happening));
   }
 
-  /** Lets everything happen that is due within so much time. */
+  /** Runs all events that are due within that time. */
   void pass(long nanos) {
     long endNanos = nowNanos + nanos;
     while (!events.isEmpty() && events.peek().atNanos() <= endNanos) {

@@ -1,34 +1,34 @@
 package dev.swarmsim.raft;
 
-/** What may go wrong, or be done, in a simulated group at one moment. */
+/** A fault or an operation in a simulated group. */
 enum Fault {
   /** Nothing. */
   QUIET,
-  /** The members fall into two sides that do not hear each other. */
+  /** Partitions the members into two sides. */
   SPLIT,
   /** A leader is cut off from all others. */
   ISOLATE_LEADER,
-  /** One member is not heard any more, but hears, or the other way round. */
+  /** One member can only receive, or only send. */
   ONE_WAY,
-  /** Two sides, and one member that both hear. */
+  /** Two sides, and one member that is connected to both. */
   BRIDGE,
-  /** A leader reaches only one of the others. */
+  /** A leader is connected to only one other member. */
   LEADER_KEEPS_ONE,
-  /** Everybody hears everybody again. */
+  /** Restores all links. */
   HEAL,
-  /** Some member loses its power, and with it what was not synced. */
+  /** A member loses power, and with it its unsynced writes. */
   CRASH,
-  /** So does a leader. */
+  /** A leader loses power. */
   CRASH_LEADER,
-  /** So does a member that has a write under way. */
+  /** A member loses power during a write. */
   CRASH_IN_WRITE,
-  /** So does one that has a write under way, and it is back at once. */
+  /** So does one that has a write in progress, and it restarts immediately. */
   BLINK_IN_WRITE,
-  /** A leader is told that its way to some member is lost. */
+  /** Reports a member as unreachable to a leader. */
   UNREACHABLE,
-  /** All members at once. */
+  /** All members together. */
   POWER_LOSS,
-  /** One that is down starts again. */
+  /** A crashed member restarts. */
   RESTART,
   /** Some member's next write fails. */
   WRITE_ERROR,
@@ -36,11 +36,11 @@ enum Fault {
   SLOW_DISK,
   /** An application takes a snapshot. */
   SNAPSHOT,
-  /** A leader is to hand over to some member. */
+  /** A leader starts a leadership transfer. */
   TRANSFER,
-  /** A change of one member, if a leader takes it. */
+  /** A change of one member, if a leader accepts it. */
   CHANGE,
-  /** Several members at once. */
+  /** Several members in one change. */
   JOINT_CHANGE,
   /** Loss and delay of messages change. */
   WEATHER,

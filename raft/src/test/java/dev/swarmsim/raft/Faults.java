@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** Draws what goes wrong next, by the weights of the profile, and does it. */
+/** Draws the next fault by the profile's weights, and injects it. */
 final class Faults {
   private final SimGroup group;
   private final SplittableRandom random;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.swarmsim.raft.Effect.Role;
 import org.junit.jupiter.api.Test;
 
-/** The figures of the Raft paper, played. */
+/** Replays the figures of the Raft paper. */
 class FigureTest {
   /** Figure 7: each of the six followers is a way in which a log can differ from the leader's. */
   @Test

@@ -12,7 +12,7 @@ import dev.swarmsim.raft.Message.AppendRejected;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How much may be under way to one follower, and wait for its quorum. */
+/** Tests the limits on data in flight to one follower, and on uncommitted data. */
 class FlowControlTest {
   private static SingleMember leader(int appends, long bytes) {
     var config = Harness.PLAIN.but().maxInflight(appends).maxInflightBytes(bytes).build();

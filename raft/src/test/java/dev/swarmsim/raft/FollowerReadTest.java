@@ -15,7 +15,7 @@ import dev.swarmsim.raft.Message.ReadRequest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How a follower answers reads: it asks its leader up to where (dissertation §6.4). */
+/** Tests follower reads, which get their read index from the leader (dissertation §6.4). */
 class FollowerReadTest {
   private static List<Effect> results(Host host) {
     return host.takeEffects().stream()
@@ -85,7 +85,7 @@ class FollowerReadTest {
     var soon = follower.takeSentTo(2);
     follower.receive(2, new Heartbeat(3, 1, 3));
 
-    assertFalse(soon.contains(first), "the answer may be on its way");
+    assertFalse(soon.contains(first), "the reply may be in flight");
     assertEquals(first, follower.takeSentTo(2).getLast());
   }
 

@@ -6,11 +6,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Seeds that once showed a bug of ours. */
+/** Regression tests for bugs that the simulation found. */
 class FoundBySimulationTest {
   /**
-   * A leader whose own removal or demotion was not committed had the longest log and did not stand
-   * for election again, so nobody could be elected (dissertation §4.2.2).
+   * A leader whose own removal or demotion was not committed had the longest log and started no
+   * election, so no member could be elected (dissertation §4.2.2).
    */
   @ParameterizedTest
   @ValueSource(longs = {96, 114, 202, 237, 243})

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * A group of members in memory: messages arrive at once and in order, unless a test cuts or filters
- * them; writes are durable at once, unless a test holds them.
+ * A group of members in memory. Messages arrive immediately and in order, unless a test cuts or
+ * filters them. Writes are durable immediately, unless a test holds them.
  */
 final class Harness {
   static final long TICK = TimeUnit.MILLISECONDS.toNanos(100);
@@ -54,7 +54,7 @@ final class Harness {
         .build();
   }
 
-  /** A new group of so many voters, numbered from 1. */
+  /** Creates a group of that many voters, numbered from 1. */
   static Harness group(int voters, RaftConfig config) {
     Harness harness = new Harness(config);
     DurableState initialState = DurableState.founding(configuration(voters));
@@ -108,7 +108,7 @@ final class Harness {
     return start(id, host(id).disk().state());
   }
 
-  /** What left for that member since the test began. */
+  /** Returns the messages sent to that member since the test began. */
   List<Message> sentTo(int id) {
     return sent.stream()
         .filter(envelope -> envelope.to().value() == id)
@@ -133,9 +133,7 @@ final class Harness {
     return sent;
   }
 
-  /**
-   * What members did that the rules forbid, as a {@link dev.swarmsim.raft.watch.StepWatch} says.
-   */
+  /** Returns the violations that a {@link dev.swarmsim.raft.watch.StepWatch} found. */
   List<String> forbidden() {
     return forbidden;
   }
@@ -148,7 +146,7 @@ final class Harness {
     }
   }
 
-  /** Loses from now on what the predicate says, and nothing else. */
+  /** Drops the messages that match the predicate from now on, and no others. */
   void lose(Predicate<Envelope> which) {
     lost = which;
   }
@@ -166,7 +164,7 @@ final class Harness {
     lose(envelope -> false);
   }
 
-  /** Delivers until nothing is under way. */
+  /** Delivers messages until none is in flight. */
   Harness settle() {
     while (!network.isEmpty()) {
       Envelope envelope = network.removeFirst();
@@ -193,7 +191,7 @@ final class Harness {
     }
   }
 
-  /** Makes that member stand for election now, by waking it at its deadline. */
+  /** Makes that member start an election now, by waking it at its deadline. */
   Harness campaign(int id) {
     host(id).step(new Input.Woken());
     nowNanos = Math.max(nowNanos, node(id).deadlineNanos());

@@ -7,7 +7,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Does for one member what its effects say, and remembers them for the test to look at. */
+/** Performs the effects of one member, and records them for the test. */
 final class Host {
   private final Harness harness;
   private final MemberId id;
@@ -61,7 +61,7 @@ final class Host {
     write();
   }
 
-  /** One step; what it asks for is done. Returns its effects. */
+  /** Runs one step, performs its effects and returns them. */
   List<Effect> step(Input input) {
     List<Effect> done = node.step(harness.nowNanos(), input);
     watch.stepped(node, input, done);

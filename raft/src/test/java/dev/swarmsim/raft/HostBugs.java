@@ -12,7 +12,7 @@ import static dev.swarmsim.raft.Invariants.STATE_MACHINE_SAFETY;
 
 import java.util.List;
 
-/** Rows of the catalogue about what a host owes its member: disks, applications, answers. */
+/** Planted bugs in the host of a member: disks, applications, results. */
 final class HostBugs {
   private HostBugs() {}
 

@@ -4,9 +4,8 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * What a host owes its member, as far as a real one has got it wrong somewhere: when messages
- * leave, what a disk promises, whom a client is answered. One object for each member; a planted bug
- * overrides one method.
+ * Duties of a host that real hosts have violated: when messages are sent, what a disk guarantees,
+ * which client gets a result. Each member has one object; a planted bug overrides one method.
  */
 class HostRules {
   /** A message that must wait for a write leaves only after it. */
@@ -19,7 +18,7 @@ class HostRules {
     return false;
   }
 
-  /** What is reported durable is on the platter. */
+  /** Data reported as durable is synced. */
   boolean syncs() {
     return true;
   }
@@ -39,7 +38,7 @@ class HostRules {
     return true;
   }
 
-  /** A client is answered when its command is applied. */
+  /** A client gets its result when its command is applied. */
   boolean completesWhenAppended() {
     return false;
   }
@@ -49,7 +48,7 @@ class HostRules {
     return false;
   }
 
-  /** A place in the log is an index and a term. */
+  /** A log position is an index and a term. */
   boolean checksTermOfResult() {
     return true;
   }
@@ -59,22 +58,22 @@ class HostRules {
     return false;
   }
 
-  /** Waits are drawn anew each time, differently by each member. */
+  /** Each timeout is drawn again, and differs between members. */
   RandomGenerator random(RandomGenerator own) {
     return own;
   }
 
-  /** What arrives is handed on as it is. */
+  /** Received messages are passed on unchanged. */
   Optional<Input.Received> incoming(SimMember member, Input.Received received) {
     return Optional.of(received);
   }
 
-  /** What is to be sent is sent as it is. */
+  /** Messages are sent unchanged. */
   Message outgoing(SimMember member, Message message) {
     return message;
   }
 
-  /** What is to be written is written as it is. */
+  /** Writes reach the disk unchanged. */
   Effect.Persist persisting(SimMember member, Effect.Persist persist) {
     return persist;
   }

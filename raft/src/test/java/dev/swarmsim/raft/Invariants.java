@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Figure 3 of the paper, looked at after every step of anybody. */
+/** Checks the properties of the paper's figure 3 after every step of every member. */
 final class Invariants {
-  /** A property of figure 3, or another that the tests look at, is broken. */
+  /** Thrown if a property of figure 3, or another invariant of the tests, is violated. */
   static final class Broken extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -41,7 +41,7 @@ final class Invariants {
   private final SortedMap<Long, MemberId> leaders = new TreeMap<>();
   private final SortedMap<MemberId, Long> commits = new TreeMap<>();
 
-  /** The terms of the entries that anybody held to be committed, from index 1. */
+  /** Terms of the entries that any member considered committed, from index 1. */
   private final List<Long> committed = new ArrayList<>();
 
   private final List<Long> digests = new ArrayList<>();
@@ -56,12 +56,12 @@ final class Invariants {
     return committed.size() - 1L;
   }
 
-  /** The term of the entry at that index, which somebody held to be committed. */
+  /** Returns the term of the committed entry at that index. */
   long committedTerm(long index) {
     return committed.get((int) index);
   }
 
-  /** The last membership that anybody held to be committed. */
+  /** Returns the last membership that any member considered committed. */
   Optional<Configuration> committedMembership() {
     return committedMembership;
   }
@@ -116,7 +116,7 @@ final class Invariants {
         if (i != committedIndex() + 1) {
           throw new Broken(
               STATE_MACHINE_SAFETY,
-              "%s commits entry %d, and nobody any after %d"
+              "%s commits entry %d, but no member committed one after %d"
                   .formatted(node.id(), i, committedIndex()));
         }
         committed.add(term);
@@ -132,7 +132,7 @@ final class Invariants {
     }
   }
 
-  /** The application of a member went on to that index, and its state has that digest. */
+  /** Records that a member applied up to that index, with the digest of its state. */
   void applied(MemberId id, long index, long digest) {
     if (index == digests.size()) {
       digests.add(digest);
@@ -141,7 +141,7 @@ final class Invariants {
     }
   }
 
-  /** The membership a member goes by is the latest in its log (§6). */
+  /** A member uses the latest membership in its log (§6). */
   static void checkMembership(RaftNode node) {
     LogView log = node.log();
     for (long i = log.lastIndex(); i >= log.firstIndex(); i--) {
@@ -163,7 +163,7 @@ final class Invariants {
     boolean agreed = false;
     long first = Math.max(a.firstIndex(), b.firstIndex());
     long last = Math.min(a.lastIndex(), b.lastIndex());
-    // What is deeper was near the end once, and was compared then.
+    // Earlier entries were compared when they were near the end.
     for (long i = last; i >= Math.max(first, last - COMPARED); i--) {
       boolean same = a.termAt(i) == b.termAt(i);
       boolean differs = same ? !a.entryAt(i).equals(b.entryAt(i)) : agreed;

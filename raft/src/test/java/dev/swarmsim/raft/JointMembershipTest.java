@@ -19,7 +19,10 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What is special while two sets of voters must agree (§6; dissertation §4.3). */
+/**
+ * Tests the rules of a joint membership, in which two sets of voters must agree (§6; dissertation
+ * §4.3).
+ */
 class JointMembershipTest {
   private static final RaftConfig UNGUARDED = Harness.PLAIN.but().guardRemovals(false).build();
   private static final List<Effect> PENDING = List.of(new Refused(9, Refusal.CHANGE_PENDING));

@@ -21,13 +21,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Every membership of four members changed into every other, each against the plain definition of a
- * quorum: whatever two memberships act at once, any two of their quorums share a voter.
+ * Changes every membership of four members into every other. Any two quorums of memberships that
+ * can be active together must share a voter.
  */
 class JointQuorumTest {
   private static final int MEMBERS = 4;
 
-  /** What a member is: 0 nothing, 1 voter, 2 learner; the lowest digit is member 1. */
+  /** Decodes the roles: 0 absent, 1 voter, 2 learner. The lowest digit is member 1. */
   private static final int SHAPES = 81;
 
   private static final int[] POWERS = {1, 3, 9, 27};
@@ -68,7 +68,7 @@ class JointQuorumTest {
     return changes;
   }
 
-  /** The votes of a membership as sets of bits; bit n stands for member n. */
+  /** The voters of a membership as bit sets; bit n is member n. */
   private record Votes(int voters, int outgoing) {
     Votes(Configuration configuration) {
       this(bits(configuration.voters()), bits(configuration.outgoing()));
@@ -92,7 +92,7 @@ class JointQuorumTest {
     }
   }
 
-  /** Whether a quorum of one and a quorum of the other may have nobody in common. */
+  /** Returns whether a quorum of one and a quorum of the other can be disjoint. */
   private static boolean canSplit(Configuration one, Configuration other) {
     var ones = new Votes(one);
     var others = new Votes(other);

@@ -12,9 +12,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * For each planted bug a seed that shows it, in a file that {@code scripts/planted-bugs} rewrites.
- */
+/** One seed that exposes each planted bug, in a file that {@code scripts/planted-bugs} rewrites. */
 final class KnownSeeds {
   private static final String FILE = "/planted-bugs.txt";
 

@@ -42,7 +42,7 @@ final class KvMachine {
     return index;
   }
 
-  /** Of everything that was done so far, in order. */
+  /** Returns a digest of all applied entries, in order. */
   long digest() {
     return digest;
   }
@@ -51,7 +51,7 @@ final class KvMachine {
     return values.getOrDefault(key, "");
   }
 
-  /** Takes the next entry; returns the write that took effect by it, if one did. */
+  /** Applies the next entry. Returns the write that took effect, if any. */
   Optional<Put> apply(Entry entry) {
     digest = digest * 31 + entry.hashCode();
     index = entry.index();

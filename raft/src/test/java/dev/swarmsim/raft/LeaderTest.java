@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class LeaderTest {
   private static final MemberId TWO = new MemberId(2);
 
-  /** Two voters, of whom only the leader is there; the test speaks for the other. */
+  /** A leader of two voters; the test plays the other one. */
   private final Harness group = new Harness(Harness.PLAIN);
 
   private Host leader(DurableState durable) {

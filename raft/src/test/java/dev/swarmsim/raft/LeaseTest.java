@@ -19,12 +19,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Reads that rest on a lease, and the promises behind it (dissertation §6.4.1). */
+/** Tests lease reads, and the voters' promises that they rely on (dissertation §6.4.1). */
 class LeaseTest {
   private static final RaftConfig LEASE =
       Harness.config(false, true).but().reads(RaftConfig.Reads.LEASE).build();
 
-  /** A leader whose latest heartbeats but none of later have been answered by a quorum. */
+  /** Returns a leader whose latest heartbeats a quorum has acknowledged, and no later ones. */
   private static SingleMember leader(RaftConfig config) {
     var leader = SingleMember.settledLeader(config, disk(3, 3, 1));
     leader.group().pass(1);

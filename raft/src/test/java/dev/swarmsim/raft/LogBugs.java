@@ -18,7 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Rows of the catalogue about replication, commit, reads and membership. */
+/** Planted bugs in replication, commit, reads and membership. */
 final class LogBugs {
   private LogBugs() {}
 
@@ -372,7 +372,7 @@ final class LogBugs {
     }
   }
 
-  /** Hands an append that conflicts on together with the old tail behind it. */
+  /** Passes on a conflicting append together with the old tail after it. */
   private static final class KeepsTail extends HostRules {
     private long covered = Long.MAX_VALUE;
 

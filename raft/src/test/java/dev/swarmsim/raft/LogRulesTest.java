@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is replicated, committed and handed over, and what is not. */
+/** Tests which entries are replicated, committed and applied. */
 class LogRulesTest {
   private static List<String> commands(Host host) {
     return host.applied().stream()

@@ -1,6 +1,6 @@
 package dev.swarmsim.raft;
 
-/** What a member was right before a step, to be compared with what it is after it. */
+/** A member's state before a step, for comparison with its state afterwards. */
 record MemberSnapshot(
     Effect.Role role, long term, long commitIndex, LogPosition last, Configuration configuration) {
   static MemberSnapshot of(RaftNode node) {

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Arithmetic of memberships for the checks, on its own: the product's is what is checked. */
+/**
+ * Membership arithmetic for the checks. It is independent of the product's, which is under test.
+ */
 final class Membership {
   private Membership() {}
 
@@ -18,7 +20,7 @@ final class Membership {
     return voters.isEmpty() || count > voters.size() / 2;
   }
 
-  /** Whether no two quorums, one of each, are without a common member. Looks at all of them. */
+  /** Returns whether every quorum of one shares a member with every quorum of the other. */
   static boolean quorumsMeet(Configuration one, Configuration other) {
     List<MemberId> voters = new ArrayList<>();
     for (Configuration configuration : List.of(one, other)) {

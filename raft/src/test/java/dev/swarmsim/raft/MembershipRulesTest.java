@@ -21,7 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** When a change of one member is taken, when it counts, and what it leaves (dissertation §4). */
+/** Tests when a change of one member is accepted and takes effect (dissertation §4). */
 class MembershipRulesTest {
   private static final RaftConfig UNGUARDED = Harness.PLAIN.but().guardRemovals(false).build();
   private static final List<Effect> PENDING = List.of(new Refused(9, Refusal.CHANGE_PENDING));
@@ -203,7 +203,7 @@ class MembershipRulesTest {
 
     pair.change(remove(2));
 
-    assertEquals(3, pair.node().commitIndex(), "alone it needs nobody");
+    assertEquals(3, pair.node().commitIndex(), "a sole voter needs no other member");
     assertEquals(Role.LEADER, pair.node().role());
   }
 

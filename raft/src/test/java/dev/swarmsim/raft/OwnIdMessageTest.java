@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Who speaks in a member's own name. */
+/** Tests messages that carry the receiver's own id as sender. */
 class OwnIdMessageTest {
   @ParameterizedTest
   @EnumSource(Role.class)

@@ -11,9 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Each bug of the catalogue is noticed by the check that is there for it, under a seed that {@code
- * scripts/planted-bugs} found. How fast it goes over many seeds is in
- * docs/generated/planted-bugs.md.
+ * Each planted bug is detected by its check, under a seed that {@code scripts/planted-bugs} found.
+ * docs/generated/planted-bugs.md has the detection rates over many seeds.
  */
 class PlantedBugTest {
   private static final Map<String, Long> SEEDS = KnownSeeds.read();

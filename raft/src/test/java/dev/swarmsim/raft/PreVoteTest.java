@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Asking first (dissertation §9.6). */
+/** Tests pre-vote (dissertation §9.6). */
 class PreVoteTest {
   private static final RaftConfig PRE_VOTE = Harness.config(true, false);
   private static final RaftConfig BOTH = Harness.config(true, true);

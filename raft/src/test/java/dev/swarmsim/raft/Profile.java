@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Which faults a simulated group suffers and how often: what to look for, not what to play. */
+/** The kinds and rates of faults in a simulated group. */
 final class Profile {
   private final String name;
   final Map<Fault, Integer> weights = new EnumMap<>(Fault.class);
@@ -16,7 +16,7 @@ final class Profile {
   int worstLossPercent = 60;
   int repeatPercent = 10;
 
-  /** Of so many messages in a hundred a copy arrives very late. */
+  /** Percentage of messages of which a copy arrives very late. */
   int stragglerPercent = 2;
 
   /** Kinds of messages of which half are held back for up to several election timeouts. */
@@ -41,7 +41,7 @@ final class Profile {
 
   boolean tinyMessages;
 
-  /** How much an append waits to carry while another is unanswered. */
+  /** How much data an append waits for while another is in flight. */
   int gatherBytes;
 
   boolean longCommands;
@@ -74,7 +74,7 @@ final class Profile {
         .often(Fault.WEATHER, 3);
   }
 
-  /** Members come and go, one at a time and several at once. */
+  /** Members join and leave, singly and several in one change. */
   static Profile churn() {
     return faults()
         .named("churn")
@@ -84,12 +84,12 @@ final class Profile {
         .checkQuorum(true);
   }
 
-  /** Short storms around crashes between a write and its sync. */
+  /** Bursts of crashes between a write and its sync. */
   static Profile crashes() {
     return faults().named("crashes").often(Fault.CRASH_IN_WRITE, 15).often(Fault.RESTART, 40);
   }
 
-  /** Logs that differ: leaders are cut off with what they have, often. */
+  /** Diverging logs: leaders are often cut off with uncommitted entries. */
   static Profile divergence() {
     return faults()
         .named("divergence")
@@ -99,7 +99,7 @@ final class Profile {
         .often(Fault.CRASH_LEADER, 5);
   }
 
-  /** Elections in quick succession, entries that travel singly, leaders cut off with one friend. */
+  /** Frequent elections, one entry per append, and leaders cut off with one follower. */
   static Profile haste() {
     Profile profile =
         faults()
@@ -134,7 +134,7 @@ final class Profile {
     return profile;
   }
 
-  /** Figure 8 of the paper: leaders that are cut off with what only they have, again and again. */
+  /** Figure 8 of the paper: leaders are repeatedly cut off with entries that only they have. */
   static Profile figure8() {
     Profile profile =
         haste()
@@ -162,7 +162,7 @@ final class Profile {
     return profile;
   }
 
-  /** Snapshots of what followers have already, or have otherwise. */
+  /** Snapshots of entries that followers already have, or have in another version. */
   static Profile snapshots() {
     return divergence()
         .named("snapshots")
@@ -171,7 +171,7 @@ final class Profile {
         .often(Fault.WEATHER, 6);
   }
 
-  /** Snapshots for followers that have more than those already, but whose answers were lost. */
+  /** Snapshots for followers that are already further, but whose replies were lost. */
   static Profile lateSnapshots() {
     Profile profile =
         faults()
@@ -186,7 +186,7 @@ final class Profile {
     return profile;
   }
 
-  /** Appends that wait for more to carry, while logs are cut short behind them. */
+  /** Appends that wait for a batch while logs are truncated. */
   static Profile gathering() {
     Profile profile = snapshots().named("gathering");
     profile.gatherBytes = 400;
@@ -220,7 +220,7 @@ final class Profile {
         .often(Fault.CRASH_LEADER, 4);
   }
 
-  /** Messages late and repeated, many of them. */
+  /** Many late and duplicated messages. */
   static Profile lateness() {
     Profile profile = faults().named("lateness");
     profile.repeatPercent = 30;
@@ -312,7 +312,7 @@ final class Profile {
     return checkQuorum(true);
   }
 
-  /** Clocks so different that some members are always first to stand for election. */
+  /** Clocks that differ so much that some members always start elections first. */
   static Profile oddClocks() {
     Profile profile = divergence().named("odd clocks").preVote(false).checkQuorum(false);
     profile.clockSpreadPerMille = 1500;

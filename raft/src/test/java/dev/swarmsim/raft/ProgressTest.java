@@ -12,7 +12,7 @@ import dev.swarmsim.raft.Message.AppendRequest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How a leader probes, replicates and falls back. */
+/** Tests how a leader probes, replicates and backs off. */
 class ProgressTest {
   private static final MemberId TWO = new MemberId(2);
 

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Two bugs of the catalogue that random crashes seldom show, played. */
+/** Scripted tests for two planted bugs that random crashes rarely expose. */
 class PromiseTest {
   private static final SafetyRules HASTY =
       new SafetyRules() {

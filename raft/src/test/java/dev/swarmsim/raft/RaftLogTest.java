@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The log by itself, and the parts it is made of. */
+/** Tests the in-memory log and its parts. */
 class RaftLogTest {
   private static final Configuration THREE = Harness.configuration(3);
 

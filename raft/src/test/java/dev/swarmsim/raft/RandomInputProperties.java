@@ -10,8 +10,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 
 /**
- * Whatever a member is told, it keeps what it must keep by itself. {@code
- * -Dswarmsim.strangers=100000} tries so many seeds.
+ * A member keeps its local invariants under any input. {@code -Dswarmsim.strangers=100000} sets the
+ * number of seeds.
  */
 class RandomInputProperties {
   private static final int STEPS = 120;
@@ -65,7 +65,7 @@ class RandomInputProperties {
 
     private void restart() {
       host = harness.restart(1);
-      // What was not written was not promised.
+      // Unwritten state was never acknowledged.
       votes.clear();
       term = 0;
       commit = 0;

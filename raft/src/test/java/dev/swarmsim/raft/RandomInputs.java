@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Makes up inputs: each well-formed and possible in some group, but in no order that any group
- * would send them, and from anybody, members and strangers.
+ * Generates inputs from members and non-members. Each is well-formed and possible in some group,
+ * but no group would send them in this order.
  */
 final class RandomInputs {
   private static final int LAST_INDEX = 9;
@@ -153,7 +153,7 @@ final class RandomInputs {
     return new Configuration(voters, outgoing, learners, List.of(), joint && random.nextBoolean());
   }
 
-  /** A place that a log of that term may have. */
+  /** Returns a position that a log of that term may have. */
   private LogPosition position(long term) {
     int index = random.nextInt(LAST_INDEX);
     return index == 0

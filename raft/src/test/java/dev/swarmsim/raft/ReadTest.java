@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * How a leader answers reads: a round of heartbeats confirms that it is one (dissertation §6.4).
+ * Tests leader reads, for which a round of heartbeats confirms the leadership (dissertation §6.4).
  */
 class ReadTest {
   private static List<Effect> results(Host host) {

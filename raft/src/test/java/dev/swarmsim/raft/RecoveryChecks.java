@@ -8,17 +8,19 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 
 /**
- * What must be after the faults: first a random majority that hears one another serves, whatever
- * became of the rest; then all of them agree; then a good leader stays.
+ * Checks recovery after the faults: first a random connected majority serves, whatever the state of
+ * the other members; then all members agree; then a healthy leader stays.
  */
 final class RecoveryChecks {
   private static final long TICK = Harness.TICK;
   private static final int QUIET_TICKS = 60;
 
-  /** One that hears a single member only pushes the term on at each of its elections. */
+  /**
+   * A member that receives from only one other member raises the term with each of its elections.
+   */
   private static final int DISTURBED_TICKS = 400;
 
-  /** What becomes of those who are not of the majority. */
+  /** The state of the members outside the majority. */
   private enum Convergence {
     FROZEN,
     CUT_OFF,
@@ -42,14 +44,14 @@ final class RecoveryChecks {
     chooseCore();
     Convergence rest = separateRest();
     mustCommit(
-        "a majority, %s, hears one another (the rest: %s)".formatted(core, rest),
+        "a majority, %s, is connected (the rest: %s)".formatted(core, rest),
         rest == Convergence.HANGS_ON_ONE ? DISTURBED_TICKS : QUIET_TICKS);
     if (group.config().checkQuorum()) {
       checkNoOtherLeader(rest);
     }
     group.network().healAll();
     group.members().forEach(SimMember::start);
-    mustCommit("everybody hears everybody", QUIET_TICKS);
+    mustCommit("all members are connected", QUIET_TICKS);
     group.clients().close();
     for (int waited = 0; waited < 10 && !agreed(); waited++) {
       group.agenda().pass(40 * TICK);
@@ -63,7 +65,9 @@ final class RecoveryChecks {
     }
   }
 
-  /** A slow transfer takes over, or the old leader stays: a transfer never leaves a gap. */
+  /**
+   * Either the slow target takes over or the old leader stays: a transfer always leaves a leader.
+   */
   private void checkTakeOver() {
     RaftNode before = leader();
     long term = before.term();
@@ -115,7 +119,7 @@ final class RecoveryChecks {
     }
   }
 
-  /** The last that is committed, and those after it in anybody's log. */
+  /** Returns the last committed one, and the later ones in any member's log. */
   private List<Configuration> membershipsInUse() {
     List<Configuration> found = new ArrayList<>();
     group.invariants().committedMembership().ifPresent(found::add);
@@ -215,7 +219,7 @@ final class RecoveryChecks {
       if (!stays) {
         throw new Invariants.Broken(
             Invariants.STABILITY,
-            "%s led term %d, heard everybody, and was deposed".formatted(id, term));
+            "%s led term %d with all links up, and was deposed".formatted(id, term));
       }
     }
   }
@@ -223,7 +227,7 @@ final class RecoveryChecks {
   private RaftNode leader() {
     Optional<SimMember> found = group.leaders().stream().findFirst();
     return found
-        .orElseThrow(() -> new Invariants.Broken(Invariants.LIVENESS, "nobody leads in the end"))
+        .orElseThrow(() -> new Invariants.Broken(Invariants.LIVENESS, "no leader at the end"))
         .node();
   }
 }

@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who may still be needed though its own log says that it is no voter (dissertation §4.2.2). */
+/**
+ * A member may still be needed as leader although its own log says that it is no voter
+ * (dissertation §4.2.2).
+ */
 class ReelectionTest {
   @Test
   void leaderWithAnUncommittedRemovalCanBeReelected() {

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** What a member makes of what it finds on its disk. */
+/** Tests how a member starts from its stored state. */
 class RestartTest {
   private static final Configuration THREE = Harness.configuration(3);
 
@@ -200,7 +200,8 @@ class RestartTest {
 
   @Test
   void tailOfAReplacedHistoryIsIgnored() {
-    // The disk kept what stood behind the place where a snapshot of another history was installed.
+    // The disk kept the entries after the index at which a snapshot of another history was
+    // installed.
     var snapshot = new Snapshot(at(2, 3), Harness.configuration(3), bytes("state"));
     var stale = List.of(new Entry(3, 2, new Entry.Noop()), new Entry(4, 5, new Entry.Noop()));
 

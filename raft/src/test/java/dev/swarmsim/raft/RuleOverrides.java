@@ -4,17 +4,17 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Which rules the members of a simulated group have, and their hosts.
+ * The rules of a simulated group's members and hosts.
  *
- * @param planted whether anything is wrong
- * @param watched whether each step of a member is looked at, not only what comes of it
+ * @param planted whether a bug is planted
+ * @param watched whether each step of a member is checked, and not only its outcome
  */
 record RuleOverrides(
     boolean planted,
     boolean watched,
     Supplier<HostRules> hostRules,
     Function<SimMember, SafetyRules> safetyRules) {
-  /** Nothing is wrong. */
+  /** No planted bug. */
   static final RuleOverrides NONE =
       new RuleOverrides(false, true, HostRules::new, member -> new SafetyRules());
 
@@ -26,7 +26,7 @@ record RuleOverrides(
     return new RuleOverrides(true, false, hostRules, member -> new SafetyRules());
   }
 
-  /** For what random faults seldom make anything of. */
+  /** For bugs whose consequences random faults rarely reach. */
   RuleOverrides withStepsWatched() {
     return new RuleOverrides(planted, true, hostRules, safetyRules);
   }

@@ -17,8 +17,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Bugs that need a rarer course of events than random faults bring about: each is planted and
- * played until a check notices, and the same course with the rule in place is harmless.
+ * Scripted tests for bugs that need rarer sequences than random faults produce. Each bug is planted
+ * and run until a check detects it; without the bug, the same sequence is safe.
  */
 class ScriptedBugTest {
   private static final RaftConfig BY_LEASE =
@@ -55,7 +55,9 @@ class ScriptedBugTest {
     assertBroken(Invariants.LEADER_COMPLETENESS, invariants, group.node(2));
   }
 
-  /** 1 commits with 2, whose commit index lags; 2 hears an old snapshot, and then leads with 3. */
+  /**
+   * 1 commits with 2, whose commit index lags; 2 receives an old snapshot, and then leads with 3.
+   */
   private static Harness lateSnapshot(SafetyRules rules, Invariants invariants) {
     var group = new Harness(Harness.PLAIN, rules);
     group.start(1, disk(3, 3, 1, 2, 2, 3));
@@ -177,7 +179,10 @@ class ScriptedBugTest {
                 effect -> effect instanceof Effect.ReadReady ready && ready.index() < newest));
   }
 
-  /** A leader and a rival that hear the third member, not each other, until the rival stands. */
+  /**
+   * A leader and a rival are connected only to the third member, until the rival starts an
+   * election.
+   */
   private static final class LeaseCourse {
     private final Harness group;
     private final int leader;
@@ -222,8 +227,8 @@ class ScriptedBugTest {
   }
 
   /**
-   * Whether a leader that hears nobody any more answers a read at once. Voters promise nine ticks
-   * of their clocks, which are less than seven of the leader's if theirs run faster by 30 %.
+   * Returns whether an isolated leader serves a read immediately. Voters promise nine ticks of
+   * their clocks, which are less than seven of the leader's if theirs run faster by 30 %.
    */
   private static boolean servesReadAfterSevenTicks(SafetyRules rules) {
     var group = new Harness(BY_LEASE, rules);

@@ -3,13 +3,16 @@ package dev.swarmsim.raft;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What comes of bugs that random faults seldom make anything of: tests that play it out. */
+/**
+ * Planted bugs whose consequences random faults rarely reach, with the scripted tests that show
+ * them.
+ */
 final class ScriptedBugs {
   private record Script(String bug, String test) {}
 
   private ScriptedBugs() {}
 
-  /** A line for each. */
+  /** Returns one line for each bug. */
   static String page() {
     return Stream.of(
             new Script("M01", "FigureTest.countingItWouldLoseACommittedEntryAsFigure8Shows"),

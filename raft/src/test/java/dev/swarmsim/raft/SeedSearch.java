@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 /** Looks for a seed whose run shows a planted bug. */
 final class SeedSearch {
   /**
-   * What was found.
+   * The result of a search.
    *
    * @param tries how many seeds it took, from 1
    * @param seed the seed that shows it
@@ -43,14 +43,14 @@ final class SeedSearch {
     return Optional.empty();
   }
 
-  /** One run; what a check had to say. */
+  /** Runs one seed, and returns the violation, if any. */
   static Optional<Invariants.Broken> run(PlantedBug bug, long seed) {
     SimGroup group = new SimGroup(seed, bug.profile(), bug.plant());
     try {
       group.run();
       return Optional.empty();
     } catch (Invariants.Broken broken) {
-      // A group does not go on either if its members fall over their own state.
+      // A group also makes no progress if its members fail on their own state.
       boolean fell = group.falls() > 0 && broken.property.equals(Invariants.LIVENESS);
       return fell ? Optional.empty() : Optional.of(broken);
     }

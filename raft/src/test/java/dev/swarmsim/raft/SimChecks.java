@@ -5,7 +5,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What must hold after every step of a simulated member, beside figure 3 of the paper. */
+/**
+ * Invariants that are checked after every step of a simulated member, besides the paper's figure 3.
+ */
 final class SimChecks {
   private record Known(long term, long match) {}
 
@@ -56,7 +58,7 @@ final class SimChecks {
     }
   }
 
-  /** What a leader commits by counting is on the platters of a quorum (§5.3; §10.2.1). */
+  /** An entry that a leader commits by counting is durable on a quorum (§5.3; §10.2.1). */
   private void checkQuorumHolds(RaftNode leader, MemberSnapshot before) {
     LogPosition last =
         new LogPosition(leader.commitIndex(), leader.log().termAt(leader.commitIndex()));
@@ -83,7 +85,7 @@ final class SimChecks {
     return voters.isEmpty() || holders >= voters.size() / 2 + 1;
   }
 
-  /** A leader that may commit, and whoever committed last, need a common voter (§6). */
+  /** A leader that may commit and the last member that committed need a common voter (§6). */
   private void checkQuorumsMeet(RaftNode leader) {
     Optional<Configuration> committed = group.invariants().committedMembership();
     long lastTerm = group.invariants().committedTerm(group.invariants().committedIndex());
@@ -98,7 +100,7 @@ final class SimChecks {
     }
   }
 
-  /** A leader never unlearns what a follower has. */
+  /** A leader's match index for a follower never decreases. */
   private void checkProgress(RaftNode leader) {
     for (FollowerStatus follower : leader.followers()) {
       Pair pair = new Pair(leader.id(), follower.id());

@@ -16,7 +16,7 @@ import java.util.SplittableRandom;
 final class SimClients {
   private static final List<String> KEYS = List.of("a", "b");
 
-  /** One operation of a client, from when it began until it was answered, if ever. */
+  /** One operation of a client, from its call to its result, if it has one. */
   final class Operation {
     private final int client;
     private final String key;
@@ -86,7 +86,7 @@ final class SimClients {
       }
     }
 
-    /** It came to nothing there; elsewhere perhaps. */
+    /** The operation failed at that member, and may be retried at another. */
     void rejected() {
       if (!over() && !retrying && !isReadBack()) {
         retrying = true;
@@ -132,12 +132,12 @@ final class SimClients {
     }
   }
 
-  /** Everything that was asked for, in order of beginning. */
+  /** Returns all operations, in order of their start. */
   List<Operation> history() {
     return history;
   }
 
-  /** Nothing new is begun. */
+  /** Stops starting new operations. */
   void close() {
     closed = true;
   }

@@ -5,8 +5,8 @@ import java.util.Deque;
 import java.util.SplittableRandom;
 
 /**
- * A member's disk: writes are under way for a while and done in order. A loss of power leaves some
- * prefix of those under way: the log's records have checksums, so a torn one is none.
+ * A member's disk. Writes take some time and finish in order. A power loss leaves a prefix of the
+ * pending writes: records have checksums, so a torn one is dropped.
  */
 final class SimDisk {
   private final SimMember member;
@@ -92,12 +92,12 @@ final class SimDisk {
     nextFails = false;
   }
 
-  /** What a start would find now. */
+  /** Returns the state that a restart would recover now. */
   DurableState state() {
     return platter.state();
   }
 
-  /** Whether the platter holds that entry, or a snapshot with it. */
+  /** Returns whether the synced data holds that entry, or a snapshot with it. */
   boolean holds(LogPosition position) {
     return platter.holds(position);
   }

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 
 /**
  * A group under random faults, all drawn from one seed: a network, disks that lose what was not
- * synced, clocks, clients, and checks after every step. What happens is told by a {@link Profile};
- * what is wrong with the members, if anything is, by a {@link RuleOverrides}.
+ * synced, clocks, clients, and checks after every step. A {@link Profile} selects the faults, and
+ * {@link RuleOverrides} may plant a bug.
  */
 final class SimGroup {
   private final EventSchedule agenda = new EventSchedule();
@@ -78,7 +78,7 @@ final class SimGroup {
     return config;
   }
 
-  /** Whether each step of a member is looked at. */
+  /** Returns whether each step of a member is checked. */
   boolean watched() {
     return plant.watched();
   }
@@ -134,7 +134,7 @@ final class SimGroup {
     return leaders.isEmpty() ? any() : leaders.get(random.nextInt(leaders.size()));
   }
 
-  /** One more member with that on its disk. */
+  /** Adds a member with that stored state. */
   SimMember add(DurableState found) {
     MemberId id = new MemberId(nextId++);
     SimMember member =
@@ -182,7 +182,7 @@ final class SimGroup {
     }
   }
 
-  /** All of it: the faults, then whether the group serves again, then what clients were told. */
+  /** Runs the faults, then checks that the group recovers, then checks the clients' results. */
   void run() {
     rage();
     new RecoveryChecks(this).run();

@@ -4,7 +4,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 
-/** Groups with nothing planted: whatever befalls them, no check has anything to say. */
+/** Groups without a planted bug pass all checks under any faults. */
 class SimGroupProperties {
   @Property(tries = 25, shrinking = ShrinkingMode.OFF, seed = "20260101")
   void groupStaysSafeAndRecoversUnderMessageLoss(@ForAll long seed) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 
-/** One simulated member: it does what the effects say, on its own disk and by its own clock. */
+/** One simulated member, which performs its effects with its own disk and clock. */
 final class SimMember {
   private final SimGroup group;
   private final MemberId id;
@@ -53,7 +53,7 @@ final class SimMember {
     return group;
   }
 
-  /** The present or, when it is down, the last life of the member. */
+  /** The current incarnation of the member, or the last one while it is down. */
   RaftNode node() {
     return node;
   }
@@ -100,7 +100,7 @@ final class SimMember {
     planToWake();
   }
 
-  /** What was not synced is lost, and so is what waited for it. */
+  /** Unsynced writes are lost, with the effects that waited for them. */
   void crash() {
     if (!up) {
       return;
@@ -123,7 +123,7 @@ final class SimMember {
     slowUntilNanos = group.agenda().nowNanos() + nanos;
   }
 
-  /** Its disk neither fails nor dawdles any more. */
+  /** Ends the failures and delays of its disk. */
   void repairDisk() {
     slowUntilNanos = 0;
     disk.repair();
@@ -249,7 +249,7 @@ final class SimMember {
     group.network().post(id, send.to(), hostRules.outgoing(this, send.message()));
   }
 
-  /** Whether what the message promises is kept over a loss of power. */
+  /** Returns whether the state that the message promises is durable. */
   private boolean keeps(Effect.Send send) {
     boolean voted = send.message() instanceof Message.VoteReply reply && reply.granted();
     return disk.done(send.afterPersist())

@@ -3,7 +3,7 @@ package dev.swarmsim.raft;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Where clients ask a member, and are answered. What is open is forgotten in a crash. */
+/** Client requests of one member. A crash drops the pending ones. */
 final class SimRequests {
   private record Placed(long term, SimClients.Operation operation) {}
 

@@ -3,7 +3,7 @@ package dev.swarmsim.raft;
 import dev.swarmsim.raft.Effect.Role;
 import java.util.List;
 
-/** Member 1 of a group of which nobody else is there; the test speaks for the others. */
+/** Member 1 of a group whose other members the test plays. */
 final class SingleMember {
   static final MemberId SELF = new MemberId(1);
 
@@ -22,14 +22,14 @@ final class SingleMember {
     return new SingleMember(config, durable);
   }
 
-  /** A member that stands for election, or asks first if the group is set to. */
+  /** Returns a candidate, or a pre-candidate if the group uses pre-vote. */
   static SingleMember candidate(RaftConfig config, DurableState durable) {
     SingleMember single = new SingleMember(config, durable);
     single.group.campaign(1);
     return single;
   }
 
-  /** A leader whose own first entry is written by itself alone. */
+  /** Returns a leader whose first entry only it has written. */
   static SingleMember leader(RaftConfig config, DurableState durable) {
     SingleMember single = candidate(config, durable);
     for (Member member : single.node().configuration().members()) {
@@ -48,7 +48,7 @@ final class SingleMember {
     return single;
   }
 
-  /** A leader whose own first entry everybody has. */
+  /** Returns a leader whose first entry all members have. */
   static SingleMember settledLeader(RaftConfig config, DurableState durable) {
     SingleMember single = leader(config, durable);
     for (FollowerStatus follower : single.node().followers()) {
@@ -101,12 +101,14 @@ final class SingleMember {
     return new Message.AppendAccepted(node().term(), match);
   }
 
-  /** An answer to its latest round of heartbeats but one, by a clock that runs as its own. */
+  /**
+   * A reply to its second latest round of heartbeats, from a member whose clock has the same speed.
+   */
   Message.HeartbeatReply alive(long round) {
     return new Message.HeartbeatReply(node().term(), round, group.nowNanos());
   }
 
-  /** What the leader knows of that member. */
+  /** Returns the leader's progress for that member. */
   FollowerStatus status(int id) {
     return node().followers().stream()
         .filter(follower -> follower.id().value() == id)
@@ -114,14 +116,14 @@ final class SingleMember {
         .orElseThrow();
   }
 
-  /** What left since the last call. */
+  /** Returns the messages sent since the last call. */
   List<Harness.Envelope> takeSent() {
     List<Harness.Envelope> taken = List.copyOf(group.sent().subList(seen, group.sent().size()));
     seen = group.sent().size();
     return taken;
   }
 
-  /** What left for that member since the last call; what left for others is forgotten. */
+  /** Returns the messages sent to that member since the last call, and discards the others. */
   List<Message> takeSentTo(int id) {
     return takeSent().stream()
         .filter(envelope -> envelope.to().value() == id)
@@ -129,7 +131,7 @@ final class SingleMember {
         .toList();
   }
 
-  /** The appends among what left for that member since the last call. */
+  /** Returns the appends sent to that member since the last call. */
   List<Message.AppendRequest> takeAppendsTo(int id) {
     return takeSentTo(id).stream()
         .filter(Message.AppendRequest.class::isInstance)

@@ -16,12 +16,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** How a follower puts a snapshot together and takes it over (§7). */
+/** Tests how a follower assembles and installs a snapshot (§7). */
 class SnapshotReceivingTest {
   private static final Configuration THREE = Harness.configuration(3);
   private static final Snapshot SNAPSHOT = new Snapshot(at(9, 3), THREE, bytes("0123456789"));
 
-  /** The piece of 4 bytes of that snapshot that begins there, from a leader of term 3. */
+  /** Returns the 4-byte chunk of that snapshot at that offset, from a leader of term 3. */
   private static SnapshotChunk piece(Snapshot snapshot, int offset) {
     ByteString data = snapshot.data();
     int end = Math.min(data.size(), offset + 4);
@@ -125,7 +125,7 @@ class SnapshotReceivingTest {
 
   @Test
   void emptySnapshotWithAWrongChecksumGetsNoReply() {
-    // An answer that asks for byte 0 would mean that all 0 bytes are there.
+    // A reply that asks for byte 0 would mean that all 0 bytes have arrived.
     follower.receive(2, new SnapshotChunk(3, at(9, 3), THREE, 0, ByteString.EMPTY, true, 77));
 
     assertEquals(1, follower.node().appliedIndex());

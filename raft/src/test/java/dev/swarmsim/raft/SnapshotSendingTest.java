@@ -14,11 +14,14 @@ import dev.swarmsim.raft.Message.SnapshotReply;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How a leader sends a snapshot, piece by piece, and when it begins and ends (§7). */
+/** Tests how a leader sends a snapshot in chunks, and when it starts and stops (§7). */
 class SnapshotSendingTest {
   private static final Configuration THREE = Harness.configuration(3);
 
-  /** A leader of term 4 that has begun to send follower 2 a snapshot of 9 bytes in pieces of 4. */
+  /**
+   * Returns a leader of term 4 that has begun to send follower 2 a snapshot of 9 bytes in chunks of
+   * 4.
+   */
   private static SingleMember sending(RaftConfig config) {
     var leader = SingleMember.leader(config, disk(3, 3, 1));
     leader.receive(3, new AppendAccepted(4, 2));

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 class SnapshotTest {
   private static final Configuration THREE = Harness.configuration(3);
 
-  /** Member 3 missed what the leader has put into a snapshot of 9 bytes, sent in pieces of 4. */
+  /**
+   * Member 3 missed the entries in the leader's snapshot of 9 bytes, which is sent in chunks of 4.
+   */
   private static Harness withASlowFollower() {
     var group = Harness.group(3, Harness.PLAIN).campaign(1);
     group.cutOff(3);
@@ -126,7 +128,7 @@ class SnapshotTest {
         () -> group.host(1).step(new Input.SnapshotTaken(9, bytes("x"))));
   }
 
-  /** A snapshot that fits into one piece, from a leader of term 4. */
+  /** Returns a snapshot that fits into one chunk, from a leader of term 4. */
   private static SnapshotChunk wholeSnapshot(LogPosition last) {
     int checksum = new Snapshot(last, THREE, bytes("x")).checksum();
     return new SnapshotChunk(4, last, THREE, 0, bytes("x"), true, checksum);

@@ -19,9 +19,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /**
- * The step that breaks a rule is named; the same course with the rule in place is not. That members
- * with all their rules are never blamed is seen in {@link SimGroupProperties} and {@link
- * ControlRuns}.
+ * The step that breaks a rule is reported, and the same sequence with the rule is not. {@link
+ * SimGroupProperties} and {@link ControlRuns} show that correct members raise no alarm.
  */
 class StepWatchTest {
   private static final RaftConfig BY_LEASE =
@@ -31,7 +30,7 @@ class StepWatchTest {
           .clockDriftPerMille(200)
           .build();
 
-  /** Plays the course with that rule broken, and with it in place. */
+  /** Runs the sequence with that rule broken, and with the rule intact. */
   private static void assertNamed(
       String expected, RaftConfig config, SafetyRules broken, Consumer<Harness> course) {
     var right = new Harness(config);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Networks that are cut in other ways than in two clean parts. */
+/** Tests partial partitions, such as chains, stars, rings and one-way links. */
 class TopologyTest {
   private static Harness group(int voters, boolean preVote, boolean checkQuorum) {
     var group = Harness.group(voters, Harness.config(preVote, checkQuorum)).campaign(1);
@@ -34,7 +34,7 @@ class TopologyTest {
     return highest;
   }
 
-  /** Somebody commits something new within so many ticks, whoever leads. */
+  /** Asserts that some leader commits a new entry within that many ticks. */
   private static void assertProgress(Harness group, int voters, int ticks) {
     long before = highestCommit(group, voters);
     for (int i = 0; i < ticks && highestCommit(group, voters) == before; i++) {
@@ -167,7 +167,7 @@ class TopologyTest {
     group.propose(1, "a");
     group.lose(envelope -> envelope.from().value() == 1 || envelope.to().value() == 1);
 
-    // Member 3 stands whenever it can, and can never win.
+    // Member 3 starts an election whenever it can, and can never win.
     for (int i = 0; i < 30 && group.node(2).role() != Role.LEADER; i++) {
       group.campaign(3);
       group.pass(2);

@@ -17,7 +17,7 @@ import dev.swarmsim.raft.Message.VoteRequest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How a leader hands over its office, and what calls that off (dissertation §3.10). */
+/** Tests leadership transfer and its cancellation (dissertation §3.10). */
 class TransferRulesTest {
   private final SingleMember leader = SingleMember.settledLeader(Harness.PLAIN, disk(3, 3, 1));
 

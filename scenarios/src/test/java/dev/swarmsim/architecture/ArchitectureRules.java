@@ -25,7 +25,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** What must not be touched, and where. */
+/** Rules that forbid I/O, real clocks, threads and unseeded randomness in parts of the code. */
 final class ArchitectureRules {
   private static final DescribedPredicate<JavaClass> CORES =
       resideInAnyPackage(
@@ -60,7 +60,7 @@ final class ArchitectureRules {
           .dependOnClassesThat()
           .belongToAnyOf(Thread.class, System.Logger.class);
 
-  /** Time is an argument in cores, and the queue's in the simulator. */
+  /** Cores take time as an argument, and the simulator takes it from the event queue. */
   static final ArchRule NO_REAL_CLOCK =
       noClasses()
           .that(SIMULATION)
@@ -78,7 +78,8 @@ final class ArchitectureRules {
           .belongToAnyOf(Clock.class);
 
   /**
-   * All chance comes from the run's seed; a generator made of a given number is as good as given.
+   * All randomness comes from the run's seed. A generator that is created from a given seed is
+   * allowed.
    */
   static final ArchRule NO_UNSEEDED_RANDOMNESS =
       noClasses()
@@ -91,7 +92,7 @@ final class ArchitectureRules {
           .orShould()
           .callMethod(Math.class, "random");
 
-  /** One thread: the order of events is the queue's alone. */
+  /** One thread, so that only the event queue orders events. */
   static final ArchRule NO_THREADS =
       noClasses()
           .that(SIMULATION)
@@ -106,8 +107,8 @@ final class ArchitectureRules {
                       JavaAccess.Predicates.targetOwner(
                           resideInAnyPackage("java.lang", "java.util.."))));
 
-  /** The JDK's immutable maps and sets are walked in an order that each JVM draws for itself. */
-  static final ArchRule NOTHING_IS_KEPT_IN_AN_ORDER_THAT_HASHING_DECIDES =
+  /** The iteration order of the JDK's immutable maps and sets differs between JVMs. */
+  static final ArchRule NO_HASH_ORDER =
       noClasses()
           .that(CORES)
           .should()

@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Finds rings: groups of top-level classes that all depend on each other, directly or not. */
+/** Finds cycles: groups of top-level classes that all depend on each other, directly or not. */
 final class ClassCycles {
   private ClassCycles() {}
 
-  /** Returns the largest ring in a package and its sub-packages. */
+  /** Returns the largest cycle in a package and its sub-packages. */
   static List<String> largest(JavaClasses classes, String packageName) {
     var uses = new TreeMap<String, Set<String>>();
     for (JavaClass one : classes.getPackage(packageName).getClassesInPackageTree()) {

@@ -3,9 +3,9 @@ package dev.swarmsim.architecture;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 
-/** Which classes the rules for cores are about. */
+/** Selects the classes to which the rules for cores apply. */
 final class CoreClasses {
-  /** Everything but what protoc generated: its classes bring their own habits. */
+  /** Leaves out the classes that protoc generated, which do not follow our rules. */
   static final DescribedPredicate<JavaClass> HAND_WRITTEN =
       DescribedPredicate.describe(
           "are written by hand",

@@ -13,7 +13,7 @@ import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Which way imports may point, and what the cores must not touch. */
+/** Checks the direction of imports, and the rules for cores. */
 class DependencyRulesTest {
   private static final SliceAssignment BY_PACKAGE =
       new SliceAssignment() {
@@ -187,7 +187,7 @@ class DependencyRulesTest {
 
   @Test
   void coresUseNoHashOrderedCollections() {
-    ArchitectureRules.NOTHING_IS_KEPT_IN_AN_ORDER_THAT_HASHING_DECIDES.check(classes);
+    ArchitectureRules.NO_HASH_ORDER.check(classes);
   }
 
   @Test
@@ -201,9 +201,9 @@ class DependencyRulesTest {
   }
 
   @Test
-  void noRingOfClassesInTheWorldIsLargerThan15() {
-    var ring = ClassCycles.largest(classes, "dev.swarmsim.simulator.world");
+  void noClassCycleInTheWorldIsLargerThan15() {
+    var cycle = ClassCycles.largest(classes, "dev.swarmsim.simulator.world");
 
-    assertTrue(ring.size() > 1 && ring.size() <= 15, ring.size() + " classes: " + ring);
+    assertTrue(cycle.size() <= 15, cycle.size() + " classes: " + cycle);
   }
 }

@@ -13,7 +13,7 @@ import dev.swarmsim.scheduler.planted.PlantedRandom;
 import dev.swarmsim.scheduler.planted.PlantedThread;
 import org.junit.jupiter.api.Test;
 
-/** A rule that cannot fail holds nothing: each is shown a breach. */
+/** Each architecture rule must detect a planted violation. */
 class PlantedViolationsTest {
   @Test
   void fileAccessInACoreIsDetected() {
@@ -44,16 +44,13 @@ class PlantedViolationsTest {
 
   @Test
   void unorderedSetIsDetected() {
-    assertBroken(
-        ArchitectureRules.NOTHING_IS_KEPT_IN_AN_ORDER_THAT_HASHING_DECIDES,
-        PlantedOrder.class,
-        "java.util.Set.of");
+    assertBroken(ArchitectureRules.NO_HASH_ORDER, PlantedOrder.class, "java.util.Set.of");
   }
 
   private static EvaluationResult assertBroken(ArchRule rule, Class<?> planted, String named) {
     EvaluationResult result = rule.evaluate(new ClassFileImporter().importClasses(planted));
 
-    assertTrue(result.hasViolation(), "nothing is seen");
+    assertTrue(result.hasViolation(), "no violation was found");
     assertTrue(
         result.getFailureReport().toString().contains(named), result.getFailureReport().toString());
     return result;

@@ -1,4 +1,2 @@
-/**
- * The house rules, held by tests: formatting, arrows between modules, what cores must not touch.
- */
+/** Architecture tests: formatting, dependencies between modules, and the rules for pure cores. */
 package dev.swarmsim.architecture;

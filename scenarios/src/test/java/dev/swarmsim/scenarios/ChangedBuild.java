@@ -19,8 +19,8 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
 /**
- * Another build of the program: its sources with some words changed. Every file that contains one
- * of them is compiled again, and a whole program is loaded around these classes.
+ * Another build of the program, from sources with some words replaced. Every file that contains one
+ * is compiled again, and a whole program is loaded around these classes.
  */
 final class ChangedBuild {
   private static final List<String> MODULES =

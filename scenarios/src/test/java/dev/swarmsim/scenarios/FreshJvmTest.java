@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * A run depends on its scenario and its seed, and on nothing that a machine, a JVM or a user's
- * settings bring along. Each case runs in a JVM of its own.
+ * A run depends only on its scenario and its seed, and not on the machine, the JVM or the user's
+ * settings. Each case runs in its own JVM.
  */
 @Tag("slow")
 class FreshJvmTest {

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
   private static final String CREATE = "service create -d --constraint node.role==worker --name ";
 
-  /** What happens once the swarm has formed. */
+  /** The workload after the swarm has formed. */
   enum Work {
     /** One service starts. */
     START,
@@ -240,7 +240,7 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
       step("on: m2, docker: " + line);
     }
 
-    /** Runs a command many times in 20 s; {@code #} stands for a number of four digits. */
+    /** Runs a command many times in 20 s; {@code #} is replaced by a number of four digits. */
     void each(int count, String node, String line) {
       for (int i = 0; i < count; i++) {
         String number = String.format(Locale.ROOT, "%04d", i);

@@ -21,7 +21,7 @@ final class Jdks {
 
   private Jdks() {}
 
-  /** All that are found in the usual folders, without the one that runs this. */
+  /** Returns the JDKs in the usual directories, except the running one. */
   static List<Path> others() {
     Path own = real(Path.of(System.getProperty("java.home")));
     return DIRECTORIES.stream()

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The commands of a build that behaves otherwise open runs, campaigns and Raft logs that commit
- * 70f2199 stored.
+ * A build with changed behaviour opens the runs, campaigns and Raft logs that commit 70f2199
+ * stored.
  */
 @Tag("slow")
 class RecordedFilesTest {

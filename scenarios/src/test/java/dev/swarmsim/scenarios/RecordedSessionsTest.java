@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Served swarms that earlier commits recorded come back whole, in this build and in builds that
- * behave otherwise.
+ * Sessions that earlier commits recorded are restored completely, in this build and in builds with
+ * changed behaviour.
  */
 class RecordedSessionsTest {
   private static final Path RECORDED = Path.of("src/test/resources/recorded");
@@ -33,7 +33,7 @@ class RecordedSessionsTest {
   private static final Change OTHER_VERSIONS =
       new Change("setVersion\\(commitIndex\\)", "setVersion(commitIndex + 7)");
 
-  /** One more draw before each service, so that all later ids are others. */
+  /** One more random draw before each service, so that all later ids differ. */
   private static final Change OTHER_IDS =
       new Change(
           "String id = Ids.next\\(random\\);", "Ids.next(random); String id = Ids.next(random);");

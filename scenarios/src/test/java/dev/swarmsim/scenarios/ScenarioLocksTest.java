@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The lock file of a story's run repeats it, in a folder where nothing else is. */
+/** The lock file of a scenario's run repeats that run in an otherwise empty directory. */
 @Tag("slow")
 class ScenarioLocksTest {
   private static final RunOptions OPTIONS =

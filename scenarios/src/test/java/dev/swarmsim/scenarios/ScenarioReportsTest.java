@@ -21,13 +21,16 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** Every story can be drawn, small enough to send, and being looked at changes none of them. */
+/**
+ * Every shipped scenario gives a report that is small enough to send, and recording it does not
+ * change the trace.
+ */
 @Tag("slow")
 class ScenarioReportsTest {
   private static final RunOptions QUICK = RunOptions.DEFAULT.withWire(NetworkModel.Wire.DIRECT);
   private static final int LARGEST_PAGE = 5_000_000;
 
-  /** Every so many stories are run without a camera too, to compare. */
+  /** Every n-th scenario also runs without a recorder, for comparison. */
   private static final int COMPARED = 4;
 
   @TestFactory
@@ -62,7 +65,7 @@ class ScenarioReportsTest {
     assertTrue(page.length() < LARGEST_PAGE, page.length() + " characters");
     if (compared) {
       String without = ScenarioRunner.run(scenario, QUICK, line -> {}).traceHash();
-      assertEquals(without, result.traceHash(), "the trace with a camera");
+      assertEquals(without, result.traceHash(), "the trace with a recorder");
     }
   }
 }

@@ -22,10 +22,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Replays a recorded session and tells in lines what is in the swarm then: the specs of all
- * objects, and how many tasks of each service run where. Ids are replaced by names. The first line
- * identifies the run by its trace hash and object versions; the second lists the responses that
- * have another status.
+ * Replays a recorded session and prints the swarm's final state: the specs of all objects, and how
+ * many tasks of each service run where. Ids are replaced by names. The first line identifies the
+ * run by its trace hash and object versions; the second lists the responses that have another
+ * status.
  */
 public final class SessionSummary implements Function<String, List<String>> {
   private final Map<String, String> names = new TreeMap<>();

@@ -1,2 +1,4 @@
-/** The whole, tried: every story of this module, and whether it repeats wherever it runs. */
+/**
+ * Tests of the whole program: every shipped scenario, and whether its trace is the same everywhere.
+ */
 package dev.swarmsim.scenarios;

@@ -9,7 +9,7 @@ import dev.swarmsim.scheduler.model.TaskSpec;
 import dev.swarmsim.scheduler.model.UpdateConfig;
 import org.junit.jupiter.api.Test;
 
-/** A silent spec means Docker's numbers; a spec that says zero means zero. */
+/** An omitted setting means Docker's default; an explicit zero means zero. */
 final class DefaultsTest {
   private static final long SECOND = 1_000_000_000L;
 

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** The Engine API as its makers describe it: one file of Swagger 2.0. */
+/** The published description of the Engine API: one Swagger 2.0 file. */
 final class ApiDescription {
   private static final List<String> METHODS = List.of("get", "head", "post", "put", "delete");
 
@@ -76,7 +76,7 @@ final class ApiDescription {
     return (Map<?, ?>) definitions.get(name);
   }
 
-  /** The operation that a request is for; of several the one with the fewest places for names. */
+  /** Returns the operation of a request; of several, the one with the fewest path parameters. */
   Optional<Operation> operation(String method, String path) {
     var found = new ArrayList<Operation>();
     for (Operation operation : operations.values()) {

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A walk through a served swarm that asks each operation at least once, also for what it refuses,
- * and keeps what was answered.
+ * Calls each operation of a served swarm at least once, also with invalid requests, and records the
+ * responses.
  */
 final class ApiTour implements AutoCloseable {
   private static final double SPEED = 20;
@@ -61,19 +61,19 @@ final class ApiTour implements AutoCloseable {
   private final ServedSwarm swarm;
   private final List<Exchange> exchanges = new ArrayList<>();
 
-  /** One answer, with what was asked. */
+  /** A request and its response. */
   record Exchange(String method, String path, int status, String type, String body) {}
 
   private ApiTour(ServedSwarm swarm) {
     this.swarm = swarm;
   }
 
-  /** Asks everything; what was answered, in order. */
+  /** Calls all operations, and returns the exchanges in order. */
   static List<Exchange> exchanges() {
     return exchanges(ServedSwarm.swarm(3, 2, 2, SPEED));
   }
 
-  /** The same of this swarm, which is closed after it. */
+  /** Runs the tour on this swarm, and closes it. */
   static List<Exchange> exchanges(ServedSwarm swarm) {
     try (var tour = new ApiTour(swarm)) {
       tour.system();
@@ -197,7 +197,7 @@ final class ApiTour implements AutoCloseable {
     get("m1", "/events?since=0&until=" + java.time.Instant.now().getEpochSecond());
   }
 
-  /** All that a swarm in use shows. */
+  /** Calls the read operations on a swarm in use. */
   private void looks() {
     get("m1", "/services?status=true");
     get("m2", "/services/rich?insertDefaults=true");

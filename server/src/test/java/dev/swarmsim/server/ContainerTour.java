@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The part of the tour that goes through containers, images and volumes of one's own. */
+/** The part of the tour for standalone containers, images and volumes. */
 final class ContainerTour {
   private static final String NODE = "w1";
   private static final String OWN =

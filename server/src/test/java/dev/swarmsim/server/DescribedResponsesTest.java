@@ -16,8 +16,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Everything that is served, held against the published description of the API and against what a
- * real Engine was recorded to answer.
+ * Checks all served operations against the published API description, and against the recorded
+ * responses of a real Engine.
  */
 class DescribedResponsesTest {
   private static final List<ApiDescription> DESCRIPTIONS =

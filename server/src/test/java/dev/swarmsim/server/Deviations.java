@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Where answers differ on purpose from what they are held against, with reasons: lines {@code
- * PROBLEM: REASON} of a file, {@code *} for any text in the problem.
+ * Deliberate differences of responses from their reference, with reasons. The file has lines {@code
+ * PROBLEM: REASON}; {@code *} in the problem matches any text.
  */
 final class Deviations {
   private final List<Deviation> all;
@@ -66,7 +66,7 @@ final class Deviations {
     return found.map(Deviation::reason);
   }
 
-  /** Lines that allowed nothing, which had better go. */
+  /** Returns the lines that allowed nothing, which should be removed. */
   List<String> unused() {
     return all.stream().map(Deviation::glob).filter(glob -> !used.contains(glob)).toList();
   }

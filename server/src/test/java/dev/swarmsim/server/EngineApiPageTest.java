@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code docs/generated/engine-api.md} says what is served; {@code -Dgolden.rewrite=true} writes it
- * anew.
+ * {@code docs/generated/engine-api.md} lists the served operations; {@code -Dgolden.rewrite=true}
+ * rewrites it.
  */
 class EngineApiPageTest {
   private static final Path PAGE = Path.of("..", "docs", "generated", "engine-api.md");

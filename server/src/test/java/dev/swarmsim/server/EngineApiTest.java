@@ -217,7 +217,8 @@ class EngineApiTest {
     try {
       assertEquals(413, swarm.post("m1", "/services/create", large).statusCode());
     } catch (UncheckedIOException closed) {
-      // The connection may be closed before the client has sent it all: that is a refusal too.
+      // The connection may be closed before the client has sent everything, which is a rejection
+      // too.
       assertFalse(closed.getCause() instanceof java.net.http.HttpTimeoutException);
     }
     assertEquals(200, swarm.get("m1", "/_ping").statusCode());

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What is asked for by filters is what is shown, and all that a prune takes. */
+/** Filters select what a list shows, and limit what a prune removes. */
 class FiltersApiTest {
   private static final double SPEED = 20;
 

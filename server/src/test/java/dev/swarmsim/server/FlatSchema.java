@@ -51,7 +51,7 @@ record FlatSchema(
     return Boolean.TRUE.equals(get("x-nullable"));
   }
 
-  /** What is asked for: said, or to be seen from the other keywords; empty for anything. */
+  /** Returns the required type, stated or inferred from other keywords; empty for any type. */
   String type() {
     if (get("type") instanceof String type) {
       return type;
@@ -62,7 +62,7 @@ record FlatSchema(
     return get("items") == null ? "" : "array";
   }
 
-  /** The texts that alone are allowed; empty if all are. */
+  /** Returns the only allowed texts; empty if all are allowed. */
   List<String> texts() {
     var texts = new ArrayList<String>();
     if (get("enum") instanceof List<?> all) {

@@ -108,7 +108,7 @@ class HttpServerTest {
           response.append(new String(buffer, 0, n, StandardCharsets.UTF_8));
         }
       } catch (IOException reset) {
-        // A server that refuses need not read the rest: what it said by then counts.
+        // A server that rejects a request need not read the rest, so the response so far counts.
         return response.toString();
       }
       return response.toString();

@@ -30,7 +30,7 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The ways to an Engine besides a plain port, and the doors of published ports. */
+/** Tests an Engine's listeners other than a plain port, and those of published ports. */
 class ListenersTest {
   private static final double SPEED = 20;
 

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Whatever goes wrong on the world's thread, everybody who asks gets an answer. */
+/** Every request gets a response, whatever fails on the world's thread. */
 @Timeout(60)
 class LiveFaultsTest {
   @Test

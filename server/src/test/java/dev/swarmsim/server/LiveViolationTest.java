@@ -17,7 +17,10 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** A swarm without orchestrators leaves services without tasks: a check breaks in a live world. */
+/**
+ * Tests violations in a live world, using a swarm without orchestrators, whose services get no
+ * tasks.
+ */
 class LiveViolationTest {
   private static final long NEVER = TimeUnit.MINUTES.toNanos(5);
 

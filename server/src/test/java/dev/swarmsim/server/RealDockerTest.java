@@ -28,7 +28,7 @@ class RealDockerTest {
 
   @TempDir private Path directory;
 
-  /** What a command printed. */
+  /** Exit code and output of a command. */
   private record CommandResult(int exitCode, String out, String err) {}
 
   @BeforeAll

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What the exchanges of recorded cases show beside the shapes of answers. */
+/** Tests facts from the exchanges of recorded cases, other than the shapes of responses. */
 class RecordedResponsesTest {
   private static final String DATABASE =
       """

@@ -14,11 +14,11 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Which keys a real Engine's answers had, and of which types; written by scripts/recorded-shapes.
- * Keys that no recording has are left to the published description.
+ * The keys and types in a real Engine's responses, written by scripts/recorded-shapes. Keys that no
+ * recording has are checked only against the published description.
  */
 final class RecordedShapes {
-  /** What a client sent comes back as it is: the specs of services and tasks. */
+  /** The specs of services and tasks are returned as the client sent them. */
   private static final Pattern ECHO = Pattern.compile("Spec$|HostConfig.Mounts");
 
   private static final int PATH = 3;
@@ -27,7 +27,7 @@ final class RecordedShapes {
 
   private final TreeMap<String, TreeMap<String, Seen>> shapes = new TreeMap<>();
 
-  /** What was seen at one place. */
+  /** The types that were recorded at one path. */
   private record Seen(boolean always, List<String> types) {}
 
   private RecordedShapes() {}

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What a film shows of those who ask a swarm from outside. */
+/** Tests how a timeline shows the requests of external clients. */
 class RequestReporterTest {
   private static final long BEGINS = TimeUnit.DAYS.toNanos(9_000);
   private static final String TEXT =
@@ -114,7 +114,7 @@ class RequestReporterTest {
     }
   }
 
-  /** Asks, and lets as much time pass as a sound swarm needs for an answer. */
+  /** Sends a request, and advances time as far as a healthy swarm needs to respond. */
   private void ask(String address, String method, String path, String body) {
     CompletableFuture<?> unused =
         world.endpoint(address).handle(new HttpRequest(method, path, Map.of(), Map.of(), body));

@@ -10,12 +10,12 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Holds a JSON tree against a schema of Swagger 2.0: types, required and undescribed properties,
+ * Validates a JSON tree against a Swagger 2.0 schema: types, required and undescribed properties,
  * enumerations, formats, bounds, and null where it is not allowed.
  *
- * <p>Our own, because the dialect is: {@code x-nullable} decides about null, {@code dateTime} is a
- * format, and a property that no part of an {@code allOf} describes is to be told, which validators
- * of plain JSON Schema do not do for drafts as old as Swagger's.
+ * <p>No library is used, because of the dialect: {@code x-nullable} decides about null, {@code
+ * dateTime} is a format, and a property that no part of an {@code allOf} describes must be
+ * reported, which JSON Schema validators do not do for drafts as old as Swagger's.
  */
 final class SchemaCheck {
   private static final BigInteger UINT64 = BigInteger.ONE.shiftLeft(64);
@@ -28,8 +28,8 @@ final class SchemaCheck {
   }
 
   /**
-   * What is wrong with a tree, each once: {@code $.Spec.Name is no string}, with {@code []} for any
-   * place in a list and {@code {}} for any key of a map.
+   * Returns the errors of a tree, each once: {@code $.Spec.Name is no string}, with {@code []} for
+   * any place in a list and {@code {}} for any key of a map.
    */
   static List<String> problems(ApiDescription description, Map<?, ?> schema, Object tree) {
     var check = new SchemaCheck(description);

@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** A served swarm at free ports, and a client of it. Virtual time passes only when told. */
+/** A served swarm on free ports, and a client for it. Virtual time passes only on request. */
 final class ServedSwarm implements AutoCloseable {
   static final Build BUILD = new Build("test", "1a2b3c4", "test");
 
@@ -60,13 +60,13 @@ final class ServedSwarm implements AutoCloseable {
     return swarm(managers, workers, spares, speed, ListenOptions.free());
   }
 
-  /** The same with other doors. */
+  /** Serves a swarm with other listeners. */
   static ServedSwarm swarm(
       int managers, int workers, int spares, double speed, ListenOptions listenOptions) {
     return swarm(managers, workers, spares, speed, listenOptions, Optional.empty());
   }
 
-  /** The same, written down in a journal. */
+  /** The same, recorded in a journal. */
   static ServedSwarm recorded(
       int managers, int workers, double speed, ListenOptions listenOptions, Path journal) {
     return swarm(managers, workers, 0, speed, listenOptions, Optional.of(journal));
@@ -148,12 +148,12 @@ final class ServedSwarm implements AutoCloseable {
     return new ScenarioReader(Checks.names(), line -> Optional.empty());
   }
 
-  /** The world behind the doors. */
+  /** Returns the served world. */
   LiveWorld world() {
     return world;
   }
 
-  /** Ends the recording in good order. */
+  /** Ends the recording cleanly. */
   void endRecording() {
     world
         .submit(
@@ -164,7 +164,7 @@ final class ServedSwarm implements AutoCloseable {
         .join();
   }
 
-  /** All doors. */
+  /** Returns all listeners. */
   EngineServer server() {
     return server;
   }
@@ -178,7 +178,7 @@ final class ServedSwarm implements AutoCloseable {
     return send(address(node), "GET", path, "");
   }
 
-  /** The same for those whom an Engine may refuse to talk to. */
+  /** The same, for clients that an Engine may reject. */
   HttpResponse<String> plainly(String node, String path) throws IOException {
     try {
       return client.send(
@@ -196,7 +196,7 @@ final class ServedSwarm implements AutoCloseable {
     return send(address(node), "DELETE", path, "");
   }
 
-  /** Any method. */
+  /** Sends a request with any method. */
   HttpResponse<String> ask(String method, String node, String path, String body) {
     return send(address(node), method, path, body);
   }
@@ -215,7 +215,7 @@ final class ServedSwarm implements AutoCloseable {
     world.skip(Duration.ofSeconds(seconds).toNanos()).join();
   }
 
-  /** The answer to a request, once there is one. */
+  /** Returns the future response to a request. */
   CompletableFuture<HttpResponse<String>> later(String node, String path) {
     return client.sendAsync(
         request(address(node), "GET", path, ""), HttpResponse.BodyHandlers.ofString());
@@ -226,19 +226,19 @@ final class ServedSwarm implements AutoCloseable {
     return send(server.control(), "POST", "/docker?on=" + node, line);
   }
 
-  /** Begins to read a stream, and leaves after its head. */
+  /** Starts reading a stream, and disconnects after its headers. */
   void leaveStream(String node, String path) throws IOException, InterruptedException {
     openStream(node, path).close();
   }
 
-  /** Begins to read a stream; its head has come. */
+  /** Starts reading a stream, and returns after its headers. */
   InputStream openStream(String node, String path) throws IOException, InterruptedException {
     return client
         .send(request(address(node), "GET", path, ""), HttpResponse.BodyHandlers.ofInputStream())
         .body();
   }
 
-  /** What a published port answers. */
+  /** Returns the response of a published port. */
   String published(String node, int port) {
     var address = new InetSocketAddress(server.publishedAt(node).orElseThrow(), port);
     return send(address, "GET", "/", "").body();

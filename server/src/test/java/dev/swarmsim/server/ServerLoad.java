@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Measures how long a large served swarm takes to answer; run by {@code scripts/bench-server}. */
+/** Measures how long a large served swarm takes to respond; run by {@code scripts/bench-server}. */
 final class ServerLoad {
   private static final int MANAGERS = 3;
   private static final int SERVICES = 10;

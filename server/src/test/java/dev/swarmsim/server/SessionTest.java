@@ -38,7 +38,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a live swarm was told is written down, and told again leads to the same. */
+/** The requests to a live swarm are recorded, and replaying them gives the same result. */
 class SessionTest {
   private static final double SPEED = 50;
   private static final String WEB =
@@ -141,7 +141,7 @@ class SessionTest {
       swarm.step("{crash: m2}");
       swarm.pass(40);
       swarm.leaveStream("m1", "/events");
-      // Nobody leaves the second stream before the program ends.
+      // The second stream stays open until the program ends.
       InputStream unused = swarm.openStream("m1", "/events");
       swarm.get("m1", "/_ping");
     }
@@ -202,7 +202,7 @@ class SessionTest {
   void sessionEndsWithItsLastResponse() throws Exception {
     Path journal = directory.resolve("session.jsonl");
     long ended;
-    // Nothing ever happens to an Engine that is alone, so only the answer tells the time.
+    // A standalone Engine has no events, so only the response carries the time.
     try (ServedSwarm swarm = ServedSwarm.recorded(0, 0, 1, 0, journal)) {
       swarm.control("POST", "/skip?for=1h");
       ended = swarm.world().nowNanos();

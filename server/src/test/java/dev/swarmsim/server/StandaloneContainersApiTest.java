@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What clients rely on when they run containers, pull images and make volumes on one node. */
+/** Tests the API for running containers, pulling images and creating volumes on one node. */
 class StandaloneContainersApiTest {
   private static ServedSwarm swarm;
 
@@ -379,13 +379,13 @@ class StandaloneContainersApiTest {
   void inspectReturnsTheRequestedSettings() {
     String id =
         create(
-            "wished",
+            "requested",
             ",'Env':['A=b'],'Labels':{'x':'y'},'ExposedPorts':{'80/tcp':{}},'HostConfig':"
                 + "{'PortBindings':{'80/tcp':[{'HostPort':'8070'}]},'Binds':['data:/data'],"
                 + "'Memory':67108864,'RestartPolicy':{'Name':'on-failure','MaximumRetryCount':2}}");
     swarm.post("n1", "/containers/" + id + "/start", "");
 
-    Map<?, ?> shown = object(swarm.get("n1", "/containers/wished/json"));
+    Map<?, ?> shown = object(swarm.get("n1", "/containers/requested/json"));
 
     assertEquals(
         List.of("A=b", "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"),
@@ -398,7 +398,7 @@ class StandaloneContainersApiTest {
     List<?> ports = (List<?>) at(shown, "NetworkSettings", "Ports", "80/tcp");
     assertEquals("8070", at(ports.getFirst(), "HostPort"));
     assertTrue(swarm.get("n1", "/volumes").body().contains("\"Name\":\"data\""));
-    assertEquals(204, swarm.delete("n1", "/containers/wished?force=1").statusCode());
+    assertEquals(204, swarm.delete("n1", "/containers/requested?force=1").statusCode());
   }
 
   @Test
@@ -504,7 +504,7 @@ class StandaloneContainersApiTest {
           return mark.startsWith("\r") ? text.toString() : text + line();
         }
       }
-      throw new IOException("the answer ended before \"" + mark + "\": " + text);
+      throw new IOException("the response ended before \"" + mark + "\": " + text);
     }
 
     private String line() throws IOException {

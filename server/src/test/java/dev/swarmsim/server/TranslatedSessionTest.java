@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Journals say what requests mean, so that a world with other ids can be told the same. */
+/** Journals record what requests refer to, so they can be replayed in a world with other ids. */
 class TranslatedSessionTest {
   private static final String WEB =
       """

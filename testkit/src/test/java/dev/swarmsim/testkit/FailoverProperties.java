@@ -5,7 +5,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 
-/** The example: what holds for a swarm of five managers whatever happens to two of them. */
+/** An example property: a swarm of five managers recovers from any faults of two of them. */
 @Tag("slow")
 class FailoverProperties {
   @Property(tries = 25, seed = "20260101")

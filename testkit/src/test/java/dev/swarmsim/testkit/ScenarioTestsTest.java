@@ -53,7 +53,7 @@ class ScenarioTestsTest {
 
   @Test
   void invalidFileFailsWithItsError() throws IOException {
-    Path file = directory.resolve("mistake.yaml");
+    Path file = directory.resolve("invalid.yaml");
     Files.writeString(file, "scenario: 1\nname: x\ncluster: {manager: 3}\n");
 
     var failure = assertThrows(AssertionError.class, () -> ScenarioTests.read(file));

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command line before the real world. */
+/** Tests the command line with the real simulator. */
 class WorldSimulatorTest {
   private final TestTerminal shell = new TestTerminal(new WorldSimulator());
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page draws itself in a real browser; left out where there is none. */
+/** Tests the report page in Chromium. Skipped if there is none. */
 @Tag("slow")
 class PageInBrowserTest {
   @Test

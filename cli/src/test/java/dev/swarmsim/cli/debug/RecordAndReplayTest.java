@@ -225,7 +225,7 @@ class RecordAndReplayTest {
     assertTrue(output.out().matches("(?s).*trace [0-9a-f]{16}, 0:(20.000|19.[0-9]{3}) virtual.*"));
   }
 
-  /** The second run has another seed than it was told. */
+  /** The second run uses another seed than the requested one. */
   private static final class FickleSimulator extends ForwardingSimulator {
     private int runs;
 

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A served swarm's session on the command line: acted on, recorded, repeated. */
+/** Tests the commands that change, record and replay a served swarm's session. */
 class SessionCommandsTest {
   @TempDir private Path directory;
 
@@ -457,7 +457,7 @@ class SessionCommandsTest {
     return served(List.of("--record", session.toString()), commands);
   }
 
-  /** Whether the swarm can be told something: before that its past is lived again. */
+  /** Returns whether the swarm accepts requests, which it does only after replaying its journal. */
   private static boolean isServed(int control) {
     try (var address = new Socket(InetAddress.getLoopbackAddress(), control)) {
       return address.isConnected();

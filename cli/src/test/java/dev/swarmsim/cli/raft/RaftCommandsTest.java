@@ -97,7 +97,7 @@ class RaftCommandsTest {
         task -> new Thread(task, "node").start());
   }
 
-  /** Of three nodes the first is left; a quorum of them had all that was acknowledged. */
+  /** Only the first of three nodes is left; a quorum had all acknowledged writes. */
   private void assertSurvivorServes(List<Integer> ports) throws Exception {
     List<String> line = new ArrayList<>(List.of(nodeLine(1, ports)));
     line.add("--force-new-cluster");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A store whose nodes and clients show certificates; over real sockets, in this process. */
+/** Tests a store whose nodes and clients use certificates, over real sockets in this process. */
 @Timeout(90)
 class RaftTlsTest {
   private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");

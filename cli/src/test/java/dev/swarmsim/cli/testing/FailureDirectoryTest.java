@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a run leaves that nobody asked to record. */
+/** Tests the files that a failing run leaves without {@code --record}. */
 class FailureDirectoryTest {
   private static final String SCENARIO =
       """

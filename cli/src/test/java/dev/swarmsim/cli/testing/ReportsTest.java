@@ -7,7 +7,7 @@ import dev.swarmsim.cli.Golden;
 import dev.swarmsim.cli.TestTerminal;
 import org.junit.jupiter.api.Test;
 
-/** Whole reports, as people and machines get them. */
+/** Tests whole reports, in the formats for people and for programs. */
 class ReportsTest {
   private static final String[] MIXED = {TestTerminal.ONE, TestTerminal.MISTAKEN};
 

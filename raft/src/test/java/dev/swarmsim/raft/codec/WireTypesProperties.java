@@ -75,7 +75,7 @@ class WireTypesProperties {
     try {
       parse.from(bytes);
     } catch (InvalidProtocolBufferException | IllegalArgumentException error) {
-      // Either is caught where bytes come in, and told with the place they came from.
+      // Callers that decode bytes catch both, and report them with the source of the bytes.
     }
   }
 }

@@ -11,7 +11,7 @@ import dev.swarmsim.raft.history.Register.Written;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes histories of one register of letters, which holds «-» at first. */
+/** Builds histories of one register of characters, whose initial value is «-». */
 final class Histories {
   static final Register<String> REGISTER = new Register<>("-");
 

@@ -16,7 +16,7 @@ import java.util.SplittableRandom;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** The search against the enumeration of all orders. */
+/** Compares the search with an enumeration of all orders. */
 class LinearizabilityProperties {
   @Property(tries = 5_000, seed = "20260101")
   void searchAgreesWithTheEnumerationOfAllOrders(@ForAll long seed) {
@@ -28,7 +28,7 @@ class LinearizabilityProperties {
         some, Linearizability.check(Histories.REGISTER, history).holds(), history::toString);
   }
 
-  /** Up to seven operations of three clients, with answers that are often wrong. */
+  /** Generates up to seven operations of three clients, with results that are often wrong. */
   private static List<Operation<Call<String>, Answer<String>>> anyHistory(SplittableRandom random) {
     List<Operation<Call<String>, Answer<String>>> history = new ArrayList<>();
     int count = 1 + random.nextInt(7);
@@ -65,7 +65,7 @@ class LinearizabilityProperties {
     return List.of("-", "a", "b").get(random.nextInt(3));
   }
 
-  /** Whether the operations that are left, in some order, explain all answers. */
+  /** Returns whether some order of the remaining operations explains all results. */
   private static boolean someOrderExplains(
       String state, List<Operation<Call<String>, Answer<String>>> left) {
     if (left.stream().allMatch(operation -> operation.answer().isEmpty())) {

@@ -169,7 +169,7 @@ class LinearizabilityTest {
         () -> Operation.answered(1, "x", new Read<String>(), "a", 5, 4));
   }
 
-  /** What clients of a correct register see, some of whose answers get lost. */
+  /** Returns a history of a correct register, in which some results are lost. */
   private static List<Operation<Call<String>, Answer<String>>> simulated(
       int count, int clients, int lostPerMille, SplittableRandom random) {
     List<Operation<Call<String>, Answer<String>>> history = new ArrayList<>();

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A primary that sends each batch to two backups over blocking sockets and calls it committed when
- * the first of them has answered. No terms, no elections, no repair: what the machine allows.
+ * A primary that sends each batch to two backups over blocking sockets, and commits it after the
+ * first reply. It has no terms, elections or repair, so it shows the machine's upper limit.
  */
 final class BareBackups implements RaftBenchmark.Target {
   private record Waiting(ByteString command, Runnable done) {}

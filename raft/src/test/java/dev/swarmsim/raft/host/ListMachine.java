@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Remembers commands in their order; the answer is how many there are. */
+/** Stores commands in order. The result of each is the number of commands. */
 final class ListMachine implements StateMachine {
   private volatile List<String> commands = new CopyOnWriteArrayList<>();
 

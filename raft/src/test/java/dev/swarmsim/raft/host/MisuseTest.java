@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever embeds a member and errs is told so, and harms nobody else. */
+/** Misuse of the library's API is reported to the caller and harms no other member. */
 @Timeout(60)
 class MisuseTest {
   private static final MemberId ONE = new MemberId(1);

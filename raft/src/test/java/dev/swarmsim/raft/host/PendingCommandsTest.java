@@ -44,7 +44,7 @@ class PendingCommandsTest {
 
   @Test
   void uncommittedCommandsFailOnLeadershipLoss() {
-    pending.failAfter(4, new RaftException.OutcomeUnknown("the office is lost", null));
+    pending.failAfter(4, new RaftException.OutcomeUnknown("leadership lost", null));
 
     assertFalse(fourth.isDone());
     assertInstanceOf(RaftException.OutcomeUnknown.class, cause(fifth));

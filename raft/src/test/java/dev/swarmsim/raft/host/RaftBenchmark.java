@@ -28,7 +28,7 @@ public final class RaftBenchmark {
 
   private RaftBenchmark() {}
 
-  /** What takes commands. */
+  /** The system that receives the commands. */
   interface Target extends AutoCloseable {
     /** Runs {@code done} when the command is committed. */
     void send(ByteString command, Runnable done);

@@ -118,7 +118,7 @@ class RaftServerTest {
     leader.transferLeadership(target).get();
 
     group.await(
-        "the heir leads",
+        "the target leads",
         () -> group.leader().map(one -> one.status().id()).equals(Optional.of(target)));
   }
 
@@ -280,10 +280,10 @@ class RaftServerTest {
     var query =
         member.read(
             () -> {
-              throw new AssertionError("a mistake in the query");
+              throw new AssertionError("a bug in the query");
             });
 
-    assertEquals("a mistake in the query", cause(query).getMessage());
+    assertEquals("a bug in the query", cause(query).getMessage());
     assertEquals("1", group.propose("a"));
   }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A survivor of a lost quorum goes on alone. Over real sockets and files. */
+/** A survivor of a lost quorum continues alone. Uses real sockets and files. */
 @Timeout(120)
 class RescueTest {
   @TempDir Path directory;

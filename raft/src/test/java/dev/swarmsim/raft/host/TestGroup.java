@@ -115,7 +115,7 @@ final class TestGroup implements AutoCloseable {
     return leader().orElseThrow();
   }
 
-  /** Proposes until somebody takes it; only for groups in which nobody loses its office. */
+  /** Proposes until a member accepts. Only for groups in which no leader steps down. */
   String propose(String command) throws InterruptedException, ExecutionException {
     while (true) {
       try {
@@ -129,9 +129,10 @@ final class TestGroup implements AutoCloseable {
   }
 
   /**
-   * Has the leader change the membership, and asks again as long as it says that it is too early.
+   * Has the leader change the membership, and retries while it reports that the change is too
+   * early.
    *
-   * @param requested what to ask of that leader
+   * @param requested the change to request from that leader
    */
   void change(Function<RaftServer, MembershipChange> requested) throws Exception {
     while (true) {

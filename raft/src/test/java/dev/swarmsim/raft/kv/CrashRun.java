@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-/** Clients at work while nodes are killed or paused; what became of it. */
+/** Runs clients while nodes are killed or paused, and checks their results. */
 final class CrashRun {
-  /** What happens to a node. */
+  /** The fault that hits a node. */
   enum Fault {
     KILL,
     PAUSE
@@ -21,7 +21,7 @@ final class CrashRun {
 
   private static final Duration LAST_READ = Duration.ofSeconds(30);
 
-  /** What a run came to. */
+  /** The result of a run. */
   record Outcome(
       int faults,
       int ofLeaders,

@@ -13,11 +13,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Three processes over TCP with real files, killed and paused under load.
+ * Kills and pauses three processes with TCP and real files, under load.
  *
- * <p>A few seconds each in the build; for minutes: {@code mvn -pl raft test -Dtest=CrashTest
- * -Dcrash.seconds=180 -Dcrash.seed=7}. The seed decides who is hit and when; what runs meanwhile is
- * the machine's business, so that it repeats the schedule, not the run.
+ * <p>Each fault runs a few seconds in the build. For minutes: {@code scripts/test raft CrashTest
+ * -Dcrash.seconds=180 -Dcrash.seed=7}. The seed decides which node is hit and when. Thread timing
+ * is not controlled, so a seed repeats the schedule and not the run.
  */
 @Tag("slow")
 class CrashTest {

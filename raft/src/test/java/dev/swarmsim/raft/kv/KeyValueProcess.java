@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A node as a process of its own, that ends with whoever holds the other end of its input. */
+/** A node in its own process, which exits when its standard input is closed. */
 final class KeyValueProcess {
   private static final int SNAPSHOT_EVERY = 500;
 

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** Three nodes, each a JVM of its own with files of its own. */
+/** Three nodes, each with its own JVM and files. */
 final class NodeProcesses implements AutoCloseable {
   static final int SIZE = 3;
   private final Path directory;
@@ -76,7 +76,7 @@ final class NodeProcesses implements AutoCloseable {
     }
   }
 
-  /** Who says that it leads, in the latest term; nobody may. */
+  /** Returns the node that reports leadership in the latest term, if any. */
   OptionalInt leader() {
     OptionalInt leader = OptionalInt.empty();
     long latest = -1;
@@ -89,7 +89,7 @@ final class NodeProcesses implements AutoCloseable {
           leader = OptionalInt.of(node);
         }
       } catch (IOException e) {
-        // It is down just now, and leads nobody.
+        // The node is down, so it is not the leader.
       }
     }
     return leader;

@@ -11,20 +11,20 @@ import java.util.function.UnaryOperator;
 
 /** Tokens that were appended to lists, each list by one client. */
 final class Tokens {
-  /** What ends a token in its list. */
+  /** The terminator of a token in its list. */
   static final String END = ";";
 
   private Tokens() {}
 
-  /** A token, and whether its writer was told that it is written. */
+  /** A token, and whether its write was acknowledged. */
   record Token(String list, String text, boolean acknowledged) {}
 
   /**
-   * What is wrong with the lists: each acknowledged token must be there once, in the order of its
-   * writer, and each other at most once.
+   * Returns the errors in the lists. Each acknowledged token must occur once, in its writer's
+   * order, and each other token at most once.
    *
-   * @param written in the order in which each writer wrote them
-   * @param lists what a list holds in the end
+   * @param written the tokens, in the order in which each writer wrote them
+   * @param lists the final content of each list
    */
   static List<String> wrong(List<Token> written, UnaryOperator<String> lists) {
     SortedMap<String, List<Token>> byList = new TreeMap<>();

@@ -15,9 +15,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Clients that use a few keys at once, each reading at a node of its own, leader or not, and write
- * down what they see; between that each appends tokens to lists of its own, which must all be there
- * once in the end.
+ * Clients that use a few keys concurrently and record their results. Each reads at its own node,
+ * leader or not. In between, each appends tokens to its own lists, which must contain every token
+ * once at the end.
  */
 final class Workload {
   private static final int CLIENTS = 6;
@@ -133,7 +133,7 @@ final class Workload {
     } catch (UnavailableException e) {
       call.hadNoEffect();
     } catch (OutcomeUnknownException e) {
-      // Without an answer it stays unknown.
+      // Without a result, the outcome stays unknown.
     }
   }
 }

@@ -9,7 +9,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
-/** Each function against the enumeration of all sets of voters. */
+/** Compares each function with an enumeration of all sets of voters. */
 class QuorumsProperties {
   @Property(tries = 300, seed = "20260101")
   void commitIndexIsTheHighestThatAQuorumHas(

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A key-value store of three members that an earlier version wrote runs on. */
+/** A key-value store of three members continues from the files of an earlier version. */
 @Timeout(60)
 class RecordedKeyValuesTest {
   private static final String CLUSTER = "swarmsim-raft-node";

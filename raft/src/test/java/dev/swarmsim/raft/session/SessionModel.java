@@ -8,7 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What sessions should do, told another way: everything is remembered for ever. */
+/** A reference model of sessions that never forgets anything. */
 final class SessionModel {
   private final int maxSessions;
   private final List<Long> byLastUse = new ArrayList<>();

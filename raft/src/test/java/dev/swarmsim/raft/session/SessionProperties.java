@@ -15,7 +15,7 @@ import net.jqwik.api.constraints.IntRange;
 class SessionProperties {
   private static final int ENTRIES = 300;
 
-  /** Some commands are on their way, come late, come again; members come back from snapshots. */
+  /** Commands are delayed and duplicated, and members restart from snapshots. */
   @Property(tries = 300, shrinking = ShrinkingMode.OFF, seed = "20260101")
   void duplicatedAndReorderedCommandsApplyOnceWithEqualResults(
       @ForAll long seed, @ForAll @IntRange(min = 1, max = 6) int maxSessions) {

@@ -5,7 +5,7 @@ import dev.swarmsim.raft.host.StateMachine;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An application that sees it when a command is applied twice: it counts what it was given. */
+/** An application that detects a command applied twice, by counting its commands. */
 final class Tokens implements StateMachine {
   private final List<String> applied = new ArrayList<>();
 

@@ -11,8 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The same work again and again, and each time one operation further until something goes wrong;
- * done when nothing does any more. {@code -Draft.storage.seeds=N} works N times with other dice.
+ * Repeats the same work, and injects the fault one operation later each time, until the work ends
+ * before it. {@code -Draft.storage.seeds=N} repeats this with N seeds.
  */
 class EveryOperationFailsTest {
   private static final int SEEDS = Integer.getInteger("raft.storage.seeds", 1);

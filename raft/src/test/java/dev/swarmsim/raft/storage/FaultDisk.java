@@ -7,25 +7,25 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
- * A disk in memory on which the n-th operation that changes something goes wrong, and which forgets
- * in a power cut what was not synced.
+ * An in-memory disk whose n-th modifying operation fails, and which loses unsynced data in a power
+ * cut.
  */
 final class FaultDisk implements Disk {
-  /** What goes wrong. */
+  /** The kind of fault. */
   enum Fault {
     /** The operation reports an error and does nothing; later ones work. A sync drops its data. */
     ERROR,
-    /** From then on nothing is done any more. */
+    /** No later operation has any effect. */
     POWER_OFF,
-    /** The write comes to the end of the disk; later ones that need room do too. */
+    /** The write fills the disk; later writes that need space fail too. */
     FULL
   }
 
-  /** What a power cut leaves of what was not synced. */
+  /** How much of the unsynced data a power cut leaves. */
   enum Cut {
     NOTHING,
     EVERYTHING,
-    /** What was done up to some moment, the last write up to some byte. */
+    /** The operations up to some point, and the last write up to some byte. */
     PREFIX,
     /** Any sectors of any writes, and any prefix of the names. */
     SECTORS
@@ -33,7 +33,7 @@ final class FaultDisk implements Disk {
 
   private static final int SECTOR_BYTES = 512;
 
-  /** A write, or a cut if there are no bytes. */
+  /** A write, or a truncation if there are no bytes. */
   private static final class Change {
     private final int offset;
     private final byte[] bytes;
@@ -86,7 +86,7 @@ final class FaultDisk implements Disk {
     fault = what;
   }
 
-  /** Whether what was to go wrong did. */
+  /** Returns whether the fault has occurred. */
   boolean failed() {
     return operationsLeft < 0;
   }
@@ -165,7 +165,7 @@ final class FaultDisk implements Disk {
     return result;
   }
 
-  /** Counts; true if this operation is the one that goes wrong. */
+  /** Counts an operation, and returns whether it is the one that fails. */
   private boolean goesWrong(String operation, String path) {
     if (off) {
       throw new DiskException(operation, path, "the power is off");
@@ -294,7 +294,7 @@ final class FaultDisk implements Disk {
 
     @Override
     public void close() {
-      // What was not synced stays in the cache.
+      // Unsynced data stays in the cache.
     }
   }
 }

@@ -25,7 +25,7 @@ class FileDiskTest {
       var error = assertThrows(DiskException.class, () -> FileDisk.open(sameDirectory));
 
       assertEquals("lock", error.operation());
-      assertFalse(opensInAnotherProcess(directory), "the refusal gave the lock up");
+      assertFalse(opensInAnotherProcess(directory), "the failed open released the lock");
       assertEquals(List.of(), first.list(""));
     }
     assertTrue(opensInAnotherProcess(directory));

@@ -5,10 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * Files in memory that never forget, and never fail before the disk falls ill; a test may change
- * them at will.
- */
+/** In-memory files that lose nothing, and fail only on request. A test may modify them. */
 public final class MemoryDisk implements Disk {
   private final SortedMap<String, byte[]> files = new TreeMap<>();
   private volatile boolean failing;

@@ -12,8 +12,8 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two bugs of the catalogue that live in the log's files, planted in what lies under the log: what
- * was synced must be there after a start or be missed aloud, and a crash must not keep a log shut.
+ * Plants two bugs beneath the log. Loss of synced data must be reported at the next start, and a
+ * crash must not make the log unrecoverable.
  */
 class PlantedLogBugTest {
   private static final String DIRECTORY = "raft";

@@ -17,8 +17,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * A log, and every state in which it may come back: from the last that a sync acknowledged to the
- * last that was written.
+ * A log with every state that it may recover to: from the last synced one to the last written one.
  */
 final class RecoverableStates {
   private final Disk disk;
@@ -31,7 +30,7 @@ final class RecoverableStates {
     this.options = new WriteAheadLog.Options(segmentBytes);
   }
 
-  /** Opens the log and demands a possible state, which is then the only one. */
+  /** Opens the log and asserts that its state is possible. That state is then the only one. */
   WriteAheadLog.Opened open() {
     var opened = WriteAheadLog.open(disk, "raft", options);
     assertTrue(
@@ -44,12 +43,13 @@ final class RecoverableStates {
   }
 
   void write(Effect.Persist write) {
-    // Possible from the moment it is tried: a failed write may have reached the platter.
+    // The state is possible as soon as the write is tried, because a failed write may have
+    // reached the disk.
     possible.add(after(possible.getLast(), write));
     log.write(write);
   }
 
-  /** What was written last. */
+  /** Returns the state after the last write. */
   DurableState latest() {
     return possible.getLast();
   }
@@ -63,7 +63,7 @@ final class RecoverableStates {
     possible.subList(0, possible.size() - 1).clear();
   }
 
-  /** The same for every call with the same dice: votes, entries, cuts, snapshots, syncs. */
+  /** Equal seeds give equal votes, entries, truncations, snapshots and syncs. */
   void work(int steps, int maxCommandBytes, RandomGenerator random) {
     for (int i = 0; i < steps; i++) {
       write(nextWrite(possible.getLast(), maxCommandBytes, random));

@@ -16,8 +16,8 @@ import net.jqwik.api.Property;
 import org.junit.jupiter.api.Assertions;
 
 /**
- * What recovery makes of logs that somebody else has written in. {@code
- * -Draft.storage.fuzz.rounds=N} tries N times as much for each seed.
+ * Tests recovery of corrupted logs. {@code -Draft.storage.fuzz.rounds=N} multiplies the rounds for
+ * each seed by N.
  */
 class RotProperties {
   private static final int ROUNDS = Integer.getInteger("raft.storage.fuzz.rounds", 1);
@@ -107,7 +107,7 @@ class RotProperties {
         known.disk().put(path, mutated(known.disk().read(path), random));
       }
 
-      assertTrue(LogDump.render(known.disk(), "raft").startsWith("log-"), "the dump goes on");
+      assertTrue(LogDump.render(known.disk(), "raft").startsWith("log-"), "the dump continues");
       try {
         open(known.disk());
       } catch (CorruptLogException error) {
@@ -175,7 +175,9 @@ class RotProperties {
     }
   }
 
-  /** Each place behind the break looks like a long record, and must not be summed up each time. */
+  /**
+   * Each offset after the damage looks like a long record, and recovery must not checksum them all.
+   */
   @Example
   void segmentFullOfFalseHeadersIsRejectedQuickly() {
     var bytes = ByteBuffer.allocate(1 << 20).put(SegmentFormat.header(1));
@@ -194,7 +196,7 @@ class RotProperties {
     assertEquals(16, error.offset());
   }
 
-  /** The true content, or, if that could be, all but the last record, or a refusal. */
+  /** Expects the true content, or all but the last record where that is possible, or an error. */
   private static void judge(Known known, String name, boolean lastRecord) {
     try {
       DurableState state = open(known.disk()).state();

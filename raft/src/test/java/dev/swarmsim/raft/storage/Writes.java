@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
-/** Short words for writes. */
+/** Short factories of writes. */
 final class Writes {
   static final Configuration MEMBERS =
       Configuration.of(List.of(new Member(new MemberId(1), "one:2377", "n1")));

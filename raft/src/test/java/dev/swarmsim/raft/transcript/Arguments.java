@@ -3,7 +3,7 @@ package dev.swarmsim.raft.transcript;
 import dev.swarmsim.raft.MemberId;
 import java.util.List;
 
-/** The words of a command; places count from 0 after the verb. */
+/** The arguments of a command, indexed from 0 after the verb. */
 final class Arguments {
   private final List<String> words;
 

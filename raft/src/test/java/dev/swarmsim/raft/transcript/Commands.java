@@ -20,13 +20,13 @@ import java.util.TreeMap;
  * Carries out the commands of a transcript. {@code A} and {@code B} are members, {@code N} numbers.
  *
  * <pre>
- * config KEY[=VALUE] ...     knobs for members started from now on; see {@link TranscriptOptions}
+ * config KEY[=VALUE] ...     options for members started from now on; see {@link TranscriptOptions}
  * group N                    starts the founders 1 to N of a group
  * disk A of N term T log ... starts A from a disk with entries of these terms, the first of which
  *                            names the voters 1 to N
  * start A                    starts A from an empty disk
  * crash A / restart A        what A had not written is lost / A starts from its disk
- * campaign A                 A's clock goes on to its deadline
+ * campaign A                 A's clock advances to its deadline
  * tick N [A ...]             N ticks pass, for all or for these; nothing arrives
  * run N                      N ticks pass, and after each everything arrives
  * deliver [A->B [N]]         everything arrives until all is quiet; or what is under way there now
@@ -37,14 +37,14 @@ import java.util.TreeMap;
  * read A                     asks A for a read
  * change A CHANGE            add B | learn B | remove B | leave
  *                            | automatic|implicit|explicit CHANGE, CHANGE ...
- * transfer A B               asks A to hand its office to B
+ * transfer A B               asks A to transfer leadership to B
  * forget-leader A
  * snapshot A TEXT            A's application has made a snapshot of all it applied
- * unreachable A B            A's transport lost its way to B
+ * unreachable A B            A's transport reports B as unreachable
  * hold-writes A              A's writes do not finish
  * finish-writes A [N]        those under way, or the oldest N of them, finish
- * free-writes A              and from now on all finish at once
- * quietly COMMAND            tells the outcomes only
+ * free-writes A              and from now on all finish immediately
+ * quietly COMMAND            prints the outcomes only
  * status / log A / progress A what each holds / A's log / what A, a leader, knows of the others
  * </pre>
  */

@@ -2,7 +2,10 @@ package dev.swarmsim.raft.transcript;
 
 import java.util.random.RandomGenerator;
 
-/** Dice that always fall the same way: ticks on the whole, and E + n - 1 of them for member n. */
+/**
+ * A fixed random source: ticks fall on whole numbers, and member n times out after E + n - 1 of
+ * them.
+ */
 final class FixedRandom implements RandomGenerator {
   private final int extraTicks;
 

@@ -1,6 +1,6 @@
 package dev.swarmsim.raft.transcript;
 
-/** From whom to whom: {@code 1->2}, {@code 1->*}, {@code *->2} or {@code *->*}. */
+/** A pattern of sender and receiver: {@code 1->2}, {@code 1->*}, {@code *->2} or {@code *->*}. */
 record Link(String from, String to) {
   static final Link ANY = new Link("*", "*");
 

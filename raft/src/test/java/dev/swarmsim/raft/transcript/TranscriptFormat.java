@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The words in which a transcript tells what members say and do. */
+/** Formats the messages and effects of members for a transcript. */
 final class TranscriptFormat {
   private TranscriptFormat() {}
 

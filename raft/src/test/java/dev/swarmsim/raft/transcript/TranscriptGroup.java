@@ -16,13 +16,13 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** The members of a group, the messages under way between them, and what there is to tell. */
+/** The members of a group, the messages in flight between them, and the transcript's output. */
 final class TranscriptGroup {
   static final long TICK = TimeUnit.MILLISECONDS.toNanos(100);
 
   private static final int MAX_DELIVERIES = 10_000;
 
-  /** A message that has left and not arrived; no two have the same number. */
+  /** A message in flight, with a unique number. */
   record Envelope(long number, MemberId from, MemberId to, Message message) {}
 
   private final SortedMap<MemberId, TranscriptMember> actors = new TreeMap<>();
@@ -44,7 +44,7 @@ final class TranscriptGroup {
     return Configuration.of(members);
   }
 
-  /** Starts a member, or starts it again; its first step is taken at once. */
+  /** Starts or restarts a member, and runs its first step. */
   void start(MemberId id, RaftConfig config, DurableState found) {
     TranscriptMember before = actors.get(id);
     long nowNanos = before == null ? TimeUnit.HOURS.toNanos(1) : before.nowNanos();
@@ -72,7 +72,7 @@ final class TranscriptGroup {
     return left;
   }
 
-  /** Tells only the outcomes from now on: roles, applications, answers; or everything again. */
+  /** Selects whether only outcomes are printed (roles, applied entries, results), or everything. */
   void quiet(boolean only) {
     quiet = only;
   }
@@ -91,7 +91,7 @@ final class TranscriptGroup {
     log.add(line);
   }
 
-  /** What was told since the last call. */
+  /** Returns the output since the last call. */
   List<String> takeOutput() {
     List<String> taken = log;
     log = new ArrayList<>();
@@ -110,12 +110,12 @@ final class TranscriptGroup {
     }
   }
 
-  /** Loses from now on what is sent where the predicate says so. */
+  /** Drops messages on the links that match the predicate from now on. */
   void lose(Predicate<Envelope> which) {
     lost = which;
   }
 
-  /** What is under way on these links, in the order it was sent. */
+  /** Returns the messages in flight on these links, in the order of sending. */
   List<Envelope> underWay(Link link) {
     return underWay.stream().filter(link::covers).toList();
   }
@@ -144,7 +144,7 @@ final class TranscriptGroup {
     receiver.step(new Input.Received(envelope.from(), envelope.message()));
   }
 
-  /** Delivers until nothing is under way. */
+  /** Delivers messages until none is in flight. */
   void settle() {
     for (int i = 0; !underWay.isEmpty(); i++) {
       if (i == MAX_DELIVERIES) {

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** One member on the stage: does what its effects say and tells all of it. */
+/** One member of a transcript's group. Performs its effects and prints them. */
 final class TranscriptMember {
   private final TranscriptGroup stage;
   private final MemberId id;
@@ -54,7 +54,7 @@ final class TranscriptMember {
     }
   }
 
-  /** Its clock goes on; it is woken whenever it asked for it. */
+  /** Advances its clock, and wakes it at each of its deadlines. */
   void pass(long nanos) {
     long end = nowNanos + nanos;
     while (node.deadlineNanos() <= end) {
@@ -64,7 +64,7 @@ final class TranscriptMember {
     nowNanos = end;
   }
 
-  /** Its clock goes on to the next time it wants to be woken. */
+  /** Advances its clock to its next deadline. */
   void passToDeadline() {
     nowNanos = Math.max(nowNanos, node.deadlineNanos());
     step(new Input.Woken());

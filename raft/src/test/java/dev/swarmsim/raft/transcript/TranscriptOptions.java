@@ -5,7 +5,7 @@ import dev.swarmsim.raft.RaftConfigBuilder;
 import java.util.List;
 
 /**
- * The knobs a transcript may turn: {@code pre-vote}, {@code check-quorum}, {@code lease} (with
+ * The options of a transcript: {@code pre-vote}, {@code check-quorum}, {@code lease} (with
  * check-quorum), {@code guard}, {@code message-bytes=N}, {@code inflight=N}, {@code
  * inflight-bytes=N}, {@code keep=N} entries for slow followers, {@code chunk=N} bytes of a snapshot
  * in a message, {@code uncommitted=N} bytes.

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.opentest4j.AssertionFailedError;
 
-/** Each transcript says what happens. */
+/** Compares each transcript with the output of its commands. */
 class TranscriptTest {
   private static final Path DIRECTORY = Path.of("src", "test", "resources", "transcripts");
   private static final String INDENT = "  ";

@@ -1,14 +1,13 @@
 /**
- * Transcripts: what a group says and does, command by command, as a text to be read and compared.
+ * Transcripts: the messages and effects of a group, command by command, as golden files.
  *
- * <p>A transcript is a file of commands. Beneath each stand, indented, the lines it makes: every
- * message sent and delivered, every write, change of role, application and refusal. A test plays
- * the commands on the pure core and compares; {@code -Dswarmsim.transcripts=rewrite} writes the
- * files anew, to be reviewed as a diff. {@link dev.swarmsim.raft.transcript.Commands} lists the
- * commands, {@link dev.swarmsim.raft.transcript.TranscriptFormat} the words of the answers.
+ * <p>A transcript is a file of commands. Each is followed by its indented output: every message
+ * sent and delivered, every write, change of role, applied entry and rejection. A test runs the
+ * commands on the pure core and compares. {@code -Dswarmsim.transcripts=rewrite} rewrites the
+ * files, to be reviewed as a diff. {@link dev.swarmsim.raft.transcript.Commands} lists the
+ * commands, and {@link dev.swarmsim.raft.transcript.TranscriptFormat} defines the output.
  *
- * <p>Nothing is left to chance: each member has a clock of its own that moves only when a command
- * says so, member n waits E + n - 1 ticks before it stands for election, and a message arrives when
- * it is told to.
+ * <p>Nothing is random. Each member's clock moves only on a command, member n starts an election
+ * after E + n - 1 ticks, and a message arrives only on a command.
  */
 package dev.swarmsim.raft.transcript;

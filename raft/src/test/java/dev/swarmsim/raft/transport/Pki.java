@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** Authorities and members with certificates of theirs, as files. */
+/** Creates certificate authorities and members' certificates as files. */
 final class Pki {
   private Pki() {}
 

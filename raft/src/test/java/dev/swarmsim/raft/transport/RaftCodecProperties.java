@@ -36,7 +36,7 @@ class RaftCodecProperties {
     assertEquals(envelope, codec.decode(encoded(envelope)));
   }
 
-  /** What is written by hand is what the generated classes would write, byte by byte. */
+  /** The hand-written encoder writes the same bytes as the generated classes. */
   @Property(tries = 1000, seed = "20260101")
   void bytesAreThoseOfTheGeneratedClasses(@ForAll("envelopes") RaftEnvelope envelope) {
     var wire =
@@ -167,7 +167,10 @@ class RaftCodecProperties {
         numbers().map(Message.TimeoutNow::new));
   }
 
-  /** An append whose entries run on from that place, or from the first if there is no room. */
+  /**
+   * Returns an append with consecutive entries from that index, or from the first if they do not
+   * fit.
+   */
   private static Message append(long term, LogPosition place, List<Entry> entries, long commit) {
     long index = place.index() > Long.MAX_VALUE - entries.size() ? 0 : place.index();
     List<Entry> following = new ArrayList<>();

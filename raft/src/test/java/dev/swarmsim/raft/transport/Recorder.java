@@ -6,7 +6,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Writes down what a transport reports, from whatever thread. */
+/** Records a transport's events, from any thread. */
 final class Recorder implements Transport.Listener<String> {
   private static final long TIMEOUT_SECONDS = 30;
 
@@ -39,7 +39,7 @@ final class Recorder implements Transport.Listener<String> {
   /** Waits until that is reported, whatever comes before. */
   void await(String expected) throws InterruptedException {
     while (!next().equals(expected)) {
-      // Goes on to the next.
+      // Continues with the next one.
     }
   }
 

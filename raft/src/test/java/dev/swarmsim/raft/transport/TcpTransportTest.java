@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Over real sockets, in every way that they can be driven here. Waits have generous limits and end
- * when what they wait for happens.
+ * Tests the transport over real sockets, with every available event loop. Waits end on their
+ * condition, and have generous timeouts.
  */
 @ParameterizedClass
 @MethodSource("ways")
@@ -192,7 +192,7 @@ class TcpTransportTest {
     second.close();
   }
 
-  /** Says hello as the node at that address would. */
+  /** Sends the hello of the node at that address. */
   private static void greet(Socket socket, String address) throws IOException {
     var bytes = Unpooled.buffer().writeInt(0);
     new FrameFormat<>(new TextCodec())

@@ -4,7 +4,7 @@ import dev.swarmsim.raft.host.LoopbackPorts;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** A transport over real sockets that writes down what it hears. */
+/** A transport over real sockets that records its events. */
 record TlsNode(String address, Wiring wiring, NettyTransport<String> transport, Recorder recorder) {
   /** A handshake may take its time on a busy machine. */
   private static final LinkConfig PATIENT =
@@ -38,7 +38,7 @@ record TlsNode(String address, Wiring wiring, NettyTransport<String> transport, 
         .get(30, TimeUnit.SECONDS);
   }
 
-  /** Waits until the node has refused somebody. */
+  /** Waits until the node has rejected a peer. */
   String rejection() throws Exception {
     for (int attempt = 0; attempt < 3000; attempt++) {
       Optional<String> error =
@@ -48,6 +48,6 @@ record TlsNode(String address, Wiring wiring, NettyTransport<String> transport, 
       }
       TimeUnit.MILLISECONDS.sleep(10);
     }
-    throw new AssertionError("nobody was refused");
+    throw new AssertionError("no peer was rejected");
   }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** New certificates in the files of a member that lives. */
+/** Tests replacing the certificate files of a running member. */
 class TlsRenewalTest {
   private static final X509Bundle AUTHORITY = Pki.authority("CN=swarm");
   private static final X509Bundle NEXT_AUTHORITY = Pki.authority("CN=renewed");

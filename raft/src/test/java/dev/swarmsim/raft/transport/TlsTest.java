@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Over real sockets with real certificates. Waits end when what they wait for happens. */
+/** Tests TLS over real sockets with real certificates. Waits end on their condition. */
 class TlsTest {
   private static final X509Bundle AUTHORITY = Pki.authority("CN=swarm");
   private static final X509Bundle OTHER_AUTHORITY = Pki.authority("CN=stranger");

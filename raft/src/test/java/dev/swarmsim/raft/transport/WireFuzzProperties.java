@@ -18,8 +18,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /**
- * What a stranger may send. {@code -Draft.transport.fuzz.rounds=N} tries N times as much for each
- * seed.
+ * Fuzzes the bytes that a peer may send. {@code -Draft.transport.fuzz.rounds=N} multiplies the
+ * rounds for each seed by N.
  */
 class WireFuzzProperties {
   private static final int ROUNDS = Integer.getInteger("raft.transport.fuzz.rounds", 5);
@@ -55,7 +55,10 @@ class WireFuzzProperties {
     }
   }
 
-  /** In pieces, as a network gives them; what is refused is refused once, by the right error. */
+  /**
+   * Feeds the bytes in fragments, as a network does. Invalid input must be rejected once, with the
+   * right error.
+   */
   private static void feed(byte[] bytes, Random random) {
     var format = new FrameFormat<>(new RaftCodec());
     var channel = new EmbeddedChannel(new FrameDecoder<>(format, MAX_FRAME_BYTES));

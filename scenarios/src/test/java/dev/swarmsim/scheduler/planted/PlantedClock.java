@@ -1,6 +1,6 @@
 package dev.swarmsim.scheduler.planted;
 
-/** A core that looks at a clock. */
+/** A core that reads a real clock. */
 public final class PlantedClock {
   private PlantedClock() {}
 

@@ -2,7 +2,7 @@ package dev.swarmsim.scheduler.planted;
 
 import java.nio.file.Path;
 
-/** A core that knows a file. */
+/** A core that accesses a file. */
 public final class PlantedFileAccess {
   private PlantedFileAccess() {}
 

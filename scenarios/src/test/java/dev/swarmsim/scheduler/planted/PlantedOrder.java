@@ -3,7 +3,7 @@ package dev.swarmsim.scheduler.planted;
 import java.util.List;
 import java.util.Set;
 
-/** A core that walks a set in the JVM's own order. */
+/** A core that iterates over a set in hash order. */
 public final class PlantedOrder {
   private PlantedOrder() {}
 

@@ -2,7 +2,7 @@ package dev.swarmsim.scheduler.planted;
 
 import java.util.SplittableRandom;
 
-/** A core with dice of its own. */
+/** A core that uses an unseeded random generator. */
 public final class PlantedRandom {
   private PlantedRandom() {}
 

@@ -1,2 +1,2 @@
-/** What no core may do, planted where the house rules must see it. */
+/** Planted violations of the rules for cores, which the architecture tests must detect. */
 package dev.swarmsim.scheduler.planted;

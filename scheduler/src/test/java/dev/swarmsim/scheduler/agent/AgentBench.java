@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
 
-/** An agent, and somebody who plays its manager and its containers by hand. */
+/** An agent whose manager and containers the test plays. */
 final class AgentBench {
   static final String MANAGER = "m1:2377";
   static final String SESSION = "session";
@@ -92,7 +92,7 @@ final class AgentBench {
     step(new AgentInput.FromContainer(event));
   }
 
-  /** The manager opens a session, and the agent's first heartbeat is answered. */
+  /** The manager opens a session and replies to the agent's first heartbeat. */
   AgentBench open() {
     return open(SESSION);
   }
@@ -140,7 +140,7 @@ final class AgentBench {
     return agent.saved().tasks().stream().anyMatch(task -> task.getId().equals(taskId));
   }
 
-  /** What the agent wanted since the last call. */
+  /** Returns the agent's effects since the last call. */
   List<AgentEffect> effects() {
     var taken = List.copyOf(effects);
     effects.clear();

@@ -15,7 +15,10 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What an agent keeps besides its tasks: secrets, configs, and whom its certificate is from. */
+/**
+ * Tests the state that an agent keeps besides tasks: secrets, configs, and the root of its
+ * certificate.
+ */
 class AgentPayloadsTest {
   private final AgentBench bench = new AgentBench();
   private long sequence;

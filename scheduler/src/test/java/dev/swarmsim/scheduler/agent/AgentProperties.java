@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** Whatever managers, containers and crashes do, task states only grow. */
+/** Task states never go back, whatever managers, containers and crashes do. */
 class AgentProperties {
   private static final List<TaskState> DESIRED =
       List.of(TaskState.PREPARED, TaskState.RUNNING, TaskState.SHUTDOWN, TaskState.REMOVE);
@@ -36,7 +36,7 @@ class AgentProperties {
           assertGrew(before, task);
         }
       }
-      // What is gone from the node may be assigned afresh.
+      // A task that was removed from the node may be assigned again.
       seen.keySet().removeIf(taskId -> !bench.has(taskId));
     }
   }

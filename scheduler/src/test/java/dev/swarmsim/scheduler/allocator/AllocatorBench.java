@@ -24,7 +24,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** An allocator over a store whose commits take no time; objects are written as by others. */
+/**
+ * An allocator over a store whose commits take no time. The test writes the objects that it reacts
+ * to.
+ */
 final class AllocatorBench implements Transactor {
   private final Deque<Runnable> queue = new ArrayDeque<>();
   private Store store = new Store();
@@ -33,7 +36,7 @@ final class AllocatorBench implements Transactor {
   private long nowNanos = 1;
   private int writes;
 
-  /** A desk of a swarm with those default pools. */
+  /** Creates a bench for a swarm with those default pools. */
   static AllocatorBench open(String... pools) {
     var bench = new AllocatorBench();
     bench.commit(
@@ -50,7 +53,7 @@ final class AllocatorBench implements Transactor {
     return bench;
   }
 
-  /** The next leader: it knows the store and nothing else. */
+  /** Starts a new leader, which knows only the store. */
   void newLeader() {
     store = Store.restore(store.save());
     allocator = new Allocator(this);
@@ -58,7 +61,7 @@ final class AllocatorBench implements Transactor {
     settle();
   }
 
-  /** Nobody leads while that is written. */
+  /** Writes while there is no leader. */
   void withoutLeader(Consumer<Transaction> body) {
     store.apply(store.transact(nowNanos, index++, body));
   }
@@ -164,7 +167,7 @@ final class AllocatorBench implements Transactor {
         });
   }
 
-  /** A task is wanted no more, and has ended. */
+  /** Shuts a task down and ends it. */
   void end(String id) {
     task(
         id,

@@ -23,7 +23,7 @@ import java.util.TreeSet;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** Whatever happens, nothing is given out twice, and who waits is told why. */
+/** Nothing is allocated twice, and every pending allocation has a reason. */
 class AllocatorProperties {
   private static final List<String> NETWORKS = List.of("front", "back", "tiny");
 

@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** What holds whatever clients ask for. */
+/** Invariants of the control API under random requests. */
 final class ControlProperties {
   private static final int REQUESTS = 40;
   private static final List<TaskState> STATES =

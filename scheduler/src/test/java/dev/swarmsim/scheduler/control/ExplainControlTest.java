@@ -14,7 +14,7 @@ import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import org.junit.jupiter.api.Test;
 
-/** Asking a leader why a task is where it is. */
+/** Tests the leader's explanation of a task's placement. */
 final class ExplainControlTest {
   private final FakeHost host = Requests.host();
 

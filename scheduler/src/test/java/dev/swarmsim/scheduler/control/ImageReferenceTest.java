@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which texts name an image. */
+/** Tests which texts are valid image references. */
 final class ImageReferenceTest {
   private static final String SHA256 =
       "sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef";

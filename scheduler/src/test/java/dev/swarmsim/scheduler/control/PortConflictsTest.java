@@ -21,7 +21,7 @@ import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import org.junit.jupiter.api.Test;
 
-/** Which published ports of different services may coincide: part of SwarmKit's API-05. */
+/** Tests which published ports of different services may coincide: part of SwarmKit's API-05. */
 final class PortConflictsTest {
   private final FakeHost host = Requests.host();
 

@@ -18,11 +18,11 @@ import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.model.TaskStatus;
 import java.util.List;
 
-/** What the tests of the control operations ask for, in a few words. */
+/** Short factories of control requests. */
 final class Requests {
   private Requests() {}
 
-  /** A host whose leader answers control requests and has no loops but its own. */
+  /** Returns a host whose leader serves control requests and runs only its own loops. */
   static FakeHost host() {
     return FakeHost.leading(ControlApi::new, List.of());
   }

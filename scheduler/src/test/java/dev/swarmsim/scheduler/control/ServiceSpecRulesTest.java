@@ -15,7 +15,7 @@ import dev.swarmsim.scheduler.model.ServiceSpec;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Each rule of a service spec refuses with Docker's code and words. */
+/** Each rule of a service spec rejects with Docker's code and message. */
 final class ServiceSpecRulesTest {
   @Test
   void plainSpecIsAccepted() {

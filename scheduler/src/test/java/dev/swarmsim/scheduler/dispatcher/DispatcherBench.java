@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** A dispatcher on a store that agrees with every write at once, as long as it has a quorum. */
+/** A dispatcher on a store that commits every write immediately, as long as it has a quorum. */
 public final class DispatcherBench implements Transactor {
   /** The manager that leads. */
   public static final String LEADER = "leader";
@@ -58,7 +58,7 @@ public final class DispatcherBench implements Transactor {
     return bench;
   }
 
-  /** The leader takes office. */
+  /** Starts the leader. */
   public void start() {
     started = true;
     dispatcher.start(now);
@@ -81,7 +81,7 @@ public final class DispatcherBench implements Transactor {
     write(tx -> tx.create(ObjectKind.NODE, Node.newBuilder().setId(nodeId).build()));
   }
 
-  /** A task on a node in some state, wanted running. */
+  /** Adds a task on a node, with that observed state and the desired state running. */
   public static Task task(String id, String nodeId, TaskState state) {
     return Task.newBuilder()
         .setId(id)
@@ -120,7 +120,7 @@ public final class DispatcherBench implements Transactor {
     settle();
   }
 
-  /** Lets time pass, waking the dispatcher when it wants. */
+  /** Advances time, and wakes the dispatcher at its deadlines. */
   public void runUntil(long time) {
     while (dispatcher.deadlineNanos() <= time) {
       now = Math.max(now, dispatcher.deadlineNanos());
@@ -252,12 +252,12 @@ public final class DispatcherBench implements Transactor {
         });
   }
 
-  /** What is submitted from now on waits. */
+  /** Holds all transactions that are submitted from now on. */
   void losesQuorum() {
     quorum = false;
   }
 
-  /** What has waited is committed. */
+  /** Commits the held transactions. */
   void regainsQuorum() {
     quorum = true;
     settle();

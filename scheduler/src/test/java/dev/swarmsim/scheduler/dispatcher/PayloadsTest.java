@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What tasks need besides, on its way to the node: SwarmKit's catalogue DIS-06. */
+/** Tests how secrets and configs reach a task's node: SwarmKit's catalogue DIS-06. */
 class PayloadsTest {
   private final DispatcherBench bench = DispatcherBench.withNode(1, "n1");
 

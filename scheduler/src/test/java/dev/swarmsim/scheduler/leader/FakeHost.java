@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
-/** A host without Raft: it commits what the leader proposes when the test says so. */
+/** A host without Raft, which commits the leader's proposals when the test asks it to. */
 public final class FakeHost {
   /** The node this manager runs on. */
   public static final String SELF = "m1";
@@ -33,7 +33,7 @@ public final class FakeHost {
   private long commitIndex = 100;
   private long lastToken;
 
-  /** A host of a leader that has not taken office yet; the group has one member. */
+  /** Returns the host of a leader that has not started yet. The group has one member. */
   public FakeHost(RequestDesk.Factory requests, List<LoopFactory> loops) {
     members.add(new Member(1, SELF, SELF + ":2377", true, true));
     var context =
@@ -46,12 +46,12 @@ public final class FakeHost {
             new Incumbent(SELF, CLUSTER, Availability.ACTIVE, beginning), context, requests, loops);
   }
 
-  /** A host of a leader in office that answers no requests. */
+  /** Returns the host of a running leader that serves no requests. */
   public static FakeHost leading(LoopFactory... loops) {
     return leading((transactor, members, random) -> FakeHost::unexpected, List.of(loops));
   }
 
-  /** A host of a leader in office. */
+  /** Returns the host of a running leader. */
   public static FakeHost leading(RequestDesk.Factory requests, List<LoopFactory> loops) {
     var host = new FakeHost(requests, loops);
     host.take(host.leader.start(host.now));
@@ -83,7 +83,7 @@ public final class FakeHost {
     return members;
   }
 
-  /** A manager joins the group; its node object is the test's business. */
+  /** Adds a manager to the group. The test creates its node object. */
   public void addMember(String nodeId, boolean reachable) {
     members.add(new Member(members.size() + 1L, nodeId, nodeId + ":2377", false, reachable));
   }
@@ -93,7 +93,7 @@ public final class FakeHost {
     members.removeIf(member -> member.nodeId().equals(nodeId));
   }
 
-  /** Keeps what the leader wants done. */
+  /** Records the leader's effects. */
   public void take(List<LeaderEffect> effects) {
     for (LeaderEffect effect : effects) {
       if (effect instanceof LeaderEffect.Propose propose) {
@@ -109,7 +109,7 @@ public final class FakeHost {
     return List.copyOf(proposed);
   }
 
-  /** What the leader wanted done besides proposals, since this was last asked. */
+  /** Returns the leader's effects since the last call, except proposals. */
   public List<LeaderEffect> effects() {
     var taken = List.copyOf(emitted);
     emitted.clear();
@@ -131,7 +131,10 @@ public final class FakeHost {
     }
   }
 
-  /** Writes past the leader's queue, and tells the leader as of anybody's entry. */
+  /**
+   * Commits a write that bypasses the leader's queue, and notifies the leader as of any other
+   * entry.
+   */
   public void write(Consumer<Transaction> body) {
     var actions = store.transact(now, commitIndex, body);
     commitIndex++;
@@ -153,14 +156,14 @@ public final class FakeHost {
     return lastToken;
   }
 
-  /** Sends a control request, commits, and returns the answer. */
+  /** Sends a control request, commits, and returns the response. */
   public ControlReply ask(ControlRequest request) {
     long token = send(request);
     commitAll();
-    return reply(token).orElseThrow(() -> new AssertionError("no answer to " + request));
+    return reply(token).orElseThrow(() -> new AssertionError("no response to " + request));
   }
 
-  /** The answer that was given under a token. */
+  /** Returns the response for a token. */
   public Optional<ControlReply> reply(long token) {
     return emitted.stream()
         .filter(LeaderEffect.Reply.class::isInstance)

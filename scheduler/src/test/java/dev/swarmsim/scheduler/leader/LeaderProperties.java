@@ -18,7 +18,7 @@ import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** What holds for the leader's queue in whatever order work comes and commits happen. */
+/** Invariants of the leader's queue under any order of submissions and commits. */
 final class LeaderProperties {
   private static final int STEPS = 60;
 
@@ -101,7 +101,7 @@ final class LeaderProperties {
     switch (fate) {
       case 0 -> tx.create(ObjectKind.NODE, Node.newBuilder().setId("n" + number).build());
       case 1 -> tx.all(ObjectKind.NODE);
-      default -> throw new StoreException(Reason.NOT_FOUND, "refused on purpose");
+      default -> throw new StoreException(Reason.NOT_FOUND, "rejected on purpose");
     }
   }
 

@@ -27,7 +27,7 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/** The order in which a leader writes, and what it says when it comes and goes. */
+/** Tests the order of a leader's writes, and its effects when it gains and loses leadership. */
 final class LeaderTest {
   private final List<String> received = new ArrayList<>();
   private final List<Outcome> outcomes = new ArrayList<>();

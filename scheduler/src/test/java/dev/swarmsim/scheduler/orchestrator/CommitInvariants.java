@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** What must hold after every commit, whatever happens. */
+/** Invariants that are checked after every commit. */
 final class CommitInvariants {
   private final TestCluster cluster;
   private final TreeSet<String> startFirst = new TreeSet<>();
@@ -24,7 +24,7 @@ final class CommitInvariants {
     this.cluster = cluster;
   }
 
-  /** Looks at every change from now on. */
+  /** Checks every change from now on. */
   static void watch(TestCluster cluster) {
     CommitInvariants soundness = new CommitInvariants(cluster);
     cluster.listen(soundness::look);
@@ -87,7 +87,7 @@ final class CommitInvariants {
       boolean done = task.hasJobIteration() && Tasks.hasEnded(task);
       if (Tasks.isDesired(task) && !done) {
         Object place = Tasks.isPerNode(service) ? task.getNodeId() : (Object) task.getSlot();
-        assertTrue(taken.add(place), () -> "two tasks wanted in " + place + " of " + service);
+        assertTrue(taken.add(place), () -> "two tasks desired in " + place + " of " + service);
       }
     }
   }

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Random things that happen to a swarm: what users do, what nodes and tasks suffer. */
+/** Random user operations, and faults of nodes and tasks. */
 final class Disturbances {
   private static final int MAX_SERVICES = 6;
 
@@ -39,7 +39,7 @@ final class Disturbances {
     return services;
   }
 
-  /** One thing happens, then some time passes. */
+  /** Applies one random change, then advances time. */
   void step() {
     switch (random.nextInt(8)) {
       case 0 -> createOrRemove();
@@ -51,7 +51,7 @@ final class Disturbances {
     cluster.run(random.nextInt(4) == 0 ? random.nextDouble() * 40 : random.nextDouble() * 3);
   }
 
-  /** Nodes come back and are active, and somebody leads. */
+  /** Makes all nodes ready and active, and starts a leader. */
   void heal() {
     for (String node : nodes) {
       cluster.nodeReturns(node);

@@ -4,8 +4,8 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 
 /**
- * What an agent does with its task, without taking time: it prepares it, runs it once that is
- * wanted, and stops it once that is not.
+ * An agent that takes no time. It prepares its task, and runs or stops it as the desired state
+ * requires.
  */
 final class FakeAgent {
   private FakeAgent() {}

@@ -13,8 +13,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /**
- * Random operations and faults on the pure brain. Nothing unsound may happen at any time; when all
- * is healed, every service becomes whole, or it can be said why not.
+ * Random operations and faults on the control loops. The invariants always hold. After healing,
+ * every service converges or has a reason why it does not.
  */
 class OrchestratorProperties {
   private static final int STEPS = Integer.getInteger("swarmsim.orchestrator.steps", 60);
@@ -91,7 +91,7 @@ class OrchestratorProperties {
     return cluster.view().all(ObjectKind.TASK);
   }
 
-  /** The tasks of jobs end well, one after the other. */
+  /** Completes the tasks of jobs, one after the other. */
   private static void completeJobs(TestCluster cluster, List<String> services) {
     for (int round = 0; round < 40; round++) {
       for (String id : services) {

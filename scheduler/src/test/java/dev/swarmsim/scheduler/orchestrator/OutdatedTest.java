@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What makes a task outdated, and how tasks are ordered by age (catalogue UPD-06). */
+/** Tests when a task is outdated, and how tasks are ordered by age (catalogue UPD-06). */
 class OutdatedTest {
   private static final Service SERVICE =
       Service.newBuilder()

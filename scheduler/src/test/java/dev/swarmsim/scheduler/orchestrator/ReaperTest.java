@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** What the reaper takes and what it leaves (catalogue REA-01 to REA-07). */
+/** Tests which tasks the reaper deletes (catalogue REA-01 to REA-07). */
 class ReaperTest {
   private static final List<TaskState> OBSERVED =
       List.of(

@@ -18,7 +18,7 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** When tasks are replaced, how long that takes, and how often it is done. */
+/** Tests when tasks are replaced, after what delay, and how often. */
 class RestartTest {
   private final TestCluster cluster = TestCluster.led();
 

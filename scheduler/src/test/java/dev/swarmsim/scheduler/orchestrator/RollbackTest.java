@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Rolling back, by itself or by hand (quirk Q4 among it). */
+/** Tests automatic and manual rollbacks, including quirk Q4. */
 class RollbackTest {
   private final TestCluster cluster = TestCluster.led();
   private final List<UpdateStatus.State> states = new ArrayList<>();

@@ -13,7 +13,7 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Whether a service is as its user wants it and, if not, what the swarm has to say for itself. */
+/** Decides whether a service has converged and, if not, finds the reason that the swarm reports. */
 final class ServiceDiagnosis {
   private ServiceDiagnosis() {}
 
@@ -42,7 +42,7 @@ final class ServiceDiagnosis {
     };
   }
 
-  /** Why it is not whole; empty if nobody knows. */
+  /** Returns why it has not converged; empty if no reason is known. */
   static List<String> why(TestCluster cluster, Service service) {
     List<String> reasons = new ArrayList<>();
     for (Task task : cluster.desired(service.getId())) {

@@ -36,8 +36,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A leader's loops over a store whose commits take no time, on virtual time, with agents that obey
- * at once. Nodes that are down say nothing; tasks can be told to fail.
+ * A leader's loops on virtual time, over a store whose commits take no time, with agents that react
+ * immediately. Nodes that are down report nothing. A test can make tasks fail.
  */
 final class TestCluster implements Transactor {
   private final Store store = new Store();
@@ -73,7 +73,7 @@ final class TestCluster implements Transactor {
     return Math.round(seconds * TimeUnit.SECONDS.toNanos(1));
   }
 
-  /** A new leader: all loops are made anew and know only the store. */
+  /** Starts a new leader, whose loops know only the store. */
   TestCluster lead() {
     queue.clear();
     loops.clear();
@@ -91,13 +91,13 @@ final class TestCluster implements Transactor {
     cluster.settle();
   }
 
-  /** From now on nobody leads. */
+  /** Stops the leader. */
   void leaderless() {
     queue.clear();
     loops.clear();
   }
 
-  /** From now on agents do nothing of their own. */
+  /** From now on, agents act only when the test makes them. */
   TestCluster withoutAgents() {
     agentsWork = false;
     return this;
@@ -126,7 +126,7 @@ final class TestCluster implements Transactor {
     queue.add(new Pending(body, done));
   }
 
-  /** Writes and lets everybody react, without time passing. */
+  /** Writes, and lets all loops and agents react without time passing. */
   void write(Consumer<Transaction> body) {
     submit("test", body);
     settle();
@@ -249,7 +249,7 @@ final class TestCluster implements Transactor {
     changeNode(id, node -> node.getStatusBuilder().setState(NodeStatus.State.DOWN));
   }
 
-  /** The node is heard again; it does at once what is wanted. */
+  /** Reconnects the node, whose tasks immediately reach their desired state. */
   void nodeReturns(String id) {
     silentNodes.remove(id);
     changeNode(id, node -> node.getStatusBuilder().setState(NodeStatus.State.READY));
@@ -284,7 +284,7 @@ final class TestCluster implements Transactor {
     return spec(name).setGlobal(ServiceSpec.Global.getDefaultInstance());
   }
 
-  /** A job that is to complete so often, so many tasks at a time. */
+  /** Creates a job with that many completions and that concurrency. */
   static ServiceSpec.Builder replicatedJob(String name, int completions, int concurrent) {
     ServiceSpec.Builder spec = spec(name);
     spec.getReplicatedJobBuilder().setTotalCompletions(completions).setMaxConcurrent(concurrent);
@@ -366,7 +366,7 @@ final class TestCluster implements Transactor {
 
   // ---- Tasks
 
-  /** An agent reports a state, whatever is wanted. */
+  /** Reports an observed state, regardless of the desired state. */
   void report(Task task, TaskState state) {
     report(task, state, "");
   }
@@ -397,7 +397,7 @@ final class TestCluster implements Transactor {
         .toList();
   }
 
-  /** Those that are wanted and observed running. */
+  /** Returns the tasks whose desired and observed state is running. */
   List<Task> running(String serviceId) {
     return tasks(serviceId).stream()
         .filter(task -> task.getStatus().getState() == TaskState.RUNNING)

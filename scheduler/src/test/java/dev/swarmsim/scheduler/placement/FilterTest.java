@@ -10,7 +10,7 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import org.junit.jupiter.api.Test;
 
-/** What each filter asks of a node: SwarmKit's catalogue SCH-15 and SCH-20 to SCH-22. */
+/** Tests what each filter requires of a node: SwarmKit's catalogue SCH-15 and SCH-20 to SCH-22. */
 final class FilterTest {
   private final TestSwarm swarm = new TestSwarm();
 
@@ -116,7 +116,7 @@ final class FilterTest {
         placed(1, picky));
   }
 
-  /** Adds the task and lets it be placed: its node, or what it is told. */
+  /** Adds and schedules the task. Returns its node, or the reason why it has none. */
   private String placed(int slot, Task.Builder like) {
     swarm.addTask(
         "web",

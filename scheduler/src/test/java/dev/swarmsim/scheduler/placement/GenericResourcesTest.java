@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Discrete and named resources, and that the books go exactly back and forth: SCH-23. */
+/**
+ * Tests discrete and named resources, and that releasing them restores the node exactly: SCH-23.
+ */
 final class GenericResourcesTest {
   private final TestSwarm swarm = new TestSwarm();
 

@@ -17,7 +17,9 @@ import java.util.SplittableRandom;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** Books kept from commit to commit against books opened anew. */
+/**
+ * Compares node state that is updated commit by commit with state that is rebuilt from the store.
+ */
 final class NodeSetProperties {
   private static final List<TaskState> STATES =
       List.of(TaskState.PENDING, TaskState.ASSIGNED, TaskState.RUNNING, TaskState.FAILED);
@@ -38,7 +40,7 @@ final class NodeSetProperties {
     }
   }
 
-  /** All that is in the books. */
+  /** Returns the complete node state, for comparison. */
   private static List<String> describe(NodeSet usage) {
     List<String> lines = new ArrayList<>();
     for (NodeUsage info : usage.nodes()) {

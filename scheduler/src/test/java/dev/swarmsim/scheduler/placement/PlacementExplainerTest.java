@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What one is told who asks why. */
+/** Tests the explanations of placements. */
 final class PlacementExplainerTest {
   private final TestSwarm swarm = new TestSwarm();
 

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** What holds for placements on any small swarm. */
+/** Invariants of placement on random small swarms. */
 final class PlacementProperties {
   private static final long NOW = 1_000_000_000_000L;
 

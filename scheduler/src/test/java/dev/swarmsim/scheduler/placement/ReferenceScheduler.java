@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Places tasks as the rules say, slowly and obviously: nothing is remembered, every count is made
- * by walking all tasks. Understands equality constraints on node labels and spreads over them.
+ * A slow, simple scheduler to compare with. It keeps no state, and counts by scanning all tasks. It
+ * supports equality constraints on node labels, and spreading over them.
  */
 final class ReferenceScheduler {
   private final List<Node> nodes;
@@ -127,7 +127,7 @@ final class ReferenceScheduler {
     return active(tasks, some, serviceId);
   }
 
-  /** Wanted tasks of a service, or of all for an empty id. */
+  /** Counts the tasks of a service that are desired to run, or of all services for an empty id. */
   private static int active(List<Task> among, List<Node> some, String serviceId) {
     List<String> ids = some.stream().map(Node::getId).toList();
     return (int)

@@ -29,9 +29,9 @@ import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 
 /**
- * How long a leader takes from an empty store to all tasks assigned, the work of SwarmKit's own
- * benchmark: N ready nodes and T pending tasks are committed, and a watcher waits until it has seen
- * T assignments committed. Raft is left out, there as here.
+ * Measures how long a leader takes from an empty store to all tasks assigned, the work of
+ * SwarmKit's own benchmark: N ready nodes and T pending tasks are committed, and a watcher waits
+ * until it has seen T assignments committed. Raft is left out, there as here.
  *
  * <p>Run by {@code scripts/bench-scheduler}. Arguments: {@code NODESxTASKS:KIND[:ROUNDS]}..., where
  * KIND is «grouped» (one service), «alone» (one service, and every task's spec and spec version are
@@ -121,7 +121,7 @@ final class SchedulerBenchmark {
     return made;
   }
 
-  /** Commits objects as somebody else's entries, 200 in each. */
+  /** Commits objects as entries of another leader, 200 in each. */
   private <T> void create(List<T> objects, ObjectKind<T> kind) {
     for (int from = 0; from < objects.size(); from += StoreLimits.MAX_BATCH_CHANGES) {
       int to = Math.min(objects.size(), from + StoreLimits.MAX_BATCH_CHANGES);

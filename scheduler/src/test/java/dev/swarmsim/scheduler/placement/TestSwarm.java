@@ -66,7 +66,7 @@ final class TestSwarm {
     return host.store();
   }
 
-  /** What the scheduler told of its decisions. */
+  /** Returns the placements that the scheduler reported. */
   List<Placed> placements() {
     return placements;
   }
@@ -149,7 +149,7 @@ final class TestSwarm {
     host.write(tx -> tx.delete(ObjectKind.TASK, id));
   }
 
-  /** Lets enough time pass for a pass and what it brings on. */
+  /** Advances time enough for a scheduler pass and its consequences. */
   void settle() {
     for (int i = 0; i < 3; i++) {
       host.pass(SchedulerLoop.DEBOUNCE_NANOS);
@@ -177,7 +177,7 @@ final class TestSwarm {
     return task(id).getStatus().getState() == TaskState.ASSIGNED;
   }
 
-  /** How many wanted tasks of a service each node has: «{a=1, b=2}». */
+  /** Returns how many tasks of a service are desired to run on each node: «{a=1, b=2}». */
   String perNode(String service) {
     TreeMap<String, Integer> counts = new TreeMap<>();
     for (Task task : view().tasksOfService(service)) {

@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** What holds for the store whatever is written to it. */
+/** Invariants of the store under random writes. */
 final class StoreProperties {
   private static final int TRANSACTIONS = 30;
 
@@ -99,7 +99,7 @@ final class StoreProperties {
     }
   }
 
-  /** A few writes, among them ones the store refuses. */
+  /** Makes a few writes, some of which the store rejects. */
   private static void writeAtRandom(Transaction tx, RandomGenerator random) {
     int writes = random.nextInt(1, 8);
     for (int write = 0; write < writes; write++) {
@@ -110,7 +110,8 @@ final class StoreProperties {
           writeTask(tx, random);
         }
       } catch (StoreException error) {
-        // A refused write must leave the transaction as it was: the comparison afterwards says so.
+        // A rejected write must leave the transaction unchanged, which the comparison afterwards
+        // checks.
         assertFalse(error.getMessage().isEmpty());
       }
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What a client sends to a simulated process. */
+/** Tests the input that a client sends to a simulated process. */
 class TypedInputTest {
   private final List<String> events = new ArrayList<>();
 

@@ -104,7 +104,7 @@ final class Lab {
     return (double) stage.nowNanos() / SECOND;
   }
 
-  /** The recording got to that moment. */
+  /** Sets the time that the recording has reached. */
   void recordedTime(double recordedSeconds) {
     times.put(recordedSeconds, seconds());
   }

@@ -8,28 +8,28 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Looks of one kind at one node with no deed between them. A script that asks the same again and
- * again samples something that moves; which moments it hits is chance. So a series is compared as a
- * whole: each row that the recording shows must have been there in the simulation's series.
+ * Observations of one kind at one node, with no change between them. A script that polls samples a
+ * moving state at arbitrary times. A series is therefore compared as a whole: each recorded row
+ * must occur in the simulation's series.
  */
 final class ObservationSeries {
-  /** From how many looks on they are a series. */
+  /** The smallest number of observations that form a series. */
   static final int LEAST_LOOKS = 5;
 
   private final Map<List<String>, List<Integer>> places = new HashMap<>();
   private final Map<List<String>, Set<String>> rows = new HashMap<>();
 
-  /** What the simulation showed at some moment. */
+  /** The simulation's output at one time. */
   void simulated(String node, List<String> words, String shown) {
     rows.computeIfAbsent(key(node, words), ignored -> new TreeSet<>()).addAll(rowsOf(shown));
   }
 
-  /** A look that was recorded, and its place among the outcomes. */
+  /** A recorded observation, and its index among the outcomes. */
   void recorded(String node, List<String> words, int place) {
     places.computeIfAbsent(key(node, words), ignored -> new ArrayList<>()).add(place);
   }
 
-  /** A deed ends all series: what was not met as a single look may have been met as one of many. */
+  /** A change ends all series. Observations without a single match may still match as a series. */
   void end(List<Replay.Outcome> outcomes) {
     places.forEach(
         (look, found) -> {

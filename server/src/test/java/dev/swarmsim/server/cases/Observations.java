@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Looks at the swarm a little before and after a recorded look. Containers, elections and timers
- * take real machines other times, so a look is the same but for time if the simulation gives the
- * recorded answer within {@link #TOLERANCE_SECONDS}, and nothing was asked of it in between.
+ * Repeats a recorded read shortly before and after its time. Containers, elections and timers take
+ * other times on real machines. A read therefore counts as equal if the simulation gives the
+ * recorded output within {@link #TOLERANCE_SECONDS}, with no change requested in between.
  */
 final class Observations {
   /** How far apart the two may be. */
@@ -20,10 +20,10 @@ final class Observations {
   private static final List<String> LOOKING =
       List.of("ls", "ps", "inspect", "services", "info", "logs");
 
-  /** What a command printed at some moment. */
+  /** A command's output at one time. */
   private record Look(double seconds, String node, List<String> words, Stage.Printed printed) {}
 
-  /** A recorded look that was not met yet. */
+  /** A recorded observation that has no match yet. */
   private record ShellWait(
       double since,
       String node,
@@ -31,7 +31,7 @@ final class Observations {
       Predicate<Stage.Printed> meets,
       Runnable met) {}
 
-  /** Hears of each look. */
+  /** Receives each observation. */
   interface Witness {
     void saw(String node, List<String> words, Stage.Printed printed);
   }
@@ -46,12 +46,12 @@ final class Observations {
     this.witness = witness;
   }
 
-  /** Whether a command only looks. */
+  /** Returns whether a command only reads. */
   static boolean looks(List<String> words) {
     return words.stream().limit(2).anyMatch(LOOKING::contains);
   }
 
-  /** Lets time pass, looking now and then for what is still waited for. */
+  /** Advances time, and periodically repeats the observations that have no match yet. */
   void pass(double seconds) {
     double end = lab.seconds() + seconds;
     while (!waiting.isEmpty() && lab.seconds() + STEP_SECONDS < end) {
@@ -61,7 +61,7 @@ final class Observations {
     lab.pass(Math.max(0, end - lab.seconds()));
   }
 
-  /** Lets time pass before a look, looking already. */
+  /** Advances time before an observation, and already polls for it. */
   void passTowards(double seconds, String node, List<String> words) {
     double end = lab.seconds() + seconds;
     pass(Math.max(0, seconds - TOLERANCE_SECONDS));
@@ -73,7 +73,7 @@ final class Observations {
     lab.pass(Math.max(0, end - lab.seconds()));
   }
 
-  /** Keeps what a look printed. */
+  /** Records the output of an observation. */
   void remember(String node, List<String> words, Stage.Printed printed) {
     witness.saw(node, words, printed);
     past.addLast(new Look(lab.seconds(), node, words, printed));
@@ -82,7 +82,7 @@ final class Observations {
     }
   }
 
-  /** Whether it was met a little before; if not, it is waited for. */
+  /** Returns whether it matched shortly before; if not, it stays pending. */
   boolean meets(String node, List<String> words, Predicate<Stage.Printed> meets, Runnable met) {
     for (Look look : past) {
       if (look.node().equals(node) && look.words().equals(words) && meets.test(look.printed())) {
@@ -93,7 +93,7 @@ final class Observations {
     return false;
   }
 
-  /** Something is done to the swarm: what was not met until now is not met. */
+  /** Records a change of the swarm, after which pending observations can no longer match. */
   void changed() {
     past.clear();
     waiting.clear();

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Makes outputs comparable: ids, tokens, keys, times, addresses and the machine's own facts become
- * placeholders, blanks are joined, progress lines that tell of chance are left out.
+ * Makes outputs comparable. Ids, tokens, keys, times, addresses and facts of the host become
+ * placeholders, spaces are collapsed, and progress lines that depend on timing are removed.
  */
 final class OutputNormalizer {
   private record Rule(Pattern pattern, String replacement) {
@@ -59,7 +59,7 @@ final class OutputNormalizer {
               "image \\S+ could not be accessed on a registry to record\n"
                   + "its digest[^\n]*\n[^\n]*\nversions of the image\\.\n\n?",
               ""),
-          // gRPC names a deadline that passed in one of two ways, by chance.
+          // gRPC reports a missed deadline in one of two ways, depending on timing.
           Rule.of(
               "code = (DeadlineExceeded|Unknown) desc = context deadline exceeded",
               "code = <LATE> desc = context deadline exceeded"),
@@ -67,13 +67,14 @@ final class OutputNormalizer {
           Rule.of("Use `docker service ps \\S+` to check progress\\.\n?", ""),
           Rule.of("unix:///node(\\d)\\.sock", "tcp://node$1:2375"),
           Rule.of("unix /\\S+/swarm/control\\.sock", "unix /var/run/docker/swarm/control.sock"),
-          // Docker takes a stack's networks in no order, and stops at the first that is refused.
+          // Docker creates a stack's networks in random order, and stops at the first that is
+          // rejected.
           Rule.of("(?<=etwork )(\\w+(?: \\w+)?)_(?:backend|frontend|default)\\b", "$1_<NETWORK>"),
           // Images have another size here.
           Rule.of("\\b\\d+(?:\\.\\d+)?MB\\b", "<SIZE>"),
           // Events with --format '{{.Time}} …'.
           Rule.of("(?m)^1[0-9]{9}(?= (node|service|network|container|secret|config) )", "<TIME>"),
-          // What processes use, and their numbers, are the host's.
+          // Resource usage and process ids depend on the host.
           Rule.of(
               "\\d+\\.\\d\\d% +\\S+ / (\\S+) +\\d+\\.\\d\\d% +\\S+ / \\S+ +\\S+ / \\S+",
               "<USED> / $1"),
@@ -87,7 +88,7 @@ final class OutputNormalizer {
                   + "sleepy|vivid|wise)_[a-z]+\\b",
               "<NAME>"));
 
-  /** Lines of {@code docker info} that tell of the host, not of the swarm. */
+  /** Lines of {@code docker info} that describe the host, not the swarm. */
   private static final Pattern HOST =
       Pattern.compile(
           "(?m)^ *(Images: |Storage Driver|Backing Filesystem|Supports d_type|Native Overlay Diff|"
@@ -102,7 +103,7 @@ final class OutputNormalizer {
           "(overall progress: .*|active tasks: .*|verify: Waiting .*|desired root digest: .*"
               + "|\\S+/\\d+: .*|\\S+:  ?)");
 
-  /** Updates in which nothing is told: how many there are depends on how writes fall together. */
+  /** Updates without attributes; their number depends on how writes are batched. */
   private static final Pattern PLAIN_UPDATE =
       Pattern.compile(
           ".*\\b(node|service|network) update <ID> \\(name=[\\w.<>-]*\\)|.*\\b(node|service) update"
@@ -177,12 +178,12 @@ final class OutputNormalizer {
   }
 
   /**
-   * Without what is left to chance: which node and slot, in which order, who leads, how far a task
-   * is that does not run yet, which addresses were free, how often it is told that something was
-   * updated, and how far a container that counts its lines had come.
+   * Removes what is random: node and slot, order, the leader, the state of a task that does not run
+   * yet, free addresses, the number of update events, and the progress of a container that counts
+   * its lines.
    *
-   * @param election whether the recording looked after an election: then a node may have found its
-   *     new leader or not
+   * @param election whether the read was recorded after an election, when a node may or may not
+   *     have found its new leader
    */
   static String unordered(String normal, boolean election) {
     return normal

@@ -23,8 +23,8 @@ record Placeholders(Lab lab) {
       Pattern.compile("@\\{(\\w+):([^#}]*)#(\\d+)(?:~(\\d+))?\\}");
 
   /**
-   * Fills a word that is typed on a machine; a container that chance put elsewhere is stood for by
-   * another of its service.
+   * Fills in an argument of a command on a machine. A container that was placed on another node is
+   * replaced by another of its service.
    */
   String fill(String word, String machine) {
     Matcher digest = DIGEST.matcher(word);

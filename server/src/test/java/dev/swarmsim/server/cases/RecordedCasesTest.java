@@ -16,11 +16,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * What a real swarm said to the same commands. Every difference is listed with its reason in {@code
- * differences.txt}; one that is not listed fails. {@code -Dcases.rewrite=true} writes the list
- * anew, {@code -Dcases.show=true} prints the differences, {@code -Dcases.seeds="1 2 3"} takes other
- * seeds than those that stand here. Chance was recorded once: where an answer rests on it, it is
- * one of those that a few seeds give.
+ * Compares the output of commands with the recorded output of a real swarm. Every difference must
+ * be listed with its reason in {@code differences.txt}. {@code -Dcases.rewrite=true} rewrites the
+ * list, {@code -Dcases.show=true} prints the differences, and {@code -Dcases.seeds="1 2 3"} selects
+ * other seeds. The recording has one outcome of each random choice, so output that depends on one
+ * must match with one of a few seeds.
  */
 @Tag("slow")
 class RecordedCasesTest {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What was done in a recorded case, step by step.
+ * One step of a recorded case.
  *
  * @param kind docker; terminal, the same with its progress drawn; request, one to the API itself,
  *     given as the command that asks the same; mark (a wait that was over), fault, note or other

@@ -5,20 +5,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Does in the simulated lab what was recorded in the real one, and compares command by command. */
+/** Replays a recorded case in the simulated lab, and compares the output command by command. */
 final class Replay {
   private static final double TIMEOUT_SECONDS = 120;
 
   /** How a command compares. */
   enum Likeness {
     SAME,
-    /** The same but for the order of lines and the nodes that chance chose. */
+    /** Equal except for the order of lines and randomly chosen nodes. */
     SAME_EXCEPT_RANDOM_VALUES,
-    /** What was recorded was to be seen a little earlier or later. */
+    /** The recorded output occurred a little earlier or later. */
     SAME_BUT_FOR_TIME,
-    /** One of many looks at something that moves, all of whose rows were to be seen meanwhile. */
+    /** One of a series of observations of a moving state, all of whose rows occurred meanwhile. */
     SAME_IN_SERIES,
-    /** Another seed than the first gives the recorded answer in one of the ways above. */
+    /** Another seed than the first gives the recorded output in one of the ways above. */
     SAME_WITH_ANOTHER_SEED,
     DIFFERENT
   }
@@ -50,7 +50,7 @@ final class Replay {
     this.waiting = new ShellWait(lab, looks, placeholders);
   }
 
-  /** Plays a case once for each seed; each command as the run compares that comes nearest to it. */
+  /** Replays a case once for each seed, and takes the closest match for each command. */
   static List<Outcome> of(String name, int machines, List<Long> seeds) {
     List<Outcome> nearest = once(name, machines, seeds.getFirst());
     for (long seed : seeds.subList(1, seeds.size())) {

@@ -19,7 +19,7 @@ record ShellWait(Lab lab, Observations looks, Placeholders placeholders) {
   private static final Pattern COUNT =
       Pattern.compile("\\[ \"\\$\\((q .*?) \\| grep -c (\\S+)\\)\" = (\\d+) \\]");
 
-  /** Lets time pass until what the mark tells of holds, or patience ends. */
+  /** Advances time until the mark's condition holds, or until the timeout. */
   void until(String mark) {
     Matcher matcher = MARK.matcher(mark);
     if (!matcher.matches() || mark.startsWith("TIMEOUT")) {
@@ -84,7 +84,7 @@ record ShellWait(Lab lab, Observations looks, Placeholders placeholders) {
     return !lines.isEmpty();
   }
 
-  /** What a command prints; nothing if it is refused. */
+  /** Returns a command's output; empty if it fails. */
   private String printed(String command) {
     Matcher host = HOST.matcher(command);
     if (!host.find()) {

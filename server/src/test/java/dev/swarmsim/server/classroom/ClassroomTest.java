@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A class over HTTP. The real clock stands still, so time passes only by skipping. */
+/** Tests a class over HTTP. The real clock is stopped, so time passes only by skipping. */
 class ClassroomTest {
   private static final String PRIVATE = "only-on-the-host";
 

@@ -99,7 +99,7 @@ class BadClientsTest {
       eventually(() -> streams.size() == 1, "it follows");
       HttpResponse.BodyWriter stream = streams.getFirst();
 
-      // What the kernel holds for it is more, but bounded, too.
+      // The kernel buffers more than that, but its buffer is bounded too.
       for (int i = 0; i < 2_000 && closed.get() == 0; i++) {
         stream.write(PIECE);
       }
@@ -127,7 +127,7 @@ class BadClientsTest {
       send("GET /never HTTP/1.1\r\nHost: x\r\n\r\n").close();
     }
 
-    // More than the door has room for at once: they were let go.
+    // More than the listener's connection limit, so they must have been released.
     assertTrue(say("GET /a HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n").endsWith("/a"));
   }
 
@@ -139,7 +139,7 @@ class BadClientsTest {
     }
 
     eventually(() -> streams.size() >= LIMITS.connections(), "those within the limit follow");
-    // Two threads may each let one in at the same moment.
+    // Two threads may each accept one concurrently.
     assertTrue(streams.size() <= LIMITS.connections() + 1, streams.size() + " follow");
     for (Socket client : clients) {
       client.close();
@@ -197,7 +197,7 @@ class BadClientsTest {
     try {
       socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
     } catch (IOException reset) {
-      // Closed at once: that is what some tests are about.
+      // Some tests expect the connection to be closed immediately.
     }
     return socket;
   }

@@ -13,7 +13,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What a client sends after HTTP. */
+/** Tests the bytes that a client sends after an HTTP upgrade. */
 class RawInputTest {
   private static final int PIECE = 600_000;
 

@@ -1,2 +1,2 @@
-/** What clients may do to the server of HTTP, and what it may not cost. */
+/** Tests of the HTTP server with misbehaving clients, and of its resource limits. */
 package dev.swarmsim.server.http;

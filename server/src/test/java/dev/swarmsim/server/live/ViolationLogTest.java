@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.swarmsim.simulator.check.Violation;
 import org.junit.jupiter.api.Test;
 
-/** What is kept of the broken checks of a live world. */
+/** Tests which violations a live world keeps. */
 class ViolationLogTest {
   @Test
   void violationAfterHundredsOfOthersIsKept() {

@@ -9,7 +9,7 @@ import java.util.Optional;
 public final class BrokenMembers {
   private BrokenMembers() {}
 
-  /** They vote for whoever asks, as often as asked. */
+  /** They grant every vote request, any number of times. */
   public static MemberFactory votingTwice() {
     return with(
         new SafetyRules() {
@@ -20,7 +20,7 @@ public final class BrokenMembers {
         });
   }
 
-  /** They vote for candidates whose logs lack what they themselves have. */
+  /** They vote for candidates whose logs are behind their own. */
   public static MemberFactory votingForStaleLogs() {
     return with(
         new SafetyRules() {
@@ -42,7 +42,7 @@ public final class BrokenMembers {
         });
   }
 
-  /** They promise before they have written what they promise. */
+  /** They reply before their write is durable. */
   public static MemberFactory promisingTooEarly() {
     return with(
         new SafetyRules() {
@@ -53,7 +53,7 @@ public final class BrokenMembers {
         });
   }
 
-  /** They cut their logs at every append, whether it conflicts or not. */
+  /** They truncate their logs at every append, whether or not it conflicts. */
   public static MemberFactory truncatingAlways() {
     return with(
         new SafetyRules() {
@@ -64,7 +64,7 @@ public final class BrokenMembers {
         });
   }
 
-  /** They take entries that do not follow on from what they have. */
+  /** They accept entries without checking the previous entry. */
   public static MemberFactory attachingAnywhere() {
     return with(
         new SafetyRules() {
@@ -97,7 +97,7 @@ public final class BrokenMembers {
         });
   }
 
-  /** As followers they commit as far as the leader has, beyond what it showed to be equal. */
+  /** As followers they commit up to the leader's commit index, beyond the matched entries. */
   public static MemberFactory committingAhead() {
     return with(
         new SafetyRules() {
@@ -119,7 +119,7 @@ public final class BrokenMembers {
         });
   }
 
-  /** As leaders they stay in office though they hear no quorum. */
+  /** As leaders, they never step down without quorum contact. */
   public static MemberFactory neverSteppingDown() {
     return with(
         new SafetyRules() {

@@ -7,8 +7,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Figure 8 of the Raft paper, played under the simulator's checks. Chaos hardly ever plays it: it
- * takes three changes of leader, each in the middle of replication.
+ * Replays figure 8 of the Raft paper under the simulator's checks. Random faults rarely reach it,
+ * because it needs three leader changes, each in the middle of replication.
  */
 class FigureEightTest {
   @Test

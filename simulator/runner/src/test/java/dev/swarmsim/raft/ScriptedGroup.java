@@ -15,13 +15,13 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Members m1, m2, ... that do as a test says, under all checks. Disks are instant; messages arrive
- * at once and in order, unless the test loses them.
+ * Members m1, m2, ... that a test controls, under all checks. Disks take no time. Messages arrive
+ * immediately and in order, unless the test drops them.
  */
 final class ScriptedGroup {
   private static final String GROUP = "group 1";
 
-  /** A message on its way, by the numbers of its members. */
+  /** A message in flight, with the numbers of its members. */
   record Envelope(int from, int to, Message message) {}
 
   private final int size;
@@ -61,7 +61,7 @@ final class ScriptedGroup {
     step(id, new Input.Woken());
   }
 
-  /** Loses from now on what the predicate says, and nothing else. */
+  /** Drops the messages that match the predicate from now on, and no others. */
   void lose(Predicate<Envelope> which) {
     lost = which;
   }
@@ -71,7 +71,7 @@ final class ScriptedGroup {
     lose(envelope -> (envelope.from() == id) != (envelope.to() == id));
   }
 
-  /** Makes that member stand for election now, and delivers what comes of it. */
+  /** Makes that member start an election now, and delivers the resulting messages. */
   void campaign(int id) {
     nowNanos = Math.max(nowNanos, node(id).deadlineNanos());
     step(id, new Input.Woken());

@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.world.MemberFactory;
 public final class FollowersCommittingAhead {
   private FollowersCommittingAhead() {}
 
-  /** Makes them. */
+  /** Returns the factory of such members. */
   public static MemberFactory make() {
     var rules =
         new SafetyRules() {

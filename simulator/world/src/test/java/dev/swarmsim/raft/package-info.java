@@ -1,2 +1,2 @@
-/** Members of another make for the simulator's tests: with a broken rule, or played by a script. */
+/** Raft members for the simulator's tests, with a broken rule or controlled by a script. */
 package dev.swarmsim.raft;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A campaign in a process of its own that dies as by {@code kill -9}. */
+/** Kills a campaign's process as {@code kill -9} does. */
 @Tag("slow")
 class FuzzKilledTest {
   private static final int SEEDS = 60;
@@ -55,7 +55,7 @@ class FuzzKilledTest {
         all.stream().map(RunRecord::seed).sorted().toList());
   }
 
-  /** A limit on the size of files stands for a disk that is full. */
+  /** A limit on the file size simulates a full disk. */
   @Test
   @Timeout(120)
   void campaignThatCannotStoreResultsStopsAndReports() throws IOException, InterruptedException {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A long campaign's results, in a process of its own that has little memory. */
+/** Merges the results of a long campaign in a process with a small heap. */
 @Tag("slow")
 class FuzzMemoryTest {
   private static final int RUNS = 200_000;

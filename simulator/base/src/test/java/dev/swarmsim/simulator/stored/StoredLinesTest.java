@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whole, damaged and cut-off lines are told apart, with checksums and without. */
+/** Intact, damaged and truncated lines are distinguished, with and without checksums. */
 class StoredLinesTest {
   private static final List<String> OBJECTS =
       List.of("{\"run\":1,\"text\":\"größer\"}", "{\"run\":2}", "{\"run\":3,\"of\":{\"a\":[]}}");
@@ -98,7 +98,9 @@ class StoredLinesTest {
             .toList());
   }
 
-  /** In the first line the name of the checksum's field may have changed: nothing rests on it. */
+  /**
+   * In the first line, the name of the checksum's field may have changed: nothing depends on it.
+   */
   private static boolean equalsWrittenText(String line) {
     return OBJECTS.stream()
         .anyMatch(object -> line.startsWith(object.substring(0, object.length() - 1) + ","));

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
-/** A machine's clock is virtual time until somebody touches it, and only its dates can go back. */
+/**
+ * A machine's clock equals virtual time until a fault changes it, and only its dates can go back.
+ */
 final class LocalClockTest {
   private static final long SECOND = 1_000_000_000L;
 

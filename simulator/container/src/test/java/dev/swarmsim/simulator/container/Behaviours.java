@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.scenario.Distribution;
 import java.util.List;
 import java.util.Optional;
 
-/** Behaviours without chance: 5 s to pull, nothing to start, 0.1 s to stop. */
+/** Behaviours without randomness: 5 s to pull, no time to start, 0.1 s to stop. */
 final class Behaviours {
   private static final Distribution AT_ONCE = new Distribution.Fixed(0);
 

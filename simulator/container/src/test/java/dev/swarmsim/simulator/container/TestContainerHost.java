@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
-/** A machine with two processors and 1 GiB that remembers what it was told, and when. */
+/** A machine with two processors and 1 GiB that records container events with their times. */
 final class TestContainerHost implements ContainerHost {
   private final EventQueue queue = new EventQueue();
   private final RandomStreams streams = new RandomStreams(7);
@@ -30,7 +30,7 @@ final class TestContainerHost implements ContainerHost {
 
   void runUntil(BooleanSupplier condition) {
     while (!condition.getAsBoolean() && queue.step()) {
-      // The condition says when it is enough.
+      // The condition ends the loop.
     }
   }
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** A docker command over a fake Engine, and a clock to turn by hand. */
+/** A docker command over a fake Engine, with a clock that the test advances. */
 final class CliFixture implements VirtualClock {
   static final long SECOND = 1_000_000_000L;
 
@@ -46,7 +46,7 @@ final class CliFixture implements VirtualClock {
     return result.join();
   }
 
-  /** What a command printed; it must have succeeded. */
+  /** Returns the output of a command that must succeed. */
   String out(String line) {
     DockerResult result = run(line);
     if (result.exitCode() != 0) {

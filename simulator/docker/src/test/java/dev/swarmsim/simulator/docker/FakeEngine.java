@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** An Engine that holds what a test puts in and remembers what it was told. */
+/** An Engine that holds the objects that a test adds, and records its calls. */
 final class FakeEngine implements Engine {
   final List<Service> services = new ArrayList<>();
   final List<ControlReply.ServiceCount> counts = new ArrayList<>();

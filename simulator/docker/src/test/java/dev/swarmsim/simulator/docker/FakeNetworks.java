@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-/** The networks of an Engine that has none but its swarm's. */
+/** The networks of an Engine that has only swarm networks. */
 record FakeNetworks(Engine engine) implements EngineNetworks {
   @Override
   public CompletableFuture<List<NetworkInfo>> list() {

@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Expected outputs in files; {@code -Dgolden.rewrite=true} writes them anew. */
+/** Golden files; {@code -Dgolden.rewrite=true} rewrites them. */
 final class Golden {
   private static final Path DIRECTORY =
       Path.of("src", "test", "resources", "dev", "swarmsim", "simulator", "docker");

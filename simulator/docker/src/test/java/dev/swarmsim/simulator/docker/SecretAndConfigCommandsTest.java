@@ -8,7 +8,7 @@ import dev.swarmsim.scheduler.model.Secret;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the secret and config commands print; outputs as recorded from a real swarm (case 18). */
+/** Tests the output of the secret and config commands, as recorded from a real swarm (case 18). */
 @SuppressWarnings("StringConcatToTextBlock") // Line by line, as the command prints them.
 class SecretAndConfigCommandsTest {
   private static final String S2 = "jocxozspumf6jtupbxe4vo3zu";

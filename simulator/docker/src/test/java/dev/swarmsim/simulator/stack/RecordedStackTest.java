@@ -71,7 +71,7 @@ final class RecordedStackTest {
     }
   }
 
-  /** What nobody said and what the daemon fills in are the same. */
+  /** An omitted value equals the default that the daemon fills in. */
   private static ServiceSpec normal(ServiceSpec spec) {
     var normal = spec.toBuilder();
     if (normal.getReplicated().getReplicas() == 0) {

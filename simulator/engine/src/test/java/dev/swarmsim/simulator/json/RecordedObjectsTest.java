@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Objects that a real Engine (20.10.24) answered or took: one of each shape that was recorded. */
+/** Objects that a real Engine (20.10.24) returned or accepted: one of each recorded shape. */
 class RecordedObjectsTest {
   private static final Map<String, UnaryOperator<Object>> AROUND =
       Map.of(
@@ -69,7 +69,7 @@ class RecordedObjectsTest {
     }
   }
 
-  /** The differences that the package tells of: what the model does not distinguish. */
+  /** Removes the differences that the package documents, which the model does not distinguish. */
   private static Object normal(Object json) {
     if (json instanceof List<?> list) {
       return list.stream().map(RecordedObjectsTest::normal).toList();

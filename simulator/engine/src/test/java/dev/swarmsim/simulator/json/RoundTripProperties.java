@@ -16,7 +16,7 @@ import java.util.SplittableRandom;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** What is written is read again as it was: model to JSON to model. */
+/** Objects round-trip from the model to JSON and back. */
 class RoundTripProperties {
   private static final int DEPTH = 6;
 

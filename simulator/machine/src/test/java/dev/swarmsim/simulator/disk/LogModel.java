@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** What a log ought to hold after a write, said as simply as possible; and writes that fit. */
+/** A simple model of a log's content after a write, and a generator of valid writes. */
 final class LogModel {
   private static final Configuration MEMBERS =
       Configuration.of(List.of(new Member(new MemberId(1), "one:2377", "n1")));

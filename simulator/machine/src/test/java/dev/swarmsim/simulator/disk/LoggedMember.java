@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A log on a simulated disk, with every state it may come back in: from the last one that a sync
- * acknowledged to the last one written.
+ * A log on a simulated disk, with every state that it may recover to: from the last synced one to
+ * the last written one.
  */
 final class LoggedMember {
   private final SimDisk disk;
@@ -27,7 +27,7 @@ final class LoggedMember {
     return possible.getLast();
   }
 
-  /** Opens the log and demands a state that is possible; from then on it is the only one. */
+  /** Opens the log and asserts that its state is possible. That state is then the only one. */
   WriteAheadLog.Opened open() {
     WriteAheadLog.Opened opened = WriteAheadLog.open(disk, "raft", options);
     assertTrue(
@@ -40,7 +40,8 @@ final class LoggedMember {
   }
 
   void write(Effect.Persist write) {
-    // Possible from the moment it is tried: a failed write may have reached the platter.
+    // The state is possible as soon as the write is tried, because a failed write may have
+    // reached the disk.
     possible.add(LogModel.after(latest(), write));
     log.write(write);
   }

@@ -29,7 +29,7 @@ class SimFileProperties {
     int length = file.length();
     switch (random.nextInt(12)) {
       case 0, 1, 2, 3 -> {
-        // No gaps: the log writes none, and rot in one is nobody's.
+        // No gaps: the log writes none, and corruption in a gap is undefined.
         int offset = random.nextInt(length + 1);
         byte[] bytes = new byte[random.nextInt(9)];
         random.nextBytes(bytes);

@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * A file as plain as can be: what is durable, what the cache holds for clean, and the changes
- * since, done anew for each look.
+ * A simple model of a file: the durable bytes, the clean cached bytes, and the later changes, which
+ * are applied again for each read.
  */
 final class TwoCopiesFile {
   private byte[] durable = {};
   private byte[] clean = {};
   private final List<Change> unsynced = new ArrayList<>();
 
-  /** A write of bytes, or a cut if there are none. */
+  /** A write of bytes, or a truncation if there are none. */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   private record Change(int offset, byte[] bytes) {
     byte[] on(byte[] file) {

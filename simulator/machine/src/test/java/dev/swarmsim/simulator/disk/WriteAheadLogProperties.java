@@ -23,7 +23,7 @@ class WriteAheadLogProperties {
         member.open();
         live(member, random);
       } catch (DiskException e) {
-        // The power failed; what may be left is for the next life to find.
+        // The power failed; the next recovery finds what is left.
       }
       if (random.nextInt(4) > 0) {
         disk.crash(random.nextBoolean() ? CrashMode.TEAR : CrashMode.LOSE_UNSYNCED, random);

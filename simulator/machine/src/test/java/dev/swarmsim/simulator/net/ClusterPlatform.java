@@ -7,16 +7,16 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
-/** What a {@link RaftCluster} stands on: real sockets and files, or a simulated world. */
+/** The platform of a {@link RaftCluster}: real sockets and files, or a simulated world. */
 interface ClusterPlatform extends AutoCloseable {
   /**
-   * Where one member lives, from its start to its crash.
+   * The resources of one member, from its start to its crash.
    *
    * @param address where it listens
    * @param wiring its event loop and its channels
-   * @param disk what it remembers
+   * @param disk its durable state
    * @param storage where it waits for its disk
-   * @param failures told of what should not happen
+   * @param failures receives unexpected errors
    */
   record Place(
       String address, Wiring wiring, Disk disk, Executor storage, Consumer<Throwable> failures) {}
@@ -24,13 +24,13 @@ interface ClusterPlatform extends AutoCloseable {
   /** Where a member is reached, whether or not it runs. */
   String address(MemberId member);
 
-  /** Makes a place for a member that is not running; its disk is the one that it had before. */
+  /** Creates a place for a member that is not running, with its previous disk. */
   Place start(MemberId member);
 
   /** Ends everything at a member's place but its disk. */
   void crash(MemberId member);
 
-  /** Lets time pass until something is done; fails the test if that takes all too long. */
+  /** Advances time until a condition holds; fails the test after a timeout. */
   <T> T await(Future<T> awaited);
 
   /** Ends everything, and fails the test if anything failed meanwhile. */

@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** Both kinds of wires tell the same story, to the nanosecond. */
+/** Both kinds of wires give the same trace, to the nanosecond. */
 class EqualWiresProperties {
   private static final List<String> HOSTS = List.of("a", "b", "c", "d");
   private static final int STEPS = 400;

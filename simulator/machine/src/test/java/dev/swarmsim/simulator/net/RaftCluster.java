@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
-/** A Raft group and its client, on whatever {@link ClusterPlatform}. */
+/** A Raft group and its client, on any {@link ClusterPlatform}. */
 final class RaftCluster implements AutoCloseable {
-  /** Ticks of 20 ms, and pieces of snapshots so small that there are several. */
+  /** Ticks of 20 ms, and chunks so small that a snapshot has several. */
   private static final RaftConfig CONFIG =
       RaftConfig.docker()
           .but()
@@ -60,7 +60,7 @@ final class RaftCluster implements AutoCloseable {
     platform.crash(id);
   }
 
-  /** Those who run. */
+  /** Returns the running members. */
   List<MemberId> running() {
     return List.copyOf(running.keySet());
   }
@@ -75,10 +75,10 @@ final class RaftCluster implements AutoCloseable {
         }
       }
     }
-    throw new AssertionError("nobody leads");
+    throw new AssertionError("no leader");
   }
 
-  /** Gets a text into the history: asks one member, goes where that points to, repeats in need. */
+  /** Commits a text: asks one member, follows redirects, and retries if needed. */
   void commit(MemberId contact, String text) {
     for (int attempt = 0; attempt < LOOKS / LOOKS_BEFORE_REPEAT; attempt++) {
       MemberId asked =
@@ -96,7 +96,7 @@ final class RaftCluster implements AutoCloseable {
     throw new AssertionError("\"" + text + "\" was never committed");
   }
 
-  /** Waits until a member has applied just that. */
+  /** Waits until a member has applied exactly that. */
   void awaitHistory(MemberId id, List<String> expected) {
     RaftMember member = running.get(id);
     for (int look = 0; look < LOOKS; look++) {
@@ -107,7 +107,7 @@ final class RaftCluster implements AutoCloseable {
     assertEquals(expected, ask(id, member::history), "member " + id);
   }
 
-  /** How often a member that runs was fed a snapshot by another. */
+  /** Returns how often a running member received a snapshot. */
   int restored(MemberId id) {
     return ask(id, running.get(id)::restored);
   }
@@ -120,7 +120,7 @@ final class RaftCluster implements AutoCloseable {
     platform.await(places.get(id).wiring().loop().submit(order));
   }
 
-  /** Asks a little later: on each ground that is how time is left to the members. */
+  /** Waits briefly before asking, which gives the members time on every platform. */
   private boolean soon(MemberId id, Callable<Boolean> question) {
     return platform.await(
         places.get(id).wiring().loop().schedule(question, 10, TimeUnit.MILLISECONDS));

@@ -26,9 +26,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A host of a {@link RaftNode} whose application is a list of texts, each of them once. It knows
- * nothing of the ground it stands on but its {@link ClusterPlatform.Place}. All of it happens on
- * the place's event loop.
+ * A host of a {@link RaftNode} whose application is a list of unique texts. It knows only its
+ * {@link ClusterPlatform.Place}, and runs on that place's event loop.
  */
 final class RaftMember implements Transport.Listener<RaftEnvelope>, EffectPump.Handler {
   /** After how many entries the log is replaced with a snapshot. */
@@ -46,7 +45,7 @@ final class RaftMember implements Transport.Listener<RaftEnvelope>, EffectPump.H
   private int restored;
   private boolean stopped;
 
-  /** Recovers a member from its disk, or founds it if the disk is empty. */
+  /** Recovers a member from its disk, or bootstraps it if the disk is empty. */
   RaftMember(MemberId id, RaftConfig config, Configuration founders, ClusterPlatform.Place place) {
     this.place = place;
     this.loop = place.wiring().loop();
@@ -88,7 +87,7 @@ final class RaftMember implements Transport.Listener<RaftEnvelope>, EffectPump.H
                 });
   }
 
-  /** Notices nothing more, as one whose process is gone. */
+  /** Stops handling events, as if its process had died. */
   void stop() {
     stopped = true;
     pump.stop();
@@ -98,7 +97,7 @@ final class RaftMember implements Transport.Listener<RaftEnvelope>, EffectPump.H
     return raft;
   }
 
-  /** What was applied, in order. */
+  /** Returns the applied texts in order. */
   List<String> history() {
     return List.copyOf(history);
   }
@@ -108,7 +107,9 @@ final class RaftMember implements Transport.Listener<RaftEnvelope>, EffectPump.H
     return restored;
   }
 
-  /** Proposes a text if this member leads; if not, or if it comes to nothing, it is forgotten. */
+  /**
+   * Proposes a text if this member is the leader. Otherwise, or if the proposal fails, drops it.
+   */
   void propose(String text) {
     input(new Input.Propose(0, ByteString.copyFromUtf8(text)));
   }
@@ -124,7 +125,7 @@ final class RaftMember implements Transport.Listener<RaftEnvelope>, EffectPump.H
 
   @Override
   public void reachable(String peer) {
-    // The next message will tell.
+    // The next message will show it.
   }
 
   @Override
@@ -158,7 +159,7 @@ final class RaftMember implements Transport.Listener<RaftEnvelope>, EffectPump.H
 
   @Override
   public void stepped(Input input, List<Effect> effects) {
-    // Whoever wants to know looks at the member.
+    // Tests read this from the member.
   }
 
   private Runnable guarded(Runnable task) {
@@ -197,7 +198,7 @@ final class RaftMember implements Transport.Listener<RaftEnvelope>, EffectPump.H
     }
   }
 
-  /** Whoever wants to know looks at the member. */
+  /** Tests read this from the member. */
   private static void ignore() {}
 
   @Override
@@ -223,7 +224,7 @@ final class RaftMember implements Transport.Listener<RaftEnvelope>, EffectPump.H
 
   // ---- The application
 
-  /** A text that comes again was repeated by a client that could not know (dissertation §6.3). */
+  /** A duplicate text is a client's retry after an unknown outcome (dissertation §6.3). */
   private void apply(Entry entry) {
     if (entry.payload() instanceof Entry.Command(var data)
         && !history.contains(data.toStringUtf8())) {

@@ -109,7 +109,7 @@ class RealAndSimulatedClusterTest {
     assertEqualHistories(cluster, expected);
   }
 
-  /** Commits texts one after the other, each by way of the next of those who run. */
+  /** Commits texts one after the other, each through the next running member. */
   private static void commitThroughEach(RaftCluster cluster, int texts, List<String> expected) {
     List<MemberId> running = cluster.running();
     for (int i = 0; i < texts; i++) {

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Hosts that send numbers and write down, with the time, what their transports report. An even
- * number is answered with the next one.
+ * Hosts that send numbers and log their transports' events with the time. The reply to an even
+ * number is the next number.
  */
 final class TestHosts {
   static final int PORT = 2377;
@@ -56,7 +56,7 @@ final class TestHosts {
     return gates.get(host);
   }
 
-  /** Lets everything happen up to that moment. */
+  /** Runs all events up to that time. */
   void runTo(long millis) {
     long end = TimeUnit.MILLISECONDS.toNanos(millis);
     while (queue.nextNanos() <= end) {
@@ -65,7 +65,7 @@ final class TestHosts {
     queue.advanceTo(end);
   }
 
-  /** What was written down since the last call, without the times. */
+  /** Returns the log since the last call, without times. */
   List<String> log() {
     List<String> log = trace.stream().map(line -> line.substring(line.indexOf(' ') + 1)).toList();
     trace.clear();

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What holds on every kind of wires. */
+/** Tests that every kind of wires must pass. */
 abstract class WiresContract {
   private TestHosts world;
 

@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A run that a camera looked at.
+ * A run with its recorded timeline.
  *
- * @param scenario what was run
- * @param result what came of it
- * @param timeline what was seen
+ * @param scenario the scenario that ran
+ * @param result the result of the run
+ * @param timeline the recording
  */
 record RecordedTimeline(Scenario scenario, RunResult result, RunTimeline timeline) {
 
@@ -70,7 +70,7 @@ record RecordedTimeline(Scenario scenario, RunResult result, RunTimeline timelin
   static Map<?, ?> data(String page) {
     String opening = "<script type=\"application/json\" id=\"film\">";
     int from = page.indexOf(opening) + opening.length();
-    assertTrue(from > opening.length(), "the page holds no film");
+    assertTrue(from > opening.length(), "the page has no recording");
     return (Map<?, ?>) Json.parse(page.substring(from, page.indexOf("</script>", from)));
   }
 

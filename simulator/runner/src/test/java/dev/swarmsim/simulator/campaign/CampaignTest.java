@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CampaignTest {
   @TempDir private Path directory;
 
-  /** Quick to run; holds, or breaks with every seed. */
+  /** A short scenario that either passes or fails with every seed. */
   private static Scenario scenario(boolean holds) throws ScenarioException {
     return ScenarioRunner.reader()
         .read(

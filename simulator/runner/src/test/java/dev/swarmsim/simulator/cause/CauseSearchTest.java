@@ -17,7 +17,7 @@ class CauseSearchTest {
   private static final long SECOND = 1_000_000_000L;
   private static final Failure FAILURE = Failure.of("always log-matching", 100 * SECOND, "m1: 3");
 
-  /** Until that moment every other roll is lucky. */
+  /** Until that time, every second seed passes. */
   private static ReseededRun luckyUntil(long timeNanos) {
     return reroll ->
         reroll.atNanos() < timeNanos && reroll.salt() % 2 == 0

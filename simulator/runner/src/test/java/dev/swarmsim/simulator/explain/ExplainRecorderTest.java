@@ -59,7 +59,8 @@ class ExplainRecorderTest {
 
   @Test
   void rejectedVoteIsExplainedByTheVotersNewerLog() {
-    // m3 misses an entry and stands first when the leader is gone: it alone hears nobody.
+    // m3 misses an entry. It alone receives nothing, so it starts the first election when the
+    // leader is gone.
     run(
         THREE_AND_THREE,
         """

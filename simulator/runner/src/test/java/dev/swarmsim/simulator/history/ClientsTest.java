@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Clients of a swarm under faults: what they do, and how they are judged. */
+/** Tests the clients of a swarm under faults, and the check of their history. */
 class ClientsTest {
   private static final String CRASHES =
       """
@@ -32,7 +32,7 @@ class ClientsTest {
         history: {linearizable: writes}
       """;
 
-  /** Four managers, half of whom are said to suffice, in two halves. */
+  /** Four managers with a quorum of half, split into two halves. */
   private static final String TWO_SWARMS =
       """
       scenario: 1

@@ -74,7 +74,7 @@ class DeterminismTest {
     assertNotEquals(found.one(), found.other());
   }
 
-  /** Whoever reads the file the second time reads something else. */
+  /** The second read of the file returns other content. */
   private final class Rewriter implements Observer {
     @Override
     public void fileRead(String path, String text) {

@@ -12,8 +12,8 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Times one {@link BenchmarkWork} in two builds, for {@code scripts/bench-compare}. Each has a JVM
- * of its own, and they take turns after every pass of some milliseconds, so that a change in the
+ * Times one {@link BenchmarkWork} in two builds, for {@code scripts/bench-compare}. Each has its
+ * own JVM, and they take turns after every pass of some milliseconds, so that a change in the
  * machine's speed affects both.
  */
 final class AlternatingBenchmark {

@@ -39,7 +39,7 @@ final class BenchmarkLine {
     line.print(timed);
   }
 
-  /** Plays the work in one world after the other, for that long at least. */
+  /** Runs the workload in one world after another, for at least that long. */
   private BenchmarkPass play(double seconds) {
     var played = BenchmarkPass.NOTHING;
     while (played.cpuSeconds() < seconds) {

@@ -6,7 +6,7 @@ import java.lang.management.ManagementFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How much of each there was in one timed pass.
+ * The counts of one timed pass.
  *
  * @param cpuSeconds the processor time of the one thread that played it, and the time its collector
  *     took; without the compiler's, which works beside it
@@ -44,7 +44,7 @@ record BenchmarkPass(
     }
   }
 
-  /** With all that has happened in one more world. */
+  /** Adds the counts of one more world. */
   BenchmarkPass plus(SimWorld world) {
     return new BenchmarkPass(
         cpuSeconds,
@@ -54,7 +54,7 @@ record BenchmarkPass(
         worlds + 1);
   }
 
-  /** With another one after it. */
+  /** Adds the counts of another pass. */
   BenchmarkPass plus(BenchmarkPass next) {
     return new BenchmarkPass(
         cpuSeconds + next.cpuSeconds,

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** What a swarm of five managers does while it is timed. */
+/** The workload of a swarm of five managers while it is timed. */
 enum BenchmarkWork {
   /** Heartbeats, and nothing else. */
   IDLE("idle", 360) {
@@ -17,7 +17,7 @@ enum BenchmarkWork {
     }
   },
 
-  /** Heartbeats; each leader has an office to open, and a log to compare. */
+  /** Heartbeats; each new leader starts its loops and compares logs. */
   LEADER_CRASHES("the leader crashes and returns every minute", 60) {
     @Override
     void minute(BenchmarkWorld swarm, int number) {
@@ -42,7 +42,7 @@ enum BenchmarkWork {
     }
   },
 
-  /** Every kind of disturbance in turn, while somebody writes. */
+  /** Every kind of fault in turn, while a client writes. */
   FAULTS("a write every 5 s; crashes, cuts, slow links and pauses in turn, one a minute", 20) {
     @Override
     void begin(BenchmarkWorld swarm) {
@@ -126,7 +126,7 @@ enum BenchmarkWork {
     this.minutes = minutes;
   }
 
-  /** What it is, for the table. */
+  /** Returns the description for the table. */
   String words() {
     return words;
   }
@@ -147,7 +147,7 @@ enum BenchmarkWork {
   /** Lets a minute of virtual time pass. */
   abstract void minute(BenchmarkWorld swarm, int number);
 
-  /** Plays it once; a swarm that is formed for it is not timed. */
+  /** Runs it once. Forming the swarm is not timed. */
   BenchmarkPass pass(Lane lane, long seed) {
     var swarm = BenchmarkWorld.formed(workers(), lane, seed);
     begin(swarm);

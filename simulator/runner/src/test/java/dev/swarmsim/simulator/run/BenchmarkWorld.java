@@ -30,14 +30,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /**
- * A swarm of five managers to be timed: Docker's numbers, all checks, nobody who listens. A breach
- * ends the benchmark, for a wrong world may be as fast as it likes.
+ * A swarm of five managers to be timed, with Docker's settings, all checks and no observers. A
+ * violation ends the benchmark, because the speed of a wrong simulation means nothing.
  */
 final class BenchmarkWorld {
   /** How many records a ring keeps at least. */
   private static final int RING = 10_000;
 
-  /** What carries the messages, and whether the last records of the trace are kept. */
+  /** The wire for messages, and whether the last records of the trace are kept. */
   enum Lane {
     /** Messages as objects. */
     DIRECT("direct", NetworkModel.Wire.DIRECT, false),

@@ -25,7 +25,7 @@ record CampaignBug(
   /** Read once: a reader tries out each kind of fault. */
   private static final Scenario CAMPAIGN = DefaultCampaign.scenario();
 
-  /** What runs a seed with the bug and names the check that it breaks; empty if it breaks none. */
+  /** Returns a trial that runs a seed with the bug and names the violated check, if any. */
   @SuppressWarnings("unchecked") // A class object knows no type arguments.
   LongFunction<String> planted() {
     return source.isPresent()
@@ -33,7 +33,7 @@ record CampaignBug(
         : new CampaignTrial(scenario, options);
   }
 
-  /** What makes a failing run with the bug small: see {@link CampaignShrinker}. */
+  /** Returns the shrinker for a failing run with the bug; see {@link CampaignShrinker}. */
   @SuppressWarnings("unchecked") // A class object knows no type arguments.
   BiFunction<Long, Long, List<String>> shrinker() {
     return source.isPresent()
@@ -41,7 +41,7 @@ record CampaignBug(
         : new CampaignShrinker(scenario, options);
   }
 
-  /** All of them: first Raft's, then those of the swarm's brain. */
+  /** All bugs: first those of Raft, then those of the control loops. */
   static List<CampaignBug> all() {
     return List.of(
         raft("R01", "a vote is given though another has it", BrokenMembers.votingTwice()),

@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import java.util.function.LongFunction;
 
 /**
- * The search for one bug: seeds one after the other from several beginnings, each until a check
- * notices. Time is that of the processor, so that a machine with other work to do changes nothing.
+ * Searches for one bug: from several first seeds, tries consecutive seeds until a check detects it.
+ * The budget is processor time, so that load on the machine changes nothing.
  */
 final class CampaignBugSearch {
   /** Where the searches begin. */

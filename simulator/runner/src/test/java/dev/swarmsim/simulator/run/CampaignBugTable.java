@@ -16,13 +16,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Plants every bug in the swarm of the default campaign and writes down how many seeds it takes
- * until a check notices; then runs the campaign without a bug. What a page says of bugs that are
- * not looked for this time stays.
+ * Plants every bug in the default campaign's swarm, and records how many seeds it takes until a
+ * check detects it. Then runs the campaign without a bug. The page keeps its rows for bugs that are
+ * not selected.
  *
- * <p>Arguments: the page to write; the file of known seeds to write; for how many seconds each of
- * three searches goes on; how many seconds to run without a bug, 0 for leaving what is written
- * there; which bugs, none for all.
+ * <p>Arguments: the page to write; the file of known seeds to write; the seconds for each of three
+ * searches; the seconds to run without a bug, or 0 to keep the existing result; the bugs, or none
+ * for all.
  */
 final class CampaignBugTable {
   private static final double NANOS = 1e9;
@@ -92,7 +92,7 @@ final class CampaignBugTable {
       CampaignBugSearch.Found first = hunt.found().getFirst();
       known.put(id, "%s %d %s".formatted(id, first.seed(), first.check()));
     }
-    // Whoever stops the search keeps what it has found.
+    // An interrupted search keeps its results.
     write();
   }
 

@@ -18,8 +18,8 @@ import java.util.concurrent.Executors;
 import java.util.function.BiFunction;
 
 /**
- * Makes a failing run of a campaign small, with two threads: from its seed and how many nanoseconds
- * of two processors that may take, to what a table says of it and the scenario that is left.
+ * Shrinks a failing run of a campaign with two threads. Takes its seed and a budget in nanoseconds
+ * of two processors; returns a table row and the shrunk scenario.
  */
 public final class CampaignShrinker implements BiFunction<Long, Long, List<String>> {
   private static final int JOBS = 2;

@@ -35,7 +35,7 @@ public final class CampaignTrial implements LongFunction<String> {
           .map(failure -> failure.check().replaceFirst("^always ", ""))
           .orElse("");
     } catch (IllegalStateException failed) {
-      // A member that finds its own state impossible says so: the simulation itself fails.
+      // A member that detects an impossible state throws, so the simulation itself fails.
       return "a member refuses to go on";
     }
   }

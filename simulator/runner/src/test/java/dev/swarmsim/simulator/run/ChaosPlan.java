@@ -14,8 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
- * What happens to a swarm under one seed: everything in it is drawn from the seed, and it can be
- * printed.
+ * The faults and writes for one seed. All of it is drawn from the seed, and it can be printed.
  *
  * @param seed the seed of the plan and of the world
  * @param profile how quick the swarm's clocks are
@@ -37,7 +36,7 @@ record ChaosPlan(
     long faultsEndNanos) {
   private static final int NETTY_EVERY = 10;
 
-  /** The swarm's own numbers. */
+  /** The swarm's timing settings. */
   enum Profile {
     /** Docker's: ticks of a second, no pre-vote, no snapshot within a run. */
     DOCKER(TimeUnit.SECONDS.toNanos(1)),
@@ -50,7 +49,9 @@ record ChaosPlan(
       this.tickNanos = tickNanos;
     }
 
-    /** The grain of its clocks, in virtual nanoseconds; faults are measured in it. */
+    /**
+     * Returns the length of a tick in virtual nanoseconds, which is the unit of the faults' times.
+     */
     long tickNanos() {
       return tickNanos;
     }

@@ -25,14 +25,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Plays a {@link ChaosPlan}: first the faults, under which nothing unsafe may happen, then peace,
- * in which the swarm must come to life again.
+ * Runs a {@link ChaosPlan}: first the faults, under which safety must hold, then a period without
+ * faults, in which the swarm must recover.
  */
 final class ChaosRun {
-  /** What came of it: how many events there were, and their hash. */
+  /** The result: the number of events, and their hash. */
   record Outcome(long events, long virtualNanos, String traceHash) {}
 
-  /** The swarm is not formed, does not come to life again, or its managers disagree. */
+  /** The swarm does not form or does not recover, or its managers disagree. */
   static final class Stuck extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -71,17 +71,17 @@ final class ChaosRun {
   }
 
   /**
-   * Plays it.
+   * Runs the plan.
    *
    * @throws BrokenInvariantException if a check is broken
-   * @throws Stuck if the swarm does not come to life again
+   * @throws Stuck if the swarm does not recover
    * @throws IllegalStateException if the simulation itself fails
    */
   static Outcome play(ChaosPlan plan, MemberFactory members) {
     return play(plan, members, Checks.names());
   }
 
-  /** Plays it under those checks only. */
+  /** Runs the plan under those checks only. */
   static Outcome play(ChaosPlan plan, MemberFactory members, List<String> checks) {
     return new ChaosRun(plan, members, checks).play();
   }

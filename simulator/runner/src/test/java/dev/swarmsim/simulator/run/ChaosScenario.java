@@ -6,13 +6,13 @@ import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.Scenario;
 import java.util.concurrent.TimeUnit;
 
-/** A {@link ChaosPlan} as a scenario, for those who do something with scenarios. */
+/** Converts a {@link ChaosPlan} to a scenario. */
 public final class ChaosScenario {
   private static final long RECOVERY_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   private ChaosScenario() {}
 
-  /** The plan of a seed for so many managers, and some peace after it. */
+  /** Returns the plan of a seed for that many managers, followed by time to recover. */
   public static Scenario draw(long seed, int managers, QuorumRule rule) {
     ChaosPlan plan = ChaosPlan.draw(seed, managers, rule);
     return Scenario.on(plan.cluster(), "chaos-" + seed)

@@ -125,7 +125,7 @@ final class ChaosSteps {
     return new Distribution.Uniform(0, random.nextLong(1, 2 * tickNanos));
   }
 
-  /** Every manager falls on a side of its own choice, or on none and keeps all its links. */
+  /** Every manager is put on a random side, or on none, in which case it keeps all its links. */
   private Action partition() {
     var left = new ArrayList<Target>();
     var right = new ArrayList<Target>();

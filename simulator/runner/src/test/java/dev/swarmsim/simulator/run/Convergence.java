@@ -14,7 +14,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Whether a swarm has come to rest, and what the explanations say of services that have not. */
+/**
+ * Decides whether a swarm has converged, and collects the explanations for services that have not.
+ */
 final class Convergence {
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -30,7 +32,9 @@ final class Convergence {
     this.stage = stage;
   }
 
-  /** Waits for all services to converge; returns what nobody can explain, a line each. */
+  /**
+   * Waits for all services to converge. Returns one line for each problem that has no explanation.
+   */
   List<String> unexplained() {
     long deadline = stage.nowNanos() + TIMEOUT_NANOS;
     while (stage.nowNanos() < deadline && !allConverged()) {
@@ -68,7 +72,7 @@ final class Convergence {
         .toList();
   }
 
-  /** As many tasks as are wanted run, of the image that is wanted, and no update is under way. */
+  /** The desired number of tasks runs the desired image, and no update is in progress. */
   private static boolean converged(StoreView view, Service service) {
     List<Task> desired = desired(view, service);
     String image = service.getSpec().getTask().getContainer().getImage();
@@ -101,7 +105,7 @@ final class Convergence {
       boolean dropped =
           stage.explanations().of(task.getId()).toString().contains("scheduler drops");
       if (waits && !dropped && (last.endsWith("suitable for this task") || lines.size() < 3)) {
-        return log(name + ": a task waits and nobody says why", lines);
+        return log(name + ": a task is pending without an explanation", lines);
       }
       if (waits) {
         return List.of();
@@ -123,7 +127,7 @@ final class Convergence {
             .anyMatch(line -> line.contains("so it is not replaced"));
     return fails || paused || noSuccessor || (ended && whole.contains("complete"))
         ? List.of()
-        : log(name + ": it has not converged, and nobody says why", account);
+        : log(name + ": it has not converged, and there is no explanation", account);
   }
 
   /** Leaves out the conclusions, whose advice mentions failures that need not have happened. */

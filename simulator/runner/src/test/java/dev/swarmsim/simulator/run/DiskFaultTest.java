@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A manager on a bad disk stops rather than lie, and says what was wrong. */
+/** A manager on a bad disk stops instead of returning wrong data, and reports the cause. */
 final class DiskFaultTest {
   private static final String SERVICE =
       "{at: 21s, on: leader, docker: service create -d --name web nginx}";
@@ -121,9 +121,9 @@ final class DiskFaultTest {
 
   @Test
   void noNodeIsCutOffWhileItsReportWaitsForASlowQuorum() {
-    // Each write takes 3 s. All five tasks are written down as running at 90 s; a node whose
-    // connection were given up meanwhile would be 9 s late. The paper's rules let all disks sync at
-    // once.
+    // Each write takes 3 s. All five tasks are stored as running at 90 s; a node whose
+    // connection were given up meanwhile would be 9 s late. The paper's rules let all disks sync
+    // concurrently.
     var run =
         FaultRun.with(
             "settings: {election-rules: paper}\n",
@@ -137,7 +137,7 @@ final class DiskFaultTest {
 
   @Test
   void leaderWithAStalledDiskNeedNotTrimHistory() {
-    // The two others commit what it sent them; it goes on only when its own disk has answered.
+    // The other two commit what it sent; it continues only when its own write has finished.
     var run =
         FaultRun.of(
             "{at: 5s, on: m1, docker: swarm update --task-history-limit 1}",

@@ -171,10 +171,10 @@ class ElectionTimesTest {
 
     The first two means must agree within four standard errors plus 0.2 s, or plus 2 s where a
     follower must reconnect. For times recorded from Docker, see [timings](timings.md).
-    `ElectionTimesTest` compares a few seeds in every build, and writes this page:
+    `ElectionTimesTest` compares a few seeds in the full build, and writes this page:
 
     ```
-    mvn -pl simulator/runner -am test -Dtest=ElectionTimesTest -Dsurefire.failIfNoSpecifiedTests=false \\
+    scripts/test simulator/runner ElectionTimesTest \\
         -Dswarmsim.election-seeds=%1$d -Dgolden.rewrite=true
     ```
 

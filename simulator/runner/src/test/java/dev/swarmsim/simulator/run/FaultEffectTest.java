@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Each fault says what it did; one that did nothing is a finding and fails nothing. */
+/** Each fault reports its effect. A fault without effect is a finding, not a failure. */
 final class FaultEffectTest {
   @Test
   void cutReportsHowManyMessagesItDelayed() {

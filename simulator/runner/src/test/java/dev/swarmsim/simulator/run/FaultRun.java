@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A run of a few steps, and what was told of its faults. */
+/** A run of a few steps, with the reported effects of its faults. */
 final class FaultRun implements Observer {
   private final List<String> faults = new ArrayList<>();
   private final List<FaultEnded> ended = new ArrayList<>();
@@ -67,7 +67,7 @@ final class FaultRun implements Observer {
     return result;
   }
 
-  /** What the faults of a step did. */
+  /** Returns the effects of a step's faults. */
   String effect(String id) {
     return ended.stream()
         .filter(fault -> fault.id().equals(id))
@@ -76,12 +76,12 @@ final class FaultRun implements Observer {
         .orElseThrow(() -> new AssertionError(id + " has not ended: " + ended));
   }
 
-  /** What was told of faults, line by line. */
+  /** Returns the log lines about faults. */
   List<String> lines() {
     return List.copyOf(faults);
   }
 
-  /** Whether some line of the story contains a text. */
+  /** Returns whether a line of the log contains a text. */
   boolean mentions(String text) {
     return faults.stream().anyMatch(line -> line.contains(text));
   }

@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Whom faults of groups and directions hit, and what the swarm makes of it. */
+/** Tests which nodes the faults of groups and directions hit, and how the swarm reacts. */
 final class GroupFaultTest {
-  /** What was seen of a run: whom its faults meant, and who could talk to whom. */
+  /** The targets of a run's faults, and the connectivity that resulted. */
   private static final class Seen implements Observer {
     private final List<String> meant = new ArrayList<>();
     private final List<String> cut = new ArrayList<>();

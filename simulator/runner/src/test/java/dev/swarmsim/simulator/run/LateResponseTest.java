@@ -35,7 +35,7 @@ class LateResponseTest {
         "docker node ls  (typed 20 seconds ago)", before(log, "Error response from daemon"));
   }
 
-  /** The line of the story above the one that begins so. */
+  /** Returns the log line above the one with that prefix. */
   private static String before(List<StoryLine> log, String start) {
     for (int i = 1; i < log.size(); i++) {
       if (log.get(i).text().startsWith(start)) {

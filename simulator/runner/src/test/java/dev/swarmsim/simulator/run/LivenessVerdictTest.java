@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
-/** A scenario may say that its swarm does not come to life again. */
+/** A scenario may expect that its swarm does not recover. */
 final class LivenessVerdictTest {
   private static FaultRun breaking(String within) {
     return FaultRun.with(

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
-/** Managers come, go and change places while the swarm breaks. */
+/** Managers join, leave and change roles under faults. */
 final class MembershipUnderFaultsTest {
   @Test
   void swarmFormsThoughItsFirstManagerLosesPowerMeanwhile() {

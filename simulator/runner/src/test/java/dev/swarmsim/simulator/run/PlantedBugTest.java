@@ -13,8 +13,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * A rule of Raft is broken, and the check that watches over it must name it. The same seed without
- * the bug stays silent.
+ * Plants a bug in a rule of Raft and expects the matching check to report it. The same seed without
+ * the bug must pass.
  */
 class PlantedBugTest {
   private static final long MAX_SEEDS = 200;
@@ -43,7 +43,7 @@ class PlantedBugTest {
     assertEquals("committed-on-majority", broken(half, RaftNode::new, Checks.names()));
   }
 
-  /** The check that holds Engines to their word sees by itself what Raft's own checks see. */
+  /** The check of acknowledged writes also detects what Raft's own checks detect. */
   @Test
   void lossOfAcknowledgedWritesIsDetected() {
     assertLost(BrokenMembers.votingForStaleLogs());

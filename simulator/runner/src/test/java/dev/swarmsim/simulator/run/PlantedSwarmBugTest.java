@@ -8,10 +8,10 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /**
- * A rule of the swarm is broken in one of the leader's loops, and the check that watches over it
- * must name it. The same story without the bug stays silent.
+ * Plants a bug in one of the leader's loops and expects the matching check to report it. The same
+ * steps without the bug must pass.
  */
-@SuppressWarnings("UnnecessaryLambda") // Stories have names.
+@SuppressWarnings("UnnecessaryLambda") // Gives each sequence of steps a name.
 class PlantedSwarmBugTest {
   private static final Consumer<SwarmTrial> A_WORKER_IS_LOST =
       trial -> {

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.run;
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 
-/** How long processors have worked for this program: the same figure on a busy machine. */
+/** Measures this program's processor time, which is the same on a busy machine. */
 final class ProcessorTime {
   private static final OperatingSystemMXBean SYSTEM =
       ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
- * A swarm in which one seed's users type commands and one seed's machines fail. Whether a command
- * succeeds does not matter; all checks hold throughout.
+ * A swarm with random docker commands and machine failures from one seed. Commands may fail, but
+ * all checks must hold throughout.
  */
 final class RandomWorkload {
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
@@ -60,12 +60,12 @@ final class RandomWorkload {
     return stage;
   }
 
-  /** What was done so far, a line each. */
+  /** Returns the actions so far, one per line. */
   List<String> log() {
     return List.copyOf(log);
   }
 
-  /** Lets users and machines have their way, then heals and restarts everything. */
+  /** Runs the commands and faults, then heals and restarts everything. */
   void happen() {
     stage.runFor(3 * SECOND);
     int events = random.nextInt(8, 25);

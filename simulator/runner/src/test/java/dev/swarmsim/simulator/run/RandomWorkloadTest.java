@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
 /**
- * Random docker commands and faults over whole worlds. {@code -Dswarmsim.seeds=10000} plays more
- * seeds than the build does, {@code -Dswarmsim.first-seed=N} begins elsewhere.
+ * Random docker commands and faults on whole worlds. {@code -Dswarmsim.seeds=10000} runs more seeds
+ * than the build, and {@code -Dswarmsim.first-seed=N} starts at another one.
  */
 class RandomWorkloadTest {
   private static final int SEEDS = Integer.getInteger("swarmsim.seeds", 30);

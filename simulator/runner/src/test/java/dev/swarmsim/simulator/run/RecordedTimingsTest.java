@@ -14,10 +14,10 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * The times recorded from a real swarm (dockerd 20.10.24) lie within those that we simulate. The
- * build plays few seeds and therefore only asks that the two meet; {@code
- * -Dswarmsim.timing-seeds=30} plays more, asks for every recorded time, and with {@code
- * -Dgolden.rewrite=true} writes the table in {@code docs/generated/timings.md} anew.
+ * The times recorded from a real swarm (dockerd 20.10.24) lie within the simulated ones. The build
+ * runs few seeds, and therefore only requires that the ranges overlap. {@code
+ * -Dswarmsim.timing-seeds=30} runs more and checks every recorded time; with {@code
+ * -Dgolden.rewrite=true} it rewrites the table in {@code docs/generated/timings.md}.
  */
 class RecordedTimingsTest {
   private static final int FEW = 6;
@@ -26,7 +26,7 @@ class RecordedTimingsTest {
   private static final Path TABLE = Path.of("..", "..", "docs", "generated", "timings.md");
 
   /**
-   * What was recorded.
+   * The recorded times.
    *
    * @param slack by how many seconds a recorded time may lie outside the simulated ones
    * @param why where the slack comes from
@@ -180,7 +180,7 @@ class RecordedTimingsTest {
     assertEquals(List.of(), outside);
   }
 
-  /** Of few seeds one can only ask that they meet the recorded times anywhere. */
+  /** With few seeds, the simulated range need only overlap the recorded one. */
   private static List<Double> nearest(Recorded recorded, double least, double max) {
     double middle = (least + max) / 2;
     return List.of(Math.clamp(middle, recorded.seconds().getFirst(), recorded.seconds().getLast()));
@@ -224,7 +224,7 @@ class RecordedTimingsTest {
             few seeds in every build, and writes this page:
 
             ```
-            mvn -pl simulator/runner -am test -Dtest=RecordedTimingsTest -Dsurefire.failIfNoSpecifiedTests=false \\
+            scripts/test simulator/runner RecordedTimingsTest \\
                 -Dswarmsim.timing-seeds=30 -Dgolden.rewrite=true
             ```
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A fault is said to have had no effect only if it had none. */
+/** A fault is reported as having no effect only if it had none. */
 final class ReportedEffectTest {
   private static final String WEB =
       "{at: 5s, on: m1, docker: service create -d --name web --mode global -p 80:80 nginx}";

@@ -24,7 +24,7 @@ public final class RewordedRun implements Callable<List<String>> {
         - {at: 20s, pause: m1, for: 5s}
       """;
 
-  /** Called by reflection in a simulator of its own. */
+  /** Called by reflection in a separately loaded simulator. */
   public RewordedRun() {}
 
   @Override

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs that fail because of a planted bug come down to a handful of faults. The budget is a number
- * of runs, so that no machine is too slow for it.
+ * Runs that fail because of a planted bug shrink to a few faults. The budget is a number of runs,
+ * so that it does not depend on the machine's speed.
  */
 @Tag("slow")
 class ShrinkPlantedBugsTest {
@@ -48,7 +48,7 @@ class ShrinkPlantedBugsTest {
     return RunOptions.DEFAULT.but().loops(bug.loops()).build();
   }
 
-  /** A working day of a swarm that loses a worker, among much else. */
+  /** A busy scenario in which a swarm loses a worker, among many other faults. */
   static Scenario aWorkerIsLost() throws ScenarioException {
     return ScenarioRunner.reader()
         .read(

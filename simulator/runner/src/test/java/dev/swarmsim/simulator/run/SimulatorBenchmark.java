@@ -9,10 +9,10 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * How fast simulated time passes, per second of processor time. Started by {@code scripts/bench}.
+ * Measures simulated time per second of processor time. Started by {@code scripts/bench}.
  *
- * <p>Each line is a {@link BenchmarkLine} in a JVM of its own: what the compiler learns from one
- * kind of work or wire makes another slower, and a campaign has but one.
+ * <p>Each line is a {@link BenchmarkLine} in its own JVM: the JIT's profile of one workload or wire
+ * slows down another, and a campaign has only one.
  */
 final class SimulatorBenchmark {
   private SimulatorBenchmark() {}

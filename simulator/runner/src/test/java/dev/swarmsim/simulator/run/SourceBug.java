@@ -17,14 +17,14 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
 /**
- * A bug planted where no seam leads: the source of one class of the product is compiled with other
- * words in it, and a whole simulator is loaded around that class. The product itself stays as it
- * is, and each bug has classes of its own.
+ * A bug planted where no seam exists. One class of the product is compiled with changed source, and
+ * a whole simulator is loaded around it. The product stays unchanged, and each bug has its own
+ * classes.
  *
- * @param module where the source is, e.g. {@code scheduler}
- * @param name of the class, with its package
- * @param right what the source says; it must say it once
- * @param wrong what is said instead
+ * @param module the module of the source, such as {@code scheduler}
+ * @param name the name of the class, with its package
+ * @param right the original text, which must occur once
+ * @param wrong its replacement
  */
 record SourceBug(String module, String name, String right, String wrong) {
 

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A bug planted between a leader's loops and the store: what they read or write is not quite what
- * they think. Without overrides everything goes through unchanged.
+ * A bug planted between a leader's loops and the store, which alters what they read or write.
+ * Without overrides, everything passes unchanged.
  */
 class SwarmBug {
   private final String concerned;
@@ -43,7 +43,7 @@ class SwarmBug {
     store.delete(ObjectKind.TASK, task.getId());
   }
 
-  /** What the loops take the cluster for. */
+  /** Returns the cluster as the loops see it. */
   Cluster seen(Cluster cluster) {
     return cluster;
   }

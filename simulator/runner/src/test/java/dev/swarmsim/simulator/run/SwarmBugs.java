@@ -12,9 +12,7 @@ import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.Transaction;
 
-/**
- * What can be wrong in the leader's loops. Nothing here is more than a few lines from the truth.
- */
+/** Planted bugs in the leader's loops. Each differs from the correct code by a few lines. */
 final class SwarmBugs {
   private static final NetworkAttachment ATTACHMENT =
       NetworkAttachment.newBuilder()
@@ -39,7 +37,7 @@ final class SwarmBugs {
     return new SwarmBug("replicated: restart tasks") {
       @Override
       void update(Transaction store, Task task) {
-        // Goes on being wanted.
+        // The task keeps its desired state.
       }
     };
   }
@@ -110,7 +108,7 @@ final class SwarmBugs {
     };
   }
 
-  /** The scheduler sets back what runs already. */
+  /** The scheduler resets the state of running tasks. */
   static SwarmBug takingBack() {
     return new SwarmBug("scheduler") {
       @Override

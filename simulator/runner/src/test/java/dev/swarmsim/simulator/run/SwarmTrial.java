@@ -49,7 +49,7 @@ final class SwarmTrial {
     run(1);
   }
 
-  /** Tells a story to a swarm with a bug, and returns the names of the checks it breaks. */
+  /** Runs steps on a swarm with a bug, and returns the names of the violated checks. */
   static List<String> broken(SwarmBug bug, Consumer<SwarmTrial> steps) {
     var trial = new SwarmTrial(bug);
     steps.accept(trial);
@@ -75,7 +75,7 @@ final class SwarmTrial {
     world.faults().restart(List.of(node));
   }
 
-  /** Lets a machine's clock run too fast by so many millionths. */
+  /** Makes a machine's clock run fast by that many parts per million. */
   void drift(String node, long ppm) {
     var unused = world.faults().clocks().drift(List.of(node), ppm);
   }

@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** A swarm in which somebody looks, every 100 ms, how long things take. */
+/** A swarm that is polled every 100 ms, to measure how long things take. */
 final class TimedSwarm {
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -146,7 +146,7 @@ final class TimedSwarm {
         .allMatch(node -> node.getStatus().getState() == NodeStatus.State.READY);
   }
 
-  /** How many tasks are to run and do; those on a node that is down do not. */
+  /** Returns how many tasks are desired and observed running, except on nodes that are down. */
   long running() {
     List<String> down =
         nodes().stream()
@@ -158,7 +158,7 @@ final class TimedSwarm {
         .count();
   }
 
-  /** Whether any task on that node is to run and does, or still does. */
+  /** Returns whether a task on that node is running, whatever its desired state. */
   boolean runsOn(String node) {
     List<String> ids =
         nodes().stream()
@@ -176,7 +176,7 @@ final class TimedSwarm {
     return stage.facts().managersReachable();
   }
 
-  /** The token for joining as that. */
+  /** Returns the join token for that role. */
   String token(String role) {
     return stage.docker("m1", "swarm join-token -q " + role, TIMEOUT_NANOS).stdout().strip();
   }
@@ -194,14 +194,14 @@ final class TimedSwarm {
     return world().leader().flatMap(world()::objects);
   }
 
-  /** Asks a node for the list of nodes, again at every look; true once an answer was a refusal. */
+  /** Lists the nodes on a node at every poll. True once a request has failed. */
   boolean hasGivenUp(String node) {
     CompletableFuture<?> unused =
         ask(node).whenComplete((reply, failure) -> failedOnce |= failure != null);
     return failedOnce;
   }
 
-  /** Asks a node likewise; true once an answer named another leader than that one. */
+  /** Polls a node likewise. True once a response has named another leader. */
   boolean hasNamedAnotherLeader(String node, String old) {
     CompletableFuture<?> unused =
         ask(node).thenAccept(reply -> namedAnother |= namesAnother(reply, old));

@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 
-/** What was measured in a real swarm, done in a simulated one: seconds by what was waited for. */
+/**
+ * Repeats the measurements of a real swarm in a simulated one. Gives the seconds for each awaited
+ * condition.
+ */
 final class TimingTrials {
   /** The trials by name, each from a seed to its times. */
   static final Map<String, LongFunction<Map<String, Double>>> ALL = trials();

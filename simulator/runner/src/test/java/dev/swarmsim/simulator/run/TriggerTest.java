@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A step can wait for something instead of a time. */
+/** A step can wait for a condition instead of a time. */
 final class TriggerTest {
   @Test
   void stepHappensWhenItsConditionBecomesTrue() {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An expectation is evaluated, or the run says that it was not. */
+/** An expectation is evaluated, or the run reports that it was not. */
 final class UncheckedExpectationTest {
   private static final String WEB =
       "{at: 5s, on: m1, docker: service create -d --name web --mode global -p 80:80 nginx}";

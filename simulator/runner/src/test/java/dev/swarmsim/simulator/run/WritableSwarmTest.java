@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.junit.jupiter.api.Test;
 
-/** The quorum oracle knows at each moment who is a manager. */
+/** The quorum oracle always knows which nodes are managers. */
 class WritableSwarmTest {
   @Test
   void managerThatWasDemotedAndPromotedAgainCountsForWhatItHelpsToCommit() {

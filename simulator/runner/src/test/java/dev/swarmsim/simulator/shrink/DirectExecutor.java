@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Does everything at once, on the thread that asks. */
+/** Runs every task immediately on the calling thread. */
 public final class DirectExecutor extends AbstractExecutorService {
-  /** Workers that have all the time there is. */
+  /** Returns workers without a time limit. */
   public static OrderedExecutor workers() {
     return new OrderedExecutor(
         new DirectExecutor(), 1, new ShrinkDeadline(() -> 0, Long.MAX_VALUE, () -> false));

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Scenarios that a predicate is true of fail a second after their last step. */
+/** A fake run: a scenario that matches a predicate fails one second after its last step. */
 final class FakeTrial implements Trial {
   private static final long SECOND = 1_000_000_000L;
 

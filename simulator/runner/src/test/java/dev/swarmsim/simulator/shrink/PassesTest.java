@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** Each pass alone, on scenarios that fail if something is in them. */
+/** Tests each pass alone, on scenarios that fail if they contain certain steps. */
 class PassesTest {
   private static String steps(Pass pass, Scenario original, Predicate<Scenario> fails) {
     String text = text(pass, original, fails);

@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.scenario.Step;
 
-/** Scenarios from a few lines. */
+/** Builds scenarios from a few lines. */
 final class SmallScenarios {
   private SmallScenarios() {}
 
@@ -22,7 +22,7 @@ final class SmallScenarios {
     }
   }
 
-  /** Whether a scenario has a step that reads so, whenever it comes. */
+  /** Returns whether a scenario has a step with that text, at any time. */
   static boolean has(Scenario scenario, String step) {
     return scenario.steps().stream().anyMatch(s -> doing(s).contains(step));
   }
@@ -31,7 +31,7 @@ final class SmallScenarios {
     return ScenarioWriter.step(step);
   }
 
-  /** A bench on which a scenario lies that fails. */
+  /** Returns a tester with a failing scenario. */
   static CandidateTester bench(Scenario scenario, FakeTrial trial) {
     Trial.Result ran = trial.run(scenario);
     return new CandidateTester(

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What an Engine tells of the swarm to those who listen, and to those who ask afterwards. */
+/** Tests an Engine's swarm events, both streamed and queried afterwards. */
 class EngineEventsTest {
   private final Swarm swarm = Swarm.of("managers: 1, workers: 1");
   private final Engine engine = swarm.stage().engine("m1").orElseThrow();
@@ -64,7 +64,7 @@ class EngineEventsTest {
         containers("deaf"));
   }
 
-  /** What was told of containers of that name. */
+  /** Returns the events of containers with that name. */
   private List<String> containers(String name) {
     return engine.events().stream()
         .filter(event -> event.type().equals("container"))

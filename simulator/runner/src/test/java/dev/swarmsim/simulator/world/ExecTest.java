@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Commands that are run in containers beside their own. */
+/** Tests {@code docker exec}. */
 class ExecTest {
   private static final long TIMEOUT_NANOS = 60_000_000_000L;
 
@@ -135,7 +135,7 @@ class ExecTest {
     swarm.rejects("m1", "exec nosuch true", "No such container: nosuch");
   }
 
-  /** What somebody at a terminal sees. */
+  /** Returns the output that a terminal shows. */
   private static final class Screen implements ExecReader {
     private final StringBuilder text = new StringBuilder();
     private int exitCode = -1;

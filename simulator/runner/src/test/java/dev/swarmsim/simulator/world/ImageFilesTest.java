@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Public images, and files on their way between containers, images and the user. */
+/** Tests public images, and copying files between containers, images and the user. */
 class ImageFilesTest {
   private final Swarm swarm =
       Swarm.withFiles("managers: 1, workers: 1", "site/a", "A\n", "site/sub/b", "B\n");

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Managers listen where they are told. */
+/** Managers listen on the configured address. */
 class ListenAddressTest {
   private static final String NO_MANAGER_THERE =
       "\"transport: Error while dialing dial tcp 192.168.200.1:2377: connect: connection refused\"";

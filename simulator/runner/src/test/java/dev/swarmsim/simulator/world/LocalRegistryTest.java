@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Images on their way from one node to the other, through a registry in a container. */
+/** Tests moving images between nodes through a registry in a container. */
 class LocalRegistryTest {
   private static final String APP = "m1:5000/app:1";
   private static final String REGISTRY = "run -d -p 5000:5000 --name registry ";

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What somebody hears who still speaks to an Engine that has ended. */
+/** Tests requests to an Engine that has stopped. */
 class LostEngineTest {
   private static final String LOST =
       "error during connect: the Engine on m2 ended before it answered: EOF";

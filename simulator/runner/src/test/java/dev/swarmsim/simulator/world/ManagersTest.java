@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What managers do together, and what each says when it cannot. Texts are a real swarm's. */
+/** Tests groups of managers, and their errors. The texts are those of a real swarm. */
 class ManagersTest {
   private static final String NO_LEADER =
       "Error response from daemon: rpc error: code = Unknown desc = The swarm does not have a"

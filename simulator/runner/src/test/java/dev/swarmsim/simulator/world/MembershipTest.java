@@ -10,8 +10,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Coming into a swarm and out of it: SwarmKit's catalogue CA-01, CA-02, CA-04, API-03, API-04,
- * API-12 and API-14. Texts and times are a real swarm's.
+ * Joining and leaving a swarm: SwarmKit's catalogue CA-01, CA-02, CA-04, API-03, API-04, API-12 and
+ * API-14. Texts and times are a real swarm's.
  */
 class MembershipTest {
   @Test

@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.engine.EngineEvent;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a node has of the swarm's networks follows its containers. */
+/** A node has the swarm networks that its containers use. */
 class NodeOverlaysTest {
   private static final String NAMES = "network ls -f driver=overlay --format {{.Name}}";
 

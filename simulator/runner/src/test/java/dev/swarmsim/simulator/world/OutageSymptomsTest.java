@@ -5,7 +5,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What an operator sees during an outage. The joins were compared with dockerd 20.10.24. */
+/** Tests what an operator sees during an outage. The joins were compared with dockerd 20.10.24. */
 class OutageSymptomsTest {
   private static final String STATE = "\"info -f '{{.Swarm.LocalNodeState}} {{.Swarm.Error}}'\"";
 

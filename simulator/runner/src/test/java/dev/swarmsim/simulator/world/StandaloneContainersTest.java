@@ -19,7 +19,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Containers of one's own, on virtual time. */
+/** Tests standalone containers on virtual time. */
 class StandaloneContainersTest {
   private static final String SLEEPER = "{'Image':'alpine','Cmd':['sleep','1000']HOST}";
   private final Swarm swarm = Swarm.of("managers: 1, workers: 1");
@@ -28,12 +28,12 @@ class StandaloneContainersTest {
     return swarm.stage().engine("w1").orElseThrow();
   }
 
-  /** Waits for an answer on virtual time. */
+  /** Waits for a result on virtual time. */
   private <T> T got(CompletableFuture<T> result) {
     for (int i = 0; i < 600 && !result.isDone(); i++) {
       swarm.stage().runFor(TimeUnit.MILLISECONDS.toNanos(100));
     }
-    assertTrue(result.isDone(), "no answer in a minute");
+    assertTrue(result.isDone(), "no result within a minute");
     return result.join();
   }
 

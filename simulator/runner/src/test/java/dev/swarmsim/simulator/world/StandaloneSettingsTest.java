@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
-/** What a standalone container keeps of its settings, and what they do. */
+/** Tests how a standalone container stores and applies its settings. */
 class StandaloneSettingsTest extends SingleEngineFixture {
   private String inspect(String template) {
     return docker("inspect -f '" + template + "' box").strip();

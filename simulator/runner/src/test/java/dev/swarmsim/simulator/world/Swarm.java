@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** A simulated swarm for tests: driven by hand on a stage, or told as a short scenario. */
+/** A simulated swarm for tests, driven step by step on a stage or by a short scenario. */
 final class Swarm {
   private static final long SEEDS = 3;
   private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(2);
@@ -56,7 +56,7 @@ final class Swarm {
             line -> {}));
   }
 
-  /** Tells a story with several seeds; it must hold with each. */
+  /** Runs a scenario with several seeds; it must pass with each. */
   static void holds(String cluster, String stepsAndExpectations) {
     Scenario scenario = read(stepsAndExpectations, cluster);
     for (long seed = 1; seed <= SEEDS; seed++) {

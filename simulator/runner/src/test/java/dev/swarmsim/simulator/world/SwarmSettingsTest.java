@@ -7,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What `swarm init` and `swarm update` set, and `info` shows. Texts are a real swarm's. */
+/**
+ * Tests the settings of `swarm init` and `swarm update`, as `info` shows them. The texts are those
+ * of a real swarm.
+ */
 class SwarmSettingsTest {
   @Test
   void initSettingsAreShown() {

@@ -7,7 +7,7 @@ import dev.swarmsim.simulator.engine.EngineEvent;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How long the container of a removed service goes on before it hears of its end. */
+/** Tests how long the container of a removed service runs before it gets the stop signal. */
 class TaskStopsTest {
   private final Swarm swarm = Swarm.of("managers: 1");
 

@@ -3,7 +3,8 @@ package dev.swarmsim.simulator.scenario;
 import java.util.List;
 
 /**
- * Names of checks, all that the stories ask for. The language knows none: its reader is told them.
+ * The names of the checks that the shipped scenarios use. The language has none built in; its
+ * reader receives them.
  */
 final class CheckNames {
   static final List<String> SOME =

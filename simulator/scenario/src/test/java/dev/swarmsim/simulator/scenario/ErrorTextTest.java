@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every mistake has its text: {@code errors/NAME.yml} is refused with what {@code errors/NAME.txt}
- * says. The texts are rewritten by {@code -Dgolden.rewrite=true} and reviewed as a diff.
+ * Every error has a golden text: {@code errors/NAME.yml} is rejected with the content of {@code
+ * errors/NAME.txt}. {@code -Dgolden.rewrite=true} rewrites the texts, to be reviewed as a diff.
  */
 final class ErrorTextTest {
   private static final Path DIRECTORY =

@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Draws what containers do. */
+/** Generates random container behaviours. */
 final class RandomBehaviours {
   private final SplittableRandom random;
   private final RandomTexts texts;

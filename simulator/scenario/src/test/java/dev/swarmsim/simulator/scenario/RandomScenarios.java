@@ -16,7 +16,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Draws scenarios that say something in every place where one can. */
+/** Generates random scenarios that use every part of the language. */
 final class RandomScenarios {
   private static final List<String> CONDITIONS =
       List.of("leader exists", "leaders <= 1", "running(web) == 3 or not writable", "term < 9");

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
-/** Draws steps of every kind there is. */
+/** Generates random steps of every kind. */
 final class RandomSteps {
   private static final List<Action.Direction> WAYS =
       List.of(Action.Direction.BOTH, Action.Direction.IN, Action.Direction.OUT);

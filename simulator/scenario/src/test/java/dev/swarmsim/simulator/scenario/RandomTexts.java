@@ -61,7 +61,7 @@ final class RandomTexts {
     this.random = random;
   }
 
-  /** Small letters. */
+  /** Lowercase letters. */
   String word() {
     var word = new StringBuilder();
     for (int i = random.nextInt(1, 8); i > 0; i--) {
@@ -95,7 +95,7 @@ final class RandomTexts {
     return text.toString().isBlank() ? "x" : text.toString();
   }
 
-  /** More than none. */
+  /** Returns a positive value. */
   long duration() {
     return switch (random.nextInt(3)) {
       case 0 -> random.nextLong(1, LONGEST_NANOS);

@@ -11,7 +11,7 @@ final class ScenarioReaderProperties {
       "abcdefghijklmnopqrstuvwxyz0123456789 \n"
           + "\t:,-[]{}()#&*!|>'\"%@`\\=.$?<~\u00e9\ud83d\ude00\u0000\ufeff";
 
-  /** However a file is damaged, it is read or refused with reasons; nothing else happens. */
+  /** A damaged file is either read or rejected with reasons; no other exception occurs. */
   @Property(tries = 1_000, seed = "20260101")
   void damagedFileIsReadOrRejectedWithReasons(@ForAll long seed) {
     var random = new SplittableRandom(seed);

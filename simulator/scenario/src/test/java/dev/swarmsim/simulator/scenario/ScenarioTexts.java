@@ -40,7 +40,7 @@ final class ScenarioTexts {
 
   private ScenarioTexts() {}
 
-  /** A reader that knows Raft's checks and refuses docker commands that begin with «frobnicate». */
+  /** A reader that knows Raft's checks and rejects docker commands that begin with «frobnicate». */
   static ScenarioReader reader() {
     return new ScenarioReader(
         CHECKS,

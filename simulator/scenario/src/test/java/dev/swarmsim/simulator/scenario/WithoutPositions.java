@@ -7,7 +7,7 @@ import dev.swarmsim.simulator.scenario.Expectations.NamedCheck;
 import java.util.List;
 import java.util.Optional;
 
-/** A scenario without what only its file tells: line numbers, and the directory it lies in. */
+/** Removes from a scenario what depends on its file: line numbers and the directory. */
 final class WithoutPositions {
   private WithoutPositions() {}
 

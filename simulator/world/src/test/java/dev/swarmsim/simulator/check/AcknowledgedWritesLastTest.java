@@ -11,7 +11,7 @@ import dev.swarmsim.raft.Input;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What is acknowledged, and what becomes of it, on histories that were made up for it. */
+/** Tests the check of acknowledged writes on constructed histories. */
 class AcknowledgedWritesLastTest {
   private final History history = new History("acknowledged-writes-last");
   private final Writes writes = new Writes(history);

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What the leader m1 says of the node n1. */
+/** Returns the status that the leader m1 stores for the node n1. */
 class AgentsInSessionTest {
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 

@@ -10,7 +10,7 @@ import dev.swarmsim.scheduler.model.Config;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What happens twice, on histories that were made up for it. */
+/** Tests the check for repeated application on constructed histories. */
 class AppliedOnceTest {
   private final History history = new History("applied-once");
   private final Writes writes = new Writes(history);

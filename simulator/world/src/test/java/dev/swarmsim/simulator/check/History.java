@@ -22,8 +22,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * A history that a test plants for one check: three managers m1, m2, m3 of one group, of whom it
- * tells what it likes.
+ * A history that a test constructs for one check: any events of three managers m1, m2, m3 of one
+ * group.
  */
 final class History {
   static final String GROUP = "group 1";
@@ -37,7 +37,7 @@ final class History {
   private final DurableState initialState;
   private long nowNanos;
 
-  /** A history told to that check alone; all three members have just started. */
+  /** Creates a history that only this check receives. All three members have just started. */
   History(String check) {
     this(check, RaftNode::new);
   }
@@ -84,7 +84,7 @@ final class History {
     return this;
   }
 
-  /** A member takes a step; its writes are durable at once, its messages are lost. */
+  /** A member takes a step. Its writes are durable immediately, and its messages are lost. */
   List<Effect> step(String name, Input input) {
     RaftNode node = nodes.get(name);
     List<Effect> effects = node.step(nowNanos, input);
@@ -97,7 +97,7 @@ final class History {
     return effects;
   }
 
-  /** A leader of that term hands a member one entry behind those it has. */
+  /** A leader of that term sends a member one entry after its last. */
   void append(String name, String leader, Entry entry, long commit) {
     RaftNode node = nodes.get(name);
     LogPosition previous = node.log().last();
@@ -107,7 +107,7 @@ final class History {
             id(leader), new Message.AppendRequest(entry.term(), previous, List.of(entry), commit)));
   }
 
-  /** A member is said to have written entries, whether it did or not. */
+  /** Reports a write of entries by a member, whether or not it made one. */
   void writes(String name, Entry... entries) {
     deliver(
         name,
@@ -115,12 +115,12 @@ final class History {
         List.of(new Effect.Persist(9, Optional.empty(), Optional.empty(), List.of(entries), true)));
   }
 
-  /** A member is said to have finished the write of {@link #writes}. */
+  /** Reports that a member finished the write of {@link #writes}. */
   void syncs(String name) {
     deliver(name, new Input.Persisted(9), List.of());
   }
 
-  /** A member is said to go on from its first state, as if it had forgotten everything. */
+  /** Reports that a member continues from its initial state, as if it had lost everything. */
   void forgets(String name) {
     nodes.put(name, fresh(name));
     step(name, new Input.Woken());
@@ -142,7 +142,7 @@ final class History {
     return nowNanos;
   }
 
-  /** The world is said to look like this from now on. */
+  /** Reports a new state of the world. */
   void world(Connectivity connectivity) {
     checks.worldChanged(connectivity);
   }
@@ -151,12 +151,12 @@ final class History {
     checks.committed(GROUP, commit);
   }
 
-  /** A dispatcher and an agent are said to have talked. */
+  /** Reports a message between a dispatcher and an agent. */
   void talks(AgentTalk talk) {
     checks.talked(talk);
   }
 
-  /** An Engine is said to have answered. */
+  /** Reports a response of an Engine. */
   void replies(ControlCall call) {
     checks.controlled(call);
   }
@@ -173,7 +173,7 @@ final class History {
     checks.started(new MemberStart(nowNanos, name, another, GROUP, DurableState.EMPTY));
   }
 
-  /** What the check said. */
+  /** Returns the violations that the check reported. */
   List<String> violations() {
     return breaches.stream().map(Violation::text).toList();
   }

@@ -120,7 +120,7 @@ class RaftChecksTest {
     var history = new History("committed-on-majority");
 
     history.append("m3", "m2", entry(2, 1, "a"), 1);
-    // m1 hears of the commit with the entry itself, before it has written it.
+    // m1 receives the commit index with the entry itself, before it has written the entry.
     history.append("m1", "m2", entry(2, 1, "a"), 2);
 
     assertEquals(

@@ -28,7 +28,7 @@ class WritableIffQuorumTest {
     }
   }
 
-  /** Everybody lives, and nobody reaches anybody. */
+  /** All machines are up, and all links are cut. */
   private record Scattered(long nowNanos) implements Connectivity {
     @Override
     public List<String> liveManagers() {
@@ -41,7 +41,9 @@ class WritableIffQuorumTest {
     }
   }
 
-  /** Everybody lives, and bytes pass to hosts with higher numbers only, or to lower ones. */
+  /**
+   * All machines are up, and bytes pass only to hosts with higher numbers, or only to lower ones.
+   */
   private record OneWay(long nowNanos, boolean up) implements Connectivity {
     @Override
     public List<String> liveManagers() {

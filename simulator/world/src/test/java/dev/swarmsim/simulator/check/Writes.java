@@ -15,8 +15,8 @@ import dev.swarmsim.scheduler.store.Store;
 import java.util.Optional;
 
 /**
- * Writes of configs that a test plants in a {@link History}: what is committed, and what is
- * acknowledged. Every member has the same store, unless the test says otherwise.
+ * Writes of configs that a test adds to a {@link History}, as committed or as acknowledged. Every
+ * member has the same store, unless the test changes it.
  */
 final class Writes {
   private final History history;
@@ -59,12 +59,12 @@ final class Writes {
     store = Store.restore(StoreSnapshot.newBuilder().addConfigs(config).build());
   }
 
-  /** From now on members look into a store with nothing in it. */
+  /** Gives all members an empty store from now on. */
   void forget() {
     store = new Store();
   }
 
-  /** m1's Engine says that a config was created so. */
+  /** m1's Engine acknowledges the creation of a config. */
   void acknowledgesCreation(Config config) {
     acknowledges(
         ControlRequest.newBuilder()
@@ -72,7 +72,7 @@ final class Writes {
         ControlReply.newBuilder().setConfig(config));
   }
 
-  /** m1's Engine says that a config was changed from that version to what it is now. */
+  /** m1's Engine acknowledges the change of a config from that version to its current one. */
   void acknowledgesUpdate(long seen, Config config) {
     acknowledges(
         ControlRequest.newBuilder()
@@ -84,7 +84,7 @@ final class Writes {
         ControlReply.newBuilder().setConfig(config));
   }
 
-  /** m1's Engine says that a config was removed. */
+  /** m1's Engine acknowledges the removal of a config. */
   void acknowledgesRemoval(String id) {
     acknowledges(
         ControlRequest.newBuilder()

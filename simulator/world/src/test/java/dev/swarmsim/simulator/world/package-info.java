@@ -1,2 +1,2 @@
-/** Whole swarms, held to what a real one was recorded to do. */
+/** Tests of whole swarms against the recorded behaviour of a real one. */
 package dev.swarmsim.simulator.world;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The refusals are those of Go's encoding/json, which the Engine passes on. */
+/** The errors are those of Go's encoding/json, which the Engine passes on. */
 class JsonParserTest {
   @Test
   void allKindsOfValuesAreRead() {

@@ -46,7 +46,7 @@ final class ExpressionParserProperties {
           "§",
           "=");
 
-  /** Whatever stands there, it is a claim that can be evaluated and explained, or a mistake. */
+  /** Any text is either a condition that can be evaluated and explained, or an error. */
   @Property(tries = 2_000, seed = "20260101")
   void anyTextParsesOrHasAnErrorWithinTheText(@ForAll long seed) {
     var random = new SplittableRandom(seed);

@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /**
  * A swarm of three managers and two workers in its second minute: m2 leads in term 7, w2 is down,
- * and of six wanted tasks of web four run on w1 and two wait.
+ * and of six desired tasks of web four run on w1 and two wait.
  */
 final class FakeFacts implements Facts {
   Optional<String> leader = Optional.of("m2");
