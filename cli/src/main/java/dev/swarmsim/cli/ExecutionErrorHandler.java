@@ -44,7 +44,7 @@ final class ExecutionErrorHandler implements IExecutionExceptionHandler {
     if (failure instanceof OutOfMemoryError) {
       err.println("error: out of memory: " + failure.getMessage());
       err.println("  raise the limit with SWARMSIM_JVM=-Xmx8g, or use fewer nodes, tasks or jobs");
-      return ExitCode.OUR_ERROR;
+      return ExitCode.INTERNAL_ERROR;
     }
     var trace = new StringWriter();
     failure.printStackTrace(new PrintWriter(trace));
@@ -60,6 +60,6 @@ final class ExecutionErrorHandler implements IExecutionExceptionHandler {
     for (String about : new Version().getVersion()) {
       err.println("  " + about);
     }
-    return ExitCode.OUR_ERROR;
+    return ExitCode.INTERNAL_ERROR;
   }
 }

@@ -54,7 +54,7 @@ public final class Main {
     int exitCode = new Swarmsim(simulator(), context).execute(writer(output), err, arguments);
     Optional<String> loss = output.loss();
     loss.ifPresent(why -> err.println("error: cannot write all of the output: " + why));
-    return loss.isPresent() && exitCode == ExitCode.HELD ? ExitCode.USAGE : exitCode;
+    return loss.isPresent() && exitCode == ExitCode.SUCCESS ? ExitCode.USAGE : exitCode;
   }
 
   /** Returns the simulator that commands use. */

@@ -183,7 +183,7 @@ class DamagedFilesTest {
     var result = SHELL.type("replay", run.toString());
     Files.writeString(trace, sound);
 
-    assertEquals(ExitCode.HELD, result.exitCode());
+    assertEquals(ExitCode.SUCCESS, result.exitCode());
     assertTrue(
         result.err().startsWith("warning: \"" + trace + "\" is damaged: line "), result.err());
   }

@@ -3,9 +3,9 @@ package dev.swarmsim.cli;
 import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.QuorumExperiment;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
@@ -26,12 +26,12 @@ public final class FakeSimulator implements Simulator {
       check("always log-matching", CheckResult.Outcome.BROKEN, "n1 and n2 <differ> at 4", 8);
   public static final CheckResult UNDECIDED =
       check("at 20s: running(web) == 1", CheckResult.Outcome.UNDECIDED, "the run ended before", 10);
-  private static final List<StoryLine> LOG =
+  private static final List<RunLogLine> LOG =
       List.of(
-          new StoryLine(1_000_000, StoryLine.Kind.RAFT, "m1", "leads term 2"),
-          new StoryLine(2_000_000_000, StoryLine.Kind.COMMAND, "m1", "service create nginx"),
-          new StoryLine(2_100_000_000, StoryLine.Kind.TASK, "m1", "web.1 preparing"),
-          new StoryLine(3_000_000_000L, StoryLine.Kind.FAULT, "m1", "loses power"));
+          new RunLogLine(1_000_000, RunLogLine.Kind.RAFT, "m1", "leads term 2"),
+          new RunLogLine(2_000_000_000, RunLogLine.Kind.COMMAND, "m1", "service create nginx"),
+          new RunLogLine(2_100_000_000, RunLogLine.Kind.TASK, "m1", "web.1 preparing"),
+          new RunLogLine(3_000_000_000L, RunLogLine.Kind.FAULT, "m1", "loses power"));
 
   private final List<CheckResult> checks;
   private final boolean held;
@@ -75,7 +75,7 @@ public final class FakeSimulator implements Simulator {
   }
 
   @Override
-  public RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
+  public RunResult run(Scenario scenario, RunOptions options, Consumer<RunLogLine> log) {
     asked.add(options);
     beforeRun.run();
     LOG.forEach(log);
@@ -92,7 +92,7 @@ public final class FakeSimulator implements Simulator {
   }
 
   @Override
-  public WorldStage stage(Scenario scenario, long seed, Consumer<StoryLine> log) {
+  public WorldStage stage(Scenario scenario, long seed, Consumer<RunLogLine> log) {
     throw new UnsupportedOperationException("no stage in this world");
   }
 

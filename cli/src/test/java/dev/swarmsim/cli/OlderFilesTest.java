@@ -86,7 +86,8 @@ class OlderFilesTest {
 
     var result = shell.type("replay", at(run));
 
-    assertEquals(same ? ExitCode.HELD : ExitCode.REPLAY_DIFFERED, result.exitCode(), result.out());
+    assertEquals(
+        same ? ExitCode.SUCCESS : ExitCode.REPLAY_DIFFERED, result.exitCode(), result.out());
     assertTrue(result.out().startsWith(OTHER_VERSION), result.out());
     assertTrue(result.out().contains(same ? "\nreplayed  " : "first difference: "), result.out());
     assertEquals("", result.err());
@@ -135,7 +136,7 @@ class OlderFilesTest {
     var valid = shell.type("validate", lock);
 
     // The winner of the election in a failed run depends on the build.
-    int worst = run.endsWith("failed") ? ExitCode.CHECK_FAILED : ExitCode.HELD;
+    int worst = run.endsWith("failed") ? ExitCode.CHECK_FAILED : ExitCode.SUCCESS;
     assertTrue(ran.exitCode() <= worst, ran.out());
     assertEquals("", ran.err());
     assertEquals("valid    " + lock + "\n", valid.out());
@@ -149,10 +150,10 @@ class OlderFilesTest {
     var inspected = shell.type("inspect", at("session"));
 
     assertTrue(
-        List.of(ExitCode.HELD, ExitCode.REPLAY_DIFFERED).contains(replayed.exitCode()),
+        List.of(ExitCode.SUCCESS, ExitCode.REPLAY_DIFFERED).contains(replayed.exitCode()),
         replayed.err());
     assertTrue(replayed.out().contains("another version"), replayed.out());
-    assertEquals(ExitCode.HELD, report.exitCode(), report.err());
+    assertEquals(ExitCode.SUCCESS, report.exitCode(), report.err());
     assertTrue(explained.out().contains("web.3"), explained.out() + explained.err());
     assertTrue(inspected.out().contains("m2"), inspected.out() + inspected.err());
   }
@@ -161,7 +162,7 @@ class OlderFilesTest {
   void lessonStillHolds() {
     var result = shell.type("lesson", at("6a13389/lesson.yaml"), "-o", at("lesson.html"));
 
-    assertEquals(ExitCode.HELD, result.exitCode(), result.out() + result.err());
+    assertEquals(ExitCode.SUCCESS, result.exitCode(), result.out() + result.err());
     assertTrue(Files.exists(directory.resolve("lesson.html")));
   }
 
@@ -225,7 +226,7 @@ class OlderFilesTest {
 
     assertEquals(ExitCode.REPLAY_DIFFERED, replayed.exitCode());
     assertTrue(replayed.out().startsWith("recorded by another version: "), replayed.out());
-    assertEquals(ExitCode.HELD, report.exitCode());
+    assertEquals(ExitCode.SUCCESS, report.exitCode());
     assertTrue(report.err().contains("the new run differs from the recording"), report.err());
     assertTrue(
         Files.readString(Path.of(at("page.html")))

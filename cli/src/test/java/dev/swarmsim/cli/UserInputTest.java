@@ -31,11 +31,11 @@ class UserInputTest {
           - {at: 5s, on: m1, docker: "volume create --label a=::group::x --label b=\\e[2J\\e[32m! vol"}
           - {at: 6s, on: m1, docker: 'volume inspect -f {{.Labels.a}}{{.Labels.b}} vol'}
         """;
-    String printed = run(ExitCode.HELD, HEAD + steps, "--color=never");
+    String printed = run(ExitCode.SUCCESS, HEAD + steps, "--color=never");
     assertTrue(printed.contains(" \\u003a:group::x\\u001b[2J\\u001b[32m!"), printed);
     assertFalse(printed.contains("\033"), printed);
 
-    String coloured = run(ExitCode.HELD, HEAD + steps, "--color=always");
+    String coloured = run(ExitCode.SUCCESS, HEAD + steps, "--color=always");
     assertTrue(coloured.contains("\033[32mheld"), coloured);
     assertFalse(coloured.contains("\033[2J"), coloured);
   }

@@ -145,9 +145,7 @@ class ManualTest {
 
   private static RunResult run(String file) throws IOException, ScenarioException {
     return ScenarioRunner.run(
-        ScenarioRunner.reader().read(SourceTree.root().resolve(file)),
-        RunOptions.DEFAULT,
-        line -> {});
+        ScenarioRunner.reader().read(SourceTree.root().resolve(file)), RunOptions.DEFAULT);
   }
 
   private static List<String> anchors(Path page) throws IOException {

@@ -62,7 +62,7 @@ cluster: {managers: 3, workers: 3000}
 network: {wire: direct}
 """);
 
-    WorldStage stage = WorldStage.open(scenario, 1, line -> {});
+    WorldStage stage = WorldStage.open(scenario, 1);
 
     assertEquals(3003, stage.objects("m1").orElseThrow().all(ObjectKind.NODE).size());
   }

@@ -119,7 +119,7 @@ final class RecordedImports {
         describe(subject, before, SwarmFile.of(imported(trial.at("after"), trial.number("end"))));
     long end =
         TimeUnit.MILLISECONDS.toNanos(trial.number("end") - trial.number("start") + START_MILLIS);
-    ScenarioRunner runner = ScenarioRunner.open(scenario, RunOptions.DEFAULT, line -> {});
+    ScenarioRunner runner = ScenarioRunner.open(scenario, RunOptions.DEFAULT);
     var states = new TreeMap<Long, String>();
     long ticksBefore = Math.min(TOLERANCE_NANOS, end - scenario.lastMentionedNanos()) / TICK_NANOS;
     for (long offset = -ticksBefore * TICK_NANOS; offset <= TOLERANCE_NANOS; offset += TICK_NANOS) {

@@ -46,8 +46,7 @@ class ScenarioLocksTest {
     Path lock = directory.resolve(scenario.getFileName());
     Files.writeString(lock, header.over(recording.lock()));
 
-    RunResult again =
-        ScenarioRunner.run(ScenarioRunner.reader().read(lock), RunOptions.DEFAULT, line -> {});
+    RunResult again = ScenarioRunner.run(ScenarioRunner.reader().read(lock), RunOptions.DEFAULT);
 
     assertEquals(recorded.traceHash(), again.traceHash());
     assertEquals(recorded.held(), again.held());

@@ -47,7 +47,7 @@ class ScenarioReportsTest {
   private static void draw(Path file, boolean compared) throws IOException {
     Scenario scenario = ScenarioTests.read(file);
     var recorder = new TimelineRecorder(scenario);
-    RunResult result = ScenarioRunner.run(scenario, recorder.on(QUICK), line -> {});
+    RunResult result = ScenarioRunner.run(scenario, recorder.on(QUICK));
     var page = new StringBuilder();
 
     ReportPage.write(
@@ -64,7 +64,7 @@ class ScenarioReportsTest {
 
     assertTrue(page.length() < LARGEST_PAGE, page.length() + " characters");
     if (compared) {
-      String without = ScenarioRunner.run(scenario, QUICK, line -> {}).traceHash();
+      String without = ScenarioRunner.run(scenario, QUICK).traceHash();
       assertEquals(without, result.traceHash(), "the trace with a recorder");
     }
   }

@@ -5,7 +5,7 @@ import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.simulator.report.RunTimeline;
 import dev.swarmsim.simulator.report.TimelineRecorder;
-import dev.swarmsim.simulator.run.StoryLine;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonException;
@@ -79,7 +79,7 @@ public final class RequestReporter implements Journal {
       var pending = new RunTimeline.Request(now, OptionalLong.empty(), node.get(), line, 0, "");
       open.put(calls, new Pending(pending, reads));
       if (!reads) {
-        camera.told(new StoryLine(now, StoryLine.Kind.COMMAND, node.get(), line));
+        camera.logged(new RunLogLine(now, RunLogLine.Kind.COMMAND, node.get(), line));
       }
     }
     return calls;
@@ -87,9 +87,9 @@ public final class RequestReporter implements Journal {
 
   private void started(TypedCommand command) {
     running.put(calls, command);
-    camera.told(
-        new StoryLine(
-            command.startNanos(), StoryLine.Kind.COMMAND, command.node(), command.line()));
+    camera.logged(
+        new RunLogLine(
+            command.startNanos(), RunLogLine.Kind.COMMAND, command.node(), command.line()));
   }
 
   /** Formats method and path, plus the published port and the name of a new object, if any. */

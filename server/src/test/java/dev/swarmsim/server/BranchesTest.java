@@ -86,7 +86,7 @@ class BranchesTest {
   void clockAdvancesWhileTheRequestQueueIsNeverEmpty() throws Exception {
     Scenario scenario =
         ServedSwarm.reader().read("busy", "scenario: 1\nname: busy\ncluster: {managers: 1}\n");
-    try (var world = new LiveWorld(WorldStage.open(scenario, scenario.seed(), line -> {}), 1)) {
+    try (var world = new LiveWorld(WorldStage.open(scenario, scenario.seed()), 1)) {
       var clock = new AtomicLong();
       var end = new CompletableFuture<Long>();
       world.start(clock::get);

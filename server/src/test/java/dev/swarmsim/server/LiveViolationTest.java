@@ -66,6 +66,6 @@ class LiveViolationTest {
     Scenario scenario =
         ServedSwarm.reader().read("broken", "scenario: 1\nname: broken\ncluster: {managers: 1}\n");
     RunOptions options = RunOptions.DEFAULT.but().loops(List.of()).build();
-    return new LiveWorld(WorldStage.open(scenario, options, line -> {}), 0);
+    return new LiveWorld(WorldStage.open(scenario, options), 0);
   }
 }

@@ -7,8 +7,8 @@ import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.report.RunTimeline;
 import dev.swarmsim.simulator.report.TimelineRecorder;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.List;
@@ -55,8 +55,8 @@ class RequestReporterTest {
     assertEquals(
         List.of("POST /services/create web"),
         recorder.timeline().logLines().stream()
-            .filter(line -> line.kind() == StoryLine.Kind.COMMAND)
-            .map(StoryLine::text)
+            .filter(line -> line.kind() == RunLogLine.Kind.COMMAND)
+            .map(RunLogLine::text)
             .toList());
   }
 

@@ -76,7 +76,7 @@ public final class ScenarioTests {
    * @throws AssertionError if it does not hold; lists every check that did not pass
    */
   public static RunResult assertHolds(Scenario scenario, RunOptions options) {
-    RunResult result = ScenarioRunner.run(scenario, options, line -> {});
+    RunResult result = ScenarioRunner.run(scenario, options);
     if (!result.held()) {
       throw new AssertionError(report(result));
     }

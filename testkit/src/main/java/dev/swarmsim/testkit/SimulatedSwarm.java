@@ -1,8 +1,8 @@
 package dev.swarmsim.testkit;
 
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.Stage;
-import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ClusterPlan;
 import dev.swarmsim.simulator.scenario.ScenarioException;
@@ -35,13 +35,13 @@ public final class SimulatedSwarm {
   private final long seed;
   private final ClusterPlan cluster;
   private final WorldStage stage;
-  private final ArrayDeque<StoryLine> log = new ArrayDeque<>();
+  private final ArrayDeque<RunLogLine> log = new ArrayDeque<>();
   private int steps;
 
   SimulatedSwarm(SwarmBuilder made) {
     this.seed = made.seed();
     this.cluster = made.scenario().cluster();
-    this.stage = WorldStage.open(made.scenario(), made.options(), this::append);
+    this.stage = WorldStage.open(made.scenario(), made.options().loggedTo(this::append));
   }
 
   /**
@@ -249,7 +249,7 @@ public final class SimulatedSwarm {
     }
   }
 
-  private void append(StoryLine line) {
+  private void append(RunLogLine line) {
     log.addLast(line);
     if (log.size() > LAST_LINES) {
       log.removeFirst();
@@ -266,7 +266,7 @@ public final class SimulatedSwarm {
                 log.stream().map(SimulatedSwarm::line).collect(Collectors.joining("\n"))));
   }
 
-  private static String line(StoryLine line) {
+  private static String line(RunLogLine line) {
     return String.format(
         Locale.ROOT, "  %10.3f s  %-4s %s", line.timeNanos() / 1e9, line.node(), line.text());
   }

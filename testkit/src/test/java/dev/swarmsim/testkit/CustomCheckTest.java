@@ -54,7 +54,7 @@ class CustomCheckTest {
   }
 
   private static RunResult run(RunOptions options) throws ScenarioException {
-    return ScenarioRunner.run(scenario(), options, line -> {});
+    return ScenarioRunner.run(scenario(), options);
   }
 
   @Test

@@ -3,7 +3,7 @@ package dev.swarmsim.cli.command;
 /** Exit codes of {@code swarmsim}; scripts may rely on these numbers. */
 public final class ExitCode {
   /** Success: all checks held. */
-  public static final int HELD = 0;
+  public static final int SUCCESS = 0;
 
   /** Check failed: the simulated swarm did not do what the scenario expects. */
   public static final int CHECK_FAILED = 1;
@@ -15,7 +15,7 @@ public final class ExitCode {
   public static final int INVALID_SCENARIO = 3;
 
   /** Internal error: a bug in swarmsim, or out of memory. */
-  public static final int OUR_ERROR = 4;
+  public static final int INTERNAL_ERROR = 4;
 
   /** Replay differed: a repeated run did not produce the same trace. */
   public static final int REPLAY_DIFFERED = 5;

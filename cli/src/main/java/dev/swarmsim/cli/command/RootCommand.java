@@ -62,6 +62,6 @@ public final class RootCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     spec.commandLine().usage(spec.commandLine().getOut(), CommandLine.Help.Ansi.OFF);
-    return ExitCode.HELD;
+    return ExitCode.SUCCESS;
   }
 }

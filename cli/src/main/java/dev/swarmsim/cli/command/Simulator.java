@@ -1,9 +1,9 @@
 package dev.swarmsim.cli.command;
 
 import dev.swarmsim.simulator.run.QuorumExperiment;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
@@ -24,7 +24,12 @@ public interface Simulator {
    *
    * @param log receives the log lines in order of virtual time
    */
-  RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> log);
+  RunResult run(Scenario scenario, RunOptions options, Consumer<RunLogLine> log);
+
+  /** Runs a scenario and discards its log. */
+  default RunResult run(Scenario scenario, RunOptions options) {
+    return run(scenario, options, line -> {});
+  }
 
   /**
    * Sets up a scenario's swarm for the caller to drive, without running its steps.
@@ -32,7 +37,7 @@ public interface Simulator {
    * @param seed the seed of all random streams
    * @param log receives the log lines in order of virtual time
    */
-  WorldStage stage(Scenario scenario, long seed, Consumer<StoryLine> log);
+  WorldStage stage(Scenario scenario, long seed, Consumer<RunLogLine> log);
 
   /** Returns the experiment that crashes subsets of managers and attempts a write. */
   QuorumExperiment quorumExperiment();

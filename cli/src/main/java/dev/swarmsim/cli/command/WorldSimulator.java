@@ -2,10 +2,10 @@ package dev.swarmsim.cli.command;
 
 import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.run.QuorumExperiment;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.run.SubsetExperiment;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Scenario;
@@ -29,13 +29,13 @@ public final class WorldSimulator implements Simulator {
   }
 
   @Override
-  public RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
-    return ScenarioRunner.run(scenario, options, log);
+  public RunResult run(Scenario scenario, RunOptions options, Consumer<RunLogLine> log) {
+    return ScenarioRunner.run(scenario, options.loggedTo(log));
   }
 
   @Override
-  public WorldStage stage(Scenario scenario, long seed, Consumer<StoryLine> log) {
-    return WorldStage.open(scenario, seed, log);
+  public WorldStage stage(Scenario scenario, long seed, Consumer<RunLogLine> log) {
+    return WorldStage.open(scenario, RunOptions.DEFAULT.withSeed(seed).loggedTo(log));
   }
 
   @Override

@@ -15,9 +15,9 @@ import dev.swarmsim.simulator.cause.Cause;
 import dev.swarmsim.simulator.cause.CauseSearch;
 import dev.swarmsim.simulator.cause.ReseededRun;
 import dev.swarmsim.simulator.report.TimelineRecorder;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.shrink.WorldTrial;
@@ -98,7 +98,7 @@ public final class CauseCommand extends CliCommand {
     Scenario scenario = selection.scenario(simulator, this::printError);
     RerunNotice notice = selection.notice();
     notice.printOrigin(this::printError);
-    var log = new ArrayList<StoryLine>();
+    var log = new ArrayList<RunLogLine>();
     var camera = new TimelineRecorder(scenario);
     RunOptions options = selection.options();
     RunResult failing =
@@ -108,7 +108,7 @@ public final class CauseCommand extends CliCommand {
       print(
           "%s holds with seed %s: there is no failure to analyse"
               .formatted(selection.named(), Seeds.format(scenario.seed())));
-      return ExitCode.HELD;
+      return ExitCode.SUCCESS;
     }
     try (var pool = searchOptions.startPool(context)) {
       var causes =
@@ -147,7 +147,7 @@ public final class CauseCommand extends CliCommand {
             .failure();
   }
 
-  private void report(Scenario scenario, Cause cause, List<StoryLine> log) {
+  private void report(Scenario scenario, Cause cause, List<RunLogLine> log) {
     var report = new CauseReport(scenario, cause, log);
     switch (format) {
       case TEXT -> report.text(paint(context), this::print);

@@ -94,7 +94,7 @@ public final class InspectCommand extends CliCommand {
       case JSON ->
           Json.pretty(pages.stream().map(PageTree::of).toList()).lines().forEach(this::print);
     }
-    return ExitCode.HELD;
+    return ExitCode.SUCCESS;
   }
 
   private List<NodePage> ofRun() throws ScenarioException {

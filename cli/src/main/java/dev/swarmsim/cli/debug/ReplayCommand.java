@@ -98,7 +98,7 @@ public final class ReplayCommand extends CliCommand {
               damage ->
                   printError(
                       "warning: " + damage + "; the replay still matches the recorded hash"));
-      return ExitCode.HELD;
+      return ExitCode.SUCCESS;
     }
     differs(result, events, expectedHash, recorded);
     return ExitCode.REPLAY_DIFFERED;

@@ -100,7 +100,7 @@ public final class ReportCommand extends CliCommand {
       print(outcome.followUp().brief());
     }
     return switch (outcome.verdict()) {
-      case "held" -> ExitCode.HELD;
+      case "held" -> ExitCode.SUCCESS;
       case "undecided" -> ExitCode.UNDECIDED;
       default -> ExitCode.CHECK_FAILED;
     };
@@ -128,7 +128,7 @@ public final class ReportCommand extends CliCommand {
       out.commit();
     }
     printSummary(result, result.held() ? "held" : "broken");
-    return result.held() ? ExitCode.HELD : ExitCode.CHECK_FAILED;
+    return result.held() ? ExitCode.SUCCESS : ExitCode.CHECK_FAILED;
   }
 
   private int writeFrame(Scenario scenario, TimelineRecorder camera, ReportFile out) {
@@ -136,7 +136,7 @@ public final class ReportCommand extends CliCommand {
     out.write(RingDrawing.svg(camera.timeline(), time));
     out.commit();
     print(output + ": " + scenario.name() + " at " + VirtualTimes.clock(time));
-    return ExitCode.HELD;
+    return ExitCode.SUCCESS;
   }
 
   private void printSummary(RunResult result, String verdict) {

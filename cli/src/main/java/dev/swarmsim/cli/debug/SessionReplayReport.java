@@ -95,7 +95,7 @@ final class SessionReplayReport {
                             breach.check(),
                             breach.text())));
     addEnding(session.past(), replayed);
-    return replayed.same() ? ExitCode.HELD : ExitCode.REPLAY_DIFFERED;
+    return replayed.same() ? ExitCode.SUCCESS : ExitCode.REPLAY_DIFFERED;
   }
 
   private void verdict(String name, SessionReplayResult replayed) {

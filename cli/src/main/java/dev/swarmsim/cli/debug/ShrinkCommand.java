@@ -81,7 +81,7 @@ public final class ShrinkCommand extends CliCommand {
         print(
             "%s holds with seed %s: there is nothing to shrink"
                 .formatted(selection.named(), Seeds.format(scenario.seed())));
-        return ExitCode.HELD;
+        return ExitCode.SUCCESS;
       }
       write(ScenarioWriter.write(shrunk.get().scenario()).stripTrailing());
       printSummary(shrunk.get(), pool.seconds());

@@ -56,6 +56,6 @@ public final class StepCommand extends CliCommand {
           ExitCode.USAGE, "cannot read standard input: " + unreadable.getMessage());
     }
     shell.endHash().ifPresent(hash -> notice.printComparison(hash, this::printError));
-    return shell.hadError() ? ExitCode.USAGE : ExitCode.HELD;
+    return shell.hadError() ? ExitCode.USAGE : ExitCode.SUCCESS;
   }
 }

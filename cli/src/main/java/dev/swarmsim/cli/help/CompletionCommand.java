@@ -17,6 +17,6 @@ public final class CompletionCommand extends CliCommand {
   @Override
   public Integer call() {
     printText(AutoComplete.bash("swarmsim", command.root().commandLine()));
-    return ExitCode.HELD;
+    return ExitCode.SUCCESS;
   }
 }

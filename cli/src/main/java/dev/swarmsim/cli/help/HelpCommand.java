@@ -32,7 +32,7 @@ public final class HelpCommand extends CliCommand {
   public Integer call() {
     if (man) {
       printText(ManPage.of(ownSpec.root()));
-      return ExitCode.HELD;
+      return ExitCode.SUCCESS;
     }
     CommandLine program = ownSpec.commandLine().getParent();
     if (name.isPresent() && !program.getSubcommands().containsKey(name.get())) {
@@ -40,6 +40,6 @@ public final class HelpCommand extends CliCommand {
     }
     CommandLine subject = name.map(program.getSubcommands()::get).orElse(program);
     subject.usage(program.getOut(), Ansi.OFF);
-    return ExitCode.HELD;
+    return ExitCode.SUCCESS;
   }
 }

@@ -71,7 +71,7 @@ public final class ListCommand extends CliCommand {
       }
       print(entries(topics.get(i)), topics.size() > 1 ? "  " : "");
     }
-    return ExitCode.HELD;
+    return ExitCode.SUCCESS;
   }
 
   private List<Entry> entries(Topic topic) {

@@ -27,6 +27,6 @@ public final class VersionCommand extends CliCommand {
         print(line);
       }
     }
-    return ExitCode.HELD;
+    return ExitCode.SUCCESS;
   }
 }

@@ -68,7 +68,7 @@ public final class CompareCommand extends CliCommand {
       case TEXT -> ComparisonTable.lines(comparison, paint(context)).forEach(this::print);
       case JSON -> printData(json(comparison) + "\n", context);
     }
-    return ExitCode.HELD;
+    return ExitCode.SUCCESS;
   }
 
   /** Runs the scenario and returns its end time. */

@@ -59,7 +59,7 @@ public final class DemoCommand extends CliCommand {
   public Integer call() throws ScenarioException {
     if (name.isEmpty()) {
       LessonLoader.listing(simulator.reader()).forEach(this::print);
-      return ExitCode.HELD;
+      return ExitCode.SUCCESS;
     }
     Lesson lesson = LessonLoader.load(name.get(), simulator.reader());
     long usedSeed = seed.orElse(lesson.scenario().seed());
@@ -70,7 +70,7 @@ public final class DemoCommand extends CliCommand {
     try {
       new TerminalLesson(play, simulator.reader(), paint(context), pager)
           .run(Seeds.format(usedSeed), context.command());
-      return ExitCode.HELD;
+      return ExitCode.SUCCESS;
     } catch (CancellationException interrupted) {
       printError("interrupted");
       return ExitCode.INTERRUPTED;

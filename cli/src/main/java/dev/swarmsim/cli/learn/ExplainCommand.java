@@ -69,7 +69,7 @@ public final class ExplainCommand extends CliCommand {
         throw new UserErrorException(ExitCode.USAGE, unknown.getMessage());
       }
     }
-    return ExitCode.HELD;
+    return ExitCode.SUCCESS;
   }
 
   private Explanations ofRun() throws ScenarioException {

@@ -79,12 +79,12 @@ public final class LessonCommand extends CliCommand {
     if (name.isEmpty()) {
       reject(output.isPresent(), "-o needs a lesson, or --all");
       LessonLoader.listing(simulator.reader()).forEach(this::print);
-      return ExitCode.HELD;
+      return ExitCode.SUCCESS;
     }
     Lesson lesson = LessonLoader.load(name.get(), simulator.reader());
     if (source) {
       printData(lesson.source(), context);
-      return ExitCode.HELD;
+      return ExitCode.SUCCESS;
     }
     reject(output.filter(this::isInput).isPresent(), "-o would overwrite the lesson's file");
     return build(name.get(), lesson, output);
@@ -98,13 +98,13 @@ public final class LessonCommand extends CliCommand {
               lesson.name(),
               lesson,
               output.map(directory -> directory.resolve(lesson.name() + ".html")));
-      if (exitCode != ExitCode.HELD) {
+      if (exitCode != ExitCode.SUCCESS) {
         return exitCode;
       }
     }
     output.ifPresent(
         directory -> write(directory.resolve("index.html"), LessonPage.index(lessons)));
-    return ExitCode.HELD;
+    return ExitCode.SUCCESS;
   }
 
   private int build(String file, Lesson lesson, Optional<Path> page) {
@@ -124,7 +124,7 @@ public final class LessonCommand extends CliCommand {
               + ": the simulation confirms every step"
               + (paths == 1 ? "" : ", for all " + paths + " combinations of choices"));
       page.ifPresent(path -> write(path, LessonPage.html(rehearsal)));
-      return ExitCode.HELD;
+      return ExitCode.SUCCESS;
     } catch (CancellationException interrupted) {
       printError("interrupted");
       return ExitCode.INTERRUPTED;

@@ -57,7 +57,7 @@ public final class QuorumCommand extends CliCommand {
       requireRange("N", managers.get(), 1);
       SubsetResults tally = tally(managers.get());
       report.detail(QuorumNumbers.of(managers.get()), tally);
-      return tally.agrees() ? ExitCode.HELD : ExitCode.CHECK_FAILED;
+      return tally.agrees() ? ExitCode.SUCCESS : ExitCode.CHECK_FAILED;
     }
     requireRange("--simulate", simulate, 0);
     return table(report);
@@ -72,7 +72,7 @@ public final class QuorumCommand extends CliCommand {
       agrees &= tally.map(SubsetResults::agrees).orElse(true);
     }
     report.lesson(ShellQuoting.quote(context.command()));
-    return agrees ? ExitCode.HELD : ExitCode.CHECK_FAILED;
+    return agrees ? ExitCode.SUCCESS : ExitCode.CHECK_FAILED;
   }
 
   private SubsetResults tally(int n) {

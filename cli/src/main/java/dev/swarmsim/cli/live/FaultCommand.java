@@ -96,7 +96,7 @@ public final class FaultCommand extends CliCommand {
     }
 
     print(control.post("/step", step()));
-    return ExitCode.HELD;
+    return ExitCode.SUCCESS;
   }
 
   /** Returns the step in scenario syntax. */

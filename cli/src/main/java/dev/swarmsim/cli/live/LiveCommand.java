@@ -74,7 +74,7 @@ public final class LiveCommand extends CliCommand {
                   "unknown action \"%s\"; expected one of: %s"
                       .formatted(verb, String.join(", ", VERBS)));
         });
-    return ExitCode.HELD;
+    return ExitCode.SUCCESS;
   }
 
   private String requireValue(String example) {

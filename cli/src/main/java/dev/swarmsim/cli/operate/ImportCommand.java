@@ -131,7 +131,7 @@ public final class ImportCommand extends CliCommand {
       }
       write(file.text());
       report(file, toStandardOutput() ? this::printError : this::print);
-      return ExitCode.HELD;
+      return ExitCode.SUCCESS;
     } catch (ImportException | BrokenInvariantException failed) {
       throw new UserErrorException(ExitCode.INVALID_SCENARIO, failed.getMessage());
     } catch (CancellationException interrupted) {

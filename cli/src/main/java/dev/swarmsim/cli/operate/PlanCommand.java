@@ -107,7 +107,7 @@ public final class PlanCommand extends AdviceCommand {
     if (forecast.isBlocked()) {
       return ExitCode.BLOCKED;
     }
-    return forecast.changes().isEmpty() ? ExitCode.HELD : ExitCode.CHANGES;
+    return forecast.changes().isEmpty() ? ExitCode.SUCCESS : ExitCode.CHANGES;
   }
 
   private List<String> dockerWords() {

@@ -36,7 +36,7 @@ public final class RebalanceCommand extends AdviceCommand {
     Advice advice = Rebalancing.of(rehearse(swarm), allowGaps);
     present(advice);
     return switch (advice.tone()) {
-      case PLAIN, GOOD -> ExitCode.HELD;
+      case PLAIN, GOOD -> ExitCode.SUCCESS;
       case WARNING -> ExitCode.CHANGES;
       case BAD -> ExitCode.BLOCKED;
     };

@@ -44,6 +44,6 @@ public final class RebootsCommand extends AdviceCommand {
     requireDownTime(downNanos);
     Advice advice = RebootOrder.of(rehearse(swarm), downNanos, runs.count());
     present(advice);
-    return advice.tone() == Tone.BAD ? ExitCode.AT_RISK : ExitCode.HELD;
+    return advice.tone() == Tone.BAD ? ExitCode.AT_RISK : ExitCode.SUCCESS;
   }
 }

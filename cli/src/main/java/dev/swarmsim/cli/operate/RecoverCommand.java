@@ -54,7 +54,7 @@ public final class RecoverCommand extends AdviceCommand {
     Advice advice = QuorumRecovery.of(rehearse(swarm), down, from, runs.count());
     present(advice);
     return switch (advice.tone()) {
-      case GOOD, PLAIN -> ExitCode.HELD;
+      case GOOD, PLAIN -> ExitCode.SUCCESS;
       case WARNING -> ExitCode.CHANGES;
       case BAD -> ExitCode.BLOCKED;
     };

@@ -59,6 +59,6 @@ public final class SafeCommand extends AdviceCommand {
     requireDownTime(downNanos);
     Advice advice = NodeSafety.of(rehearse(swarm), node, operations, downNanos, runs.count());
     present(advice);
-    return advice.tone() == Tone.BAD ? ExitCode.AT_RISK : ExitCode.HELD;
+    return advice.tone() == Tone.BAD ? ExitCode.AT_RISK : ExitCode.SUCCESS;
   }
 }

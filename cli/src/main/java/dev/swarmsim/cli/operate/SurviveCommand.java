@@ -79,7 +79,7 @@ public final class SurviveCommand extends AdviceCommand {
     Rehearsal rehearsal = rehearse(swarm);
     SurvivalTable table = SurvivalTable.of(rehearsal, losses(rehearsal.state()), runs);
     present(SurvivalAdvice.of(table, all));
-    return table.harmful().isEmpty() ? ExitCode.HELD : ExitCode.AT_RISK;
+    return table.harmful().isEmpty() ? ExitCode.SUCCESS : ExitCode.AT_RISK;
   }
 
   private List<Loss> losses(SwarmState state) {

@@ -134,17 +134,17 @@ public final class RaftClientCommand extends CliCommand {
       print(node + ": " + status.orElse("no response"));
       all &= status.isPresent();
     }
-    return all ? ExitCode.HELD : ExitCode.CHECK_FAILED;
+    return all ? ExitCode.SUCCESS : ExitCode.CHECK_FAILED;
   }
 
   private int done(boolean done, String otherwise) {
     print(done ? "ok" : otherwise);
-    return done ? ExitCode.HELD : ExitCode.CHECK_FAILED;
+    return done ? ExitCode.SUCCESS : ExitCode.CHECK_FAILED;
   }
 
   private int succeed(String line) {
     print(line);
-    return ExitCode.HELD;
+    return ExitCode.SUCCESS;
   }
 
   private static UserErrorException error(String what) {

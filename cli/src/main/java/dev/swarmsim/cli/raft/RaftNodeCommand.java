@@ -123,7 +123,7 @@ public final class RaftNodeCommand extends CliCommand {
       }
     }
     print("node %d has stopped".formatted(id));
-    return ExitCode.HELD;
+    return ExitCode.SUCCESS;
   }
 
   private static TcpWiring wiring(Optional<TlsFiles> files) {

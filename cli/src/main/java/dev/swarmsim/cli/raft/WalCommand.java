@@ -71,7 +71,7 @@ public final class WalCommand extends CliCommand {
       case Verdict.Accepted accepted -> {
         printLog(disk, logPath);
         print(paint.good(accepted.text()));
-        yield ExitCode.HELD;
+        yield ExitCode.SUCCESS;
       }
       case Verdict.Refused rejected -> {
         printLog(disk, logPath);

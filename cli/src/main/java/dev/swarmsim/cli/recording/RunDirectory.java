@@ -10,7 +10,7 @@ import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.simulator.record.LockHeader;
 import dev.swarmsim.simulator.record.Recording;
 import dev.swarmsim.simulator.record.TraceText;
-import dev.swarmsim.simulator.run.StoryLine;
+import dev.swarmsim.simulator.run.RunLogLine;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -60,7 +60,7 @@ public final class RunDirectory {
   }
 
   /** Writes the lock file, trace, log and result of a run. */
-  public void write(Recording recording, List<StoryLine> log) {
+  public void write(Recording recording, List<RunLogLine> log) {
     var header =
         new LockHeader(
             recording.result().traceHash(),

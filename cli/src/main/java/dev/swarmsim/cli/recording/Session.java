@@ -145,7 +145,7 @@ public record Session(SessionFile past, Scenario scenario, long untilNanos) {
       throw interrupted();
     } catch (RuntimeException | AssertionError failure) {
       throw new UserErrorException(
-          ExitCode.OUR_ERROR,
+          ExitCode.INTERNAL_ERROR,
           "the simulation fails at %s in this session: %s\n  use --at with an earlier time"
               .formatted(clock(world.stage().nowNanos()), failure.getMessage()));
     }

@@ -5,7 +5,7 @@ import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.cause.Cause;
 import dev.swarmsim.simulator.cause.CauseSample;
-import dev.swarmsim.simulator.run.StoryLine;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.text.VirtualTimes;
@@ -25,7 +25,7 @@ public final class CauseReport {
 
   private final Scenario scenario;
   private final Cause cause;
-  private final List<StoryLine> log;
+  private final List<RunLogLine> log;
 
   /** Output format. */
   public enum Format {
@@ -43,10 +43,10 @@ public final class CauseReport {
   /**
    * @param log the log of the failing run, in time order
    */
-  public CauseReport(Scenario scenario, Cause cause, List<StoryLine> log) {
+  public CauseReport(Scenario scenario, Cause cause, List<RunLogLine> log) {
     this.scenario = scenario;
     this.cause = cause;
-    this.log = log.stream().filter(line -> line.kind() != StoryLine.Kind.OUTPUT).toList();
+    this.log = log.stream().filter(line -> line.kind() != RunLogLine.Kind.OUTPUT).toList();
   }
 
   /** Prints the chart, the conclusion and the log around the critical interval. */
@@ -114,7 +114,7 @@ public final class CauseReport {
   }
 
   /** Returns a bounded excerpt of the log around the critical interval. */
-  private List<StoryLine> around() {
+  private List<RunLogLine> around() {
     long from = cause.lastAvoidableNanos().orElse(0);
     int first = 0;
     while (first < log.size() && log.get(first).timeNanos() < from) {

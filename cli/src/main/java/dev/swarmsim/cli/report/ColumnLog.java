@@ -10,7 +10,7 @@ import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.FaultEnded;
 import dev.swarmsim.simulator.run.Observer;
-import dev.swarmsim.simulator.run.StoryLine;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.run.WorldChange.MachineState;
 import dev.swarmsim.simulator.scenario.Action;
@@ -166,8 +166,8 @@ public final class ColumnLog implements Observer {
   }
 
   @Override
-  public void told(StoryLine line) {
-    if (line.kind() == StoryLine.Kind.CHECK) {
+  public void logged(RunLogLine line) {
+    if (line.kind() == RunLogLine.Kind.CHECK) {
       flushCommits();
       table.line(line.timeNanos(), '#', "", line.text());
     }

@@ -4,7 +4,7 @@ import dev.swarmsim.cli.text.JsonOutput;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.Failure;
-import dev.swarmsim.simulator.run.StoryLine;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.scenario.Problem;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.text.json.JsonObject;
@@ -69,7 +69,7 @@ final class JsonReport {
         .toList();
   }
 
-  static List<Map<String, Object>> log(List<StoryLine> log) {
+  static List<Map<String, Object>> log(List<RunLogLine> log) {
     return log.stream()
         .map(
             line ->

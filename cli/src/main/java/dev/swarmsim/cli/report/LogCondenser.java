@@ -1,7 +1,7 @@
 package dev.swarmsim.cli.report;
 
-import dev.swarmsim.simulator.run.StoryLine;
-import dev.swarmsim.simulator.run.StoryLine.Kind;
+import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.RunLogLine.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * <p>Order is preserved: buffered lines are flushed before the next line of another kind. Call
  * {@link #end} after the last line.
  */
-public final class LogCondenser implements Consumer<StoryLine> {
+public final class LogCondenser implements Consumer<RunLogLine> {
   private static final int LONGEST_OUTPUT = 8;
 
   /** Progress lines, which docker overwrites on a terminal while it waits for a service. */
@@ -24,22 +24,22 @@ public final class LogCondenser implements Consumer<StoryLine> {
 
   private static final long GROUP_NANOS = 5_000_000_000L;
 
-  private final Consumer<StoryLine> sink;
+  private final Consumer<RunLogLine> sink;
   private final List<LogLineGroup> waiting = new ArrayList<>();
   private final Repetitions repetitions;
   private int outputLines;
-  private StoryLine lastOutput;
+  private RunLogLine lastOutput;
 
   /**
    * @param sink receives the condensed log
    */
-  public LogCondenser(Consumer<StoryLine> sink) {
+  public LogCondenser(Consumer<RunLogLine> sink) {
     this.sink = sink;
     this.repetitions = new Repetitions(sink);
   }
 
   @Override
-  public void accept(StoryLine line) {
+  public void accept(RunLogLine line) {
     if (line.kind() != Kind.OUTPUT) {
       endOutput();
     }
@@ -59,7 +59,7 @@ public final class LogCondenser implements Consumer<StoryLine> {
   }
 
   /** Returns whether this is a progress line that a terminal would overwrite. */
-  public static boolean isProgress(StoryLine line) {
+  public static boolean isProgress(RunLogLine line) {
     return line.kind() == Kind.OUTPUT && PROGRESS.matcher(line.text()).matches();
   }
 
@@ -70,7 +70,7 @@ public final class LogCondenser implements Consumer<StoryLine> {
     repetitions.end();
   }
 
-  private void await(StoryLine line) {
+  private void await(RunLogLine line) {
     if (line.kind() == Kind.TASK
         && TaskText.of(line.text()).filter(TaskText::isTransient).isPresent()) {
       return;
@@ -91,12 +91,12 @@ public final class LogCondenser implements Consumer<StoryLine> {
   private void flushGroups() {
     waiting.stream()
         .map(LogLineGroup::line)
-        .sorted(Comparator.comparingLong(StoryLine::timeNanos))
+        .sorted(Comparator.comparingLong(RunLogLine::timeNanos))
         .forEach(sink);
     waiting.clear();
   }
 
-  private void output(StoryLine line) {
+  private void output(RunLogLine line) {
     if (isProgress(line)) {
       return;
     }
@@ -115,7 +115,7 @@ public final class LogCondenser implements Consumer<StoryLine> {
     int more = outputLines - LONGEST_OUTPUT;
     if (more > 0) {
       String text = more == 1 ? "... 1 more line" : "... " + more + " more lines";
-      sink.accept(new StoryLine(lastOutput.timeNanos(), Kind.OUTPUT, lastOutput.node(), text));
+      sink.accept(new RunLogLine(lastOutput.timeNanos(), Kind.OUTPUT, lastOutput.node(), text));
     }
     outputLines = 0;
   }

@@ -1,6 +1,6 @@
 package dev.swarmsim.cli.report;
 
-import dev.swarmsim.simulator.run.StoryLine;
+import dev.swarmsim.simulator.run.RunLogLine;
 import java.util.Optional;
 
 /** A group of log lines that report the same change for several nodes or tasks of one service. */
@@ -8,13 +8,13 @@ final class LogLineGroup {
   /** Maximum number of nodes listed by name; the rest are counted. */
   private static final int MAX_NAMES = 12;
 
-  private final StoryLine first;
+  private final RunLogLine first;
   private final Optional<TaskText> task;
   private final StringBuilder nodes;
-  private StoryLine last;
+  private RunLogLine last;
   private int members = 1;
 
-  LogLineGroup(StoryLine first) {
+  LogLineGroup(RunLogLine first) {
     this.first = first;
     this.task = task(first);
     this.last = first;
@@ -28,7 +28,7 @@ final class LogLineGroup {
 
   /** Adds a group of one line if it reports the same change, and returns whether it was added. */
   boolean tryAdd(LogLineGroup single) {
-    StoryLine line = single.first;
+    RunLogLine line = single.first;
     boolean same =
         line.kind() == first.kind()
             && switch (first.kind()) {
@@ -47,14 +47,14 @@ final class LogLineGroup {
   }
 
   /** Returns the summary line, with the time of the last line. */
-  StoryLine line() {
+  RunLogLine line() {
     if (members == 1) {
       return first;
     }
     String text =
         task.map(one -> one.service() + ": " + members + " tasks " + plural(one.state()))
             .orElseGet(() -> nodes + remainder() + " " + plural(first.text()));
-    return new StoryLine(last.timeNanos(), first.kind(), "", text);
+    return new RunLogLine(last.timeNanos(), first.kind(), "", text);
   }
 
   private String remainder() {
@@ -71,7 +71,7 @@ final class LogLineGroup {
         .isPresent();
   }
 
-  private static Optional<TaskText> task(StoryLine line) {
-    return line.kind() == StoryLine.Kind.TASK ? TaskText.of(line.text()) : Optional.empty();
+  private static Optional<TaskText> task(RunLogLine line) {
+    return line.kind() == RunLogLine.Kind.TASK ? TaskText.of(line.text()) : Optional.empty();
   }
 }

@@ -2,7 +2,7 @@ package dev.swarmsim.cli.report;
 
 import dev.swarmsim.cli.text.InertText;
 import dev.swarmsim.cli.text.Paint;
-import dev.swarmsim.simulator.run.StoryLine;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.function.Consumer;
@@ -30,7 +30,7 @@ public final class LogPrinter {
   }
 
   /** Prints one line. */
-  public void print(StoryLine line) {
+  public void print(RunLogLine line) {
     String text = InertText.of(line.text());
     lines.accept(
         switch (line.kind()) {
@@ -42,7 +42,7 @@ public final class LogPrinter {
         });
   }
 
-  private String full(StoryLine line, String text) {
+  private String full(RunLogLine line, String text) {
     String time = VirtualTimes.clock(line.timeNanos());
     String node = line.node();
     return " ".repeat(Math.max(0, TIME_WIDTH - time.length()))
@@ -55,7 +55,7 @@ public final class LogPrinter {
   }
 
   /** Puts "docker" between the variables and the command, if it runs on a node. */
-  private static String typed(StoryLine line) {
+  private static String typed(RunLogLine line) {
     if (line.node().isEmpty()) {
       return line.text();
     }

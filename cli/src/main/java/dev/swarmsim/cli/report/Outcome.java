@@ -1,8 +1,8 @@
 package dev.swarmsim.cli.report;
 
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.scenario.Problem;
 import java.util.List;
 
@@ -22,14 +22,18 @@ public sealed interface Outcome {
    * @param wallNanos how long it took, in real nanoseconds; 0 if not measured
    */
   record Ran(
-      String file, RunResult result, List<StoryLine> log, FollowUpCommands followUp, long wallNanos)
+      String file,
+      RunResult result,
+      List<RunLogLine> log,
+      FollowUpCommands followUp,
+      long wallNanos)
       implements Outcome {
     public Ran {
       log = List.copyOf(log);
     }
 
     /** Creates an outcome whose real time was not measured. */
-    public Ran(String file, RunResult result, List<StoryLine> log, FollowUpCommands followUp) {
+    public Ran(String file, RunResult result, List<RunLogLine> log, FollowUpCommands followUp) {
       this(file, result, log, followUp, 0);
     }
 

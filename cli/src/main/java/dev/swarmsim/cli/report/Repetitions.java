@@ -1,6 +1,6 @@
 package dev.swarmsim.cli.report;
 
-import dev.swarmsim.simulator.run.StoryLine;
+import dev.swarmsim.simulator.run.RunLogLine;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -14,16 +14,16 @@ final class Repetitions {
   private static final Pattern NUMBER = Pattern.compile("[0-9]+");
   private static final int MAX_REPEATS = 2;
 
-  private final Consumer<StoryLine> sink;
+  private final Consumer<RunLogLine> sink;
   private final Map<String, Integer> seen = new TreeMap<>();
-  private StoryLine last;
+  private RunLogLine last;
   private int suppressed;
 
-  Repetitions(Consumer<StoryLine> sink) {
+  Repetitions(Consumer<RunLogLine> sink) {
     this.sink = sink;
   }
 
-  void accept(StoryLine line) {
+  void accept(RunLogLine line) {
     String shape = line.node() + " " + NUMBER.matcher(line.text()).replaceAll("#");
     if (seen.merge(shape, 1, Integer::sum) <= MAX_REPEATS) {
       sink.accept(line);
@@ -39,7 +39,7 @@ final class Repetitions {
       sink.accept(last);
     } else if (suppressed > 1) {
       String text = "... " + (suppressed - 1) + " more like these, then: " + last.text();
-      sink.accept(new StoryLine(last.timeNanos(), last.kind(), last.node(), text));
+      sink.accept(new RunLogLine(last.timeNanos(), last.kind(), last.node(), text));
     }
     suppressed = 0;
     seen.clear();

@@ -3,9 +3,9 @@ package dev.swarmsim.cli.testing;
 import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.simulator.record.Difference;
 import dev.swarmsim.simulator.record.TraceBuffer;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.scenario.Scenario;
 import java.util.Locale;
 import java.util.Optional;
@@ -34,7 +34,7 @@ final class DeterminismCheckSimulator extends ForwardingSimulator {
   }
 
   @Override
-  public RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
+  public RunResult run(Scenario scenario, RunOptions options, Consumer<RunLogLine> log) {
     TraceBuffer first = TraceBuffer.whole();
     TraceBuffer second = TraceBuffer.whole();
     RunResult result = super.run(scenario, options.watchedBy(first), log);

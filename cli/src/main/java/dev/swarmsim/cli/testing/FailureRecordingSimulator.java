@@ -7,9 +7,9 @@ import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.record.Recording;
 import dev.swarmsim.simulator.record.RunRecorder;
 import dev.swarmsim.simulator.record.TraceLevel;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.scenario.Scenario;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,10 +42,10 @@ final class FailureRecordingSimulator extends ForwardingSimulator {
   }
 
   @Override
-  public RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
+  public RunResult run(Scenario scenario, RunOptions options, Consumer<RunLogLine> log) {
     kept = Optional.empty();
     var recorder = new RunRecorder(scenario, options, TraceLevel.LAST);
-    List<StoryLine> lines = new ArrayList<>();
+    List<RunLogLine> lines = new ArrayList<>();
     RunResult result = super.run(scenario, recorder.watching(), log.andThen(lines::add));
     if (!result.held()) {
       kept = keep(recorder.recording(result), lines);
@@ -53,7 +53,7 @@ final class FailureRecordingSimulator extends ForwardingSimulator {
     return result;
   }
 
-  private Optional<Path> keep(Recording recording, List<StoryLine> lines) {
+  private Optional<Path> keep(Recording recording, List<RunLogLine> lines) {
     RunResult result = recording.result();
     Path directory =
         base.resolve(

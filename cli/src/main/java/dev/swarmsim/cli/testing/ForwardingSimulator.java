@@ -2,9 +2,9 @@ package dev.swarmsim.cli.testing;
 
 import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.simulator.run.QuorumExperiment;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
@@ -31,12 +31,12 @@ public abstract class ForwardingSimulator implements Simulator {
   }
 
   @Override
-  public RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
+  public RunResult run(Scenario scenario, RunOptions options, Consumer<RunLogLine> log) {
     return delegate.run(scenario, options, log);
   }
 
   @Override
-  public WorldStage stage(Scenario scenario, long seed, Consumer<StoryLine> log) {
+  public WorldStage stage(Scenario scenario, long seed, Consumer<RunLogLine> log) {
     return delegate.stage(scenario, seed, log);
   }
 

@@ -6,9 +6,9 @@ import dev.swarmsim.cli.recording.RunDirectory;
 import dev.swarmsim.cli.text.ShellQuoting;
 import dev.swarmsim.simulator.record.RunRecorder;
 import dev.swarmsim.simulator.record.TraceLevel;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.scenario.Scenario;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,10 +47,10 @@ final class RecordingSimulator extends ForwardingSimulator {
   }
 
   @Override
-  public RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
+  public RunResult run(Scenario scenario, RunOptions options, Consumer<RunLogLine> log) {
     RunDirectory directory = directories.next(scenario.name());
     var recorder = new RunRecorder(scenario, options, level);
-    List<StoryLine> lines = new ArrayList<>();
+    List<RunLogLine> lines = new ArrayList<>();
     RunResult result = super.run(scenario, recorder.watching(), log.andThen(lines::add));
     directory.write(recorder.recording(result), lines);
     kept = Optional.of(directory.path());

@@ -146,6 +146,6 @@ public final class RunCommand extends CliCommand {
       return ExitCode.CHECK_FAILED;
     }
     boolean held = outcomes.stream().allMatch(outcome -> outcome.verdict().equals("held"));
-    return held ? ExitCode.HELD : ExitCode.UNDECIDED;
+    return held ? ExitCode.SUCCESS : ExitCode.UNDECIDED;
   }
 }

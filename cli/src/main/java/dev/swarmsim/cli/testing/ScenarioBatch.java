@@ -14,9 +14,9 @@ import dev.swarmsim.cli.report.TextReport;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.cli.text.ShellQuoting;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.nio.file.Path;
@@ -125,8 +125,8 @@ final class ScenarioBatch {
     } catch (ScenarioException invalid) {
       return new Outcome.Invalid(file.toString(), invalid.problems());
     }
-    var logLines = new ArrayList<StoryLine>();
-    Consumer<StoryLine> log =
+    var logLines = new ArrayList<RunLogLine>();
+    Consumer<RunLogLine> log =
         listener
             .start(scenario)
             .andThen(
@@ -158,7 +158,7 @@ final class ScenarioBatch {
       private LogCondenser condenser;
 
       @Override
-      public Consumer<StoryLine> start(Scenario scenario) {
+      public Consumer<RunLogLine> start(Scenario scenario) {
         int width = scenario.cluster().names().stream().mapToInt(String::length).max().orElse(0);
         var printer = new LogPrinter(width, paint, lines);
         condenser = new LogCondenser(printer::print);
@@ -178,7 +178,7 @@ final class ScenarioBatch {
     Listener NONE =
         new Listener() {
           @Override
-          public Consumer<StoryLine> start(Scenario scenario) {
+          public Consumer<RunLogLine> start(Scenario scenario) {
             return line -> {};
           }
 
@@ -186,7 +186,7 @@ final class ScenarioBatch {
           public void end() {}
         };
 
-    Consumer<StoryLine> start(Scenario scenario);
+    Consumer<RunLogLine> start(Scenario scenario);
 
     void end();
   }

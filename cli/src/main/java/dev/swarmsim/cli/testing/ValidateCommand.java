@@ -51,6 +51,6 @@ public final class ValidateCommand extends CliCommand {
           "%d scenarios: %d valid, %d invalid"
               .formatted(files.size(), files.size() - invalid, invalid));
     }
-    return invalid == 0 ? ExitCode.HELD : ExitCode.INVALID_SCENARIO;
+    return invalid == 0 ? ExitCode.SUCCESS : ExitCode.INVALID_SCENARIO;
   }
 }

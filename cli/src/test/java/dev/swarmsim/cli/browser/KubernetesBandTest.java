@@ -44,7 +44,7 @@ class KubernetesBandTest {
   void reportShowsTheLossOfQuorumInBoth(@TempDir Path directory) throws Exception {
     Scenario scenario = ScenarioRunner.reader().read(Path.of("../scenarios/quorum-loss.yaml"));
     var recorder = new TimelineRecorder(scenario);
-    RunResult result = ScenarioRunner.run(scenario, recorder.on(RunOptions.DEFAULT), line -> {});
+    RunResult result = ScenarioRunner.run(scenario, recorder.on(RunOptions.DEFAULT));
     var html = new StringBuilder();
     ReportPage.write(
         new Report(

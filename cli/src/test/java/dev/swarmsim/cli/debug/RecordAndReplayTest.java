@@ -8,9 +8,9 @@ import dev.swarmsim.cli.TestTerminal;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.WorldSimulator;
 import dev.swarmsim.cli.testing.ForwardingSimulator;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -116,7 +116,7 @@ class RecordAndReplayTest {
     assertEquals(ExitCode.INVALID_SCENARIO, replayed.exitCode());
     assertTrue(replayed.err().contains("was edited or damaged after it was"), replayed.err());
     assertTrue(replayed.err().contains("swarmsim run " + lock + "\n"), replayed.err());
-    assertEquals(ExitCode.HELD, ran.exitCode());
+    assertEquals(ExitCode.SUCCESS, ran.exitCode());
     assertTrue(ran.err().startsWith("warning: lock file \"" + lock), ran.err());
     assertEquals(ExitCode.REPLAY_DIFFERED, demanded.exitCode(), demanded.err());
   }
@@ -234,7 +234,7 @@ class RecordAndReplayTest {
     }
 
     @Override
-    public RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
+    public RunResult run(Scenario scenario, RunOptions options, Consumer<RunLogLine> log) {
       runs++;
       return super.run(scenario, runs == 1 ? options : options.withSeed(5), log);
     }

@@ -28,7 +28,7 @@ class DemoCommandTest {
 
   @Test
   void withoutATerminalTheLessonNeverWaits() {
-    assertEquals(ExitCode.HELD, run(CliContext.none(), "demo", "quorum-loss"), err.toString());
+    assertEquals(ExitCode.SUCCESS, run(CliContext.none(), "demo", "quorum-loss"), err.toString());
 
     assertEquals(1, screens().size());
     assertShows(
@@ -48,7 +48,7 @@ class DemoCommandTest {
   @MethodSource("lessons")
   void everyScreenFits80By24(String lesson) {
     assertEquals(
-        ExitCode.HELD,
+        ExitCode.SUCCESS,
         run(typing("\n".repeat(200)), "demo", lesson, "--seed", "7"),
         err.toString());
 

@@ -23,7 +23,7 @@ class LessonCommandTest {
 
     TestTerminal.CommandResult result = shell.type("lesson", file(source()), "-o", page.toString());
 
-    assertEquals(ExitCode.HELD, result.exitCode(), result.err());
+    assertEquals(ExitCode.SUCCESS, result.exitCode(), result.err());
     assertTrue(Files.readString(page).contains("m1 COMMITS entry"));
   }
 
@@ -55,7 +55,7 @@ class LessonCommandTest {
 
     TestTerminal.CommandResult result = shell.type("lesson", file(example));
 
-    assertEquals(ExitCode.HELD, result.exitCode(), result.err());
+    assertEquals(ExitCode.SUCCESS, result.exitCode(), result.err());
   }
 
   @Test

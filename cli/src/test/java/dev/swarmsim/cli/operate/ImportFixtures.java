@@ -68,7 +68,7 @@ final class ImportFixtures {
   }
 
   static WorldStage open(Scenario scenario) {
-    return WorldStage.open(scenario, scenario.seed(), line -> {});
+    return WorldStage.open(scenario, scenario.seed());
   }
 
   /** Opens a swarm file with the files and settings of another scenario. */

@@ -2,8 +2,8 @@ package dev.swarmsim.cli.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.run.StoryLine;
-import dev.swarmsim.simulator.run.StoryLine.Kind;
+import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.RunLogLine.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,18 +11,18 @@ import org.junit.jupiter.api.Test;
 class LogCondenserTest {
   @Test
   void earlierTaskIsLoggedBeforeTheLastTaskOfAnotherService() {
-    var lines = new ArrayList<StoryLine>();
+    var lines = new ArrayList<RunLogLine>();
     var digest = new LogCondenser(lines::add);
 
-    digest.accept(new StoryLine(1, Kind.TASK, "w1", "web.1 is running"));
-    digest.accept(new StoryLine(2, Kind.TASK, "w2", "db.1 is running"));
-    digest.accept(new StoryLine(3, Kind.TASK, "w3", "web.2 is running"));
+    digest.accept(new RunLogLine(1, Kind.TASK, "w1", "web.1 is running"));
+    digest.accept(new RunLogLine(2, Kind.TASK, "w2", "db.1 is running"));
+    digest.accept(new RunLogLine(3, Kind.TASK, "w3", "web.2 is running"));
     digest.end();
 
     assertEquals(
         List.of(
-            new StoryLine(2, Kind.TASK, "w2", "db.1 is running"),
-            new StoryLine(3, Kind.TASK, "", "web: 2 tasks are running")),
+            new RunLogLine(2, Kind.TASK, "w2", "db.1 is running"),
+            new RunLogLine(3, Kind.TASK, "", "web: 2 tasks are running")),
         lines);
   }
 }

@@ -139,7 +139,7 @@ class RunCommandTest {
 
     var result = new TestTerminal(world).type("run", TestTerminal.ONE);
 
-    assertEquals(ExitCode.OUR_ERROR, result.exitCode());
+    assertEquals(ExitCode.INTERNAL_ERROR, result.exitCode());
     assertTrue(result.err().startsWith("error: out of memory"), result.err());
   }
 

@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.archive.FileContent;
 import dev.swarmsim.simulator.archive.FileTrees;
 import dev.swarmsim.simulator.archive.Tar;
 import dev.swarmsim.simulator.dockerd.ContainerArchives;
-import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.engine.ContainerErrors;
 import dev.swarmsim.simulator.image.ImageConfig;
 import dev.swarmsim.simulator.json.ImageDocuments;
 import dev.swarmsim.simulator.json.Rfc3339;
@@ -135,7 +135,7 @@ final class ArchiveOperations {
   /** Handles {@code POST /images/create} with {@code fromSrc}. */
   static CompletableFuture<HttpResponse> importFiles(EngineCall call) {
     if (!call.parameter("fromSrc").equals("-")) {
-      throw ContainerRefusals.unsimulated(
+      throw ContainerErrors.unsimulated(
           "download an archive", "send it as the body, with fromSrc=-");
     }
     SortedMap<String, String> files = ArchiveUploads.files(call.request());

@@ -5,7 +5,7 @@ import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.session.RegistryCredentials;
 import dev.swarmsim.simulator.builder.BuildRequest;
 import dev.swarmsim.simulator.builder.ImageBuild;
-import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.engine.ContainerErrors;
 import dev.swarmsim.simulator.engine.ImageProgress;
 import dev.swarmsim.simulator.engine.RegistryLogin;
 import dev.swarmsim.simulator.text.json.Json;
@@ -29,10 +29,10 @@ final class BuildOperations {
 
   private static CompletableFuture<HttpResponse> build(EngineCall call) {
     if (call.parameter("version").equals("2")) {
-      throw ContainerRefusals.noBuildKit();
+      throw ContainerErrors.noBuildKit();
     }
     if (!call.parameter("remote").isEmpty()) {
-      throw ContainerRefusals.unsimulated(
+      throw ContainerErrors.unsimulated(
           "download a build context", "download it and build from the directory");
     }
     HttpRequest http = call.request();

@@ -3,7 +3,7 @@ package dev.swarmsim.server.api;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.engine.ChangedFile;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.engine.ContainerErrors;
 import dev.swarmsim.simulator.json.ProcessTable;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.text.json.Json;
@@ -75,7 +75,7 @@ final class ContainerViewOperations {
             engine -> {
               Container container = engine.lifecycle().find(call.argument());
               if (!container.state().alive()) {
-                throw ContainerRefusals.notRunning(container);
+                throw ContainerErrors.notRunning(container);
               }
               return Responses.done();
             });

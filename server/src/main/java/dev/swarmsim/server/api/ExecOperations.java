@@ -2,7 +2,7 @@ package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.engine.ContainerErrors;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineExecs;
@@ -96,9 +96,9 @@ final class ExecOperations {
 
   private static void requireRunning(Container container) {
     if (container.state() == Container.State.PAUSED) {
-      throw ContainerRefusals.entersPaused(container.id());
+      throw ContainerErrors.entersPaused(container.id());
     } else if (container.state() == Container.State.RESTARTING) {
-      throw ContainerRefusals.entersRestarting(container);
+      throw ContainerErrors.entersRestarting(container);
     } else if (!container.state().alive()) {
       throw new ApiException(
           SERVER_ERROR,

@@ -1,6 +1,6 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.engine.ContainerErrors;
 
 /** Operations that cannot be simulated: they respond with 501 and an explanation. */
 final class UnsimulatedOperations {
@@ -12,7 +12,7 @@ final class UnsimulatedOperations {
         "POST",
         "/session",
         call -> {
-          throw ContainerRefusals.noBuildKit();
+          throw ContainerErrors.noBuildKit();
         });
     reject(
         routes, "POST", "/plugins/pull", "install a plugin", "it simulates Docker's own drivers");
@@ -24,7 +24,7 @@ final class UnsimulatedOperations {
         method,
         path,
         call -> {
-          throw ContainerRefusals.unsimulated(what, instead);
+          throw ContainerErrors.unsimulated(what, instead);
         });
   }
 }

@@ -1,7 +1,7 @@
 package dev.swarmsim.server.live;
 
 import dev.swarmsim.simulator.run.Observer;
-import dev.swarmsim.simulator.run.StoryLine;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.Map;
 public final class LiveLog implements Observer {
   private static final int MAX_LINES = 200;
 
-  private record Numbered(long number, StoryLine line) {}
+  private record Numbered(long number, RunLogLine line) {}
 
   private final ArrayDeque<Numbered> last = new ArrayDeque<>();
   private final long originNanos;
@@ -28,7 +28,7 @@ public final class LiveLog implements Observer {
   }
 
   @Override
-  public void told(StoryLine line) {
+  public void logged(RunLogLine line) {
     count++;
     last.add(new Numbered(count, line));
     if (last.size() > MAX_LINES) {

@@ -67,8 +67,7 @@ public final class SessionWorld {
       BiFunction<LiveWorld, String, HttpHandler> handlerFactory,
       Journal journal) {
     WorldStage stage =
-        WorldStage.open(
-            scenario, options.withSeed(header.seed()), header.beginsNanos(), line -> {});
+        WorldStage.open(scenario, options.withSeed(header.seed()), header.beginsNanos());
     var live = new LiveWorld(stage, header.speed());
     if (header.steps()) {
       stage.schedule(scenario.steps());

@@ -85,8 +85,7 @@ final class Lab {
           WorldStage.openUnformed(
               scenario,
               plans,
-              RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT),
-              line -> {});
+              RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT));
     } catch (IOException | ScenarioException malformed) {
       throw new IllegalStateException(malformed);
     }

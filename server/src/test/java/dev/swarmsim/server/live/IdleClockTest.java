@@ -17,7 +17,7 @@ class IdleClockTest {
     var scenario =
         ScenarioRunner.reader()
             .read("idle", "{scenario: 1, name: idle, cluster: {managers: 0, spare: 1}}");
-    WorldStage stage = WorldStage.open(scenario, scenario.seed(), line -> {});
+    WorldStage stage = WorldStage.open(scenario, scenario.seed());
     stage.runFor(HOUR);
     long start = stage.nowNanos();
     var real = new AtomicLong();

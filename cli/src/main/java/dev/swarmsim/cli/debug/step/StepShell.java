@@ -6,8 +6,8 @@ import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.simulator.inspect.PageText;
 import dev.swarmsim.simulator.record.RunStepper;
 import dev.swarmsim.simulator.record.TraceRecord;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.Suggestions;
@@ -246,7 +246,7 @@ public final class StepShell {
     }
   }
 
-  private void printLog(StoryLine line) {
+  private void printLog(RunLogLine line) {
     if (logEnabled && !LogCondenser.isProgress(line)) {
       printer.print(line);
     }

@@ -4,10 +4,10 @@ import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.report.DiagramRecorder;
 import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.StageLook;
-import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.Scenario;
@@ -22,16 +22,16 @@ final class RedactedDiagram implements Observer {
   /** Runs a scenario and returns its recording as JSON. */
   static String record(Scenario run) {
     var redacted = new RedactedDiagram();
-    ScenarioRunner.run(run, RunOptions.DEFAULT.watchedBy(redacted), line -> {});
+    ScenarioRunner.run(run, RunOptions.DEFAULT.watchedBy(redacted));
     return redacted.diagram.json();
   }
 
   @Override
-  public void told(StoryLine line) {
-    if (line.kind() != StoryLine.Kind.COMMAND
+  public void logged(RunLogLine line) {
+    if (line.kind() != RunLogLine.Kind.COMMAND
         || line.node().isEmpty()
         || line.text().startsWith("docker node ")) {
-      diagram.told(line);
+      diagram.logged(line);
       return;
     }
     String name =
@@ -39,7 +39,7 @@ final class RedactedDiagram implements Observer {
             .filter(word -> !DockerCommandLine.isAssignment(word))
             .limit(3)
             .collect(Collectors.joining(" "));
-    diagram.told(new StoryLine(line.timeNanos(), line.kind(), line.node(), name + " ..."));
+    diagram.logged(new RunLogLine(line.timeNanos(), line.kind(), line.node(), name + " ..."));
   }
 
   @Override

@@ -178,7 +178,7 @@ public final class FuzzCommand extends CliCommand {
       FuzzStatus.lines(named).forEach(sink::line);
       sink.commit();
     }
-    return ExitCode.HELD;
+    return ExitCode.SUCCESS;
   }
 
   /** Returns the directory for this process's results. */

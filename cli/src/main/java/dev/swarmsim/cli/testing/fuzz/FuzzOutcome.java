@@ -69,7 +69,7 @@ record FuzzOutcome(
 
   private static int exitCode(CampaignTotals tally, boolean runsAreMissing) {
     if (tally.runs(Verdict.ERROR) > 0) {
-      return ExitCode.OUR_ERROR;
+      return ExitCode.INTERNAL_ERROR;
     }
     if (tally.runs(Verdict.NOT_DETERMINISTIC) > 0) {
       return ExitCode.REPLAY_DIFFERED;
@@ -78,6 +78,8 @@ record FuzzOutcome(
       return ExitCode.CHECK_FAILED;
     }
     // A missing run may be a failure.
-    return tally.runs(Verdict.UNKNOWN) > 0 || runsAreMissing ? ExitCode.UNDECIDED : ExitCode.HELD;
+    return tally.runs(Verdict.UNKNOWN) > 0 || runsAreMissing
+        ? ExitCode.UNDECIDED
+        : ExitCode.SUCCESS;
   }
 }

@@ -49,7 +49,7 @@ class FuzzCommandTest {
   void passingCampaignReportsRunsAndUnreachedMarks() {
     var result = shell.type("fuzz", holds.toString());
 
-    assertEquals(ExitCode.HELD, result.exitCode());
+    assertEquals(ExitCode.SUCCESS, result.exitCode());
     assertTrue(result.out().startsWith("3 runs in "), result.out());
     assertTrue(
         result
@@ -259,7 +259,7 @@ class FuzzCommandTest {
     assertTrue(shell.type("fuzz", "--shard", "4/4").err().contains("is not a shard"));
     assertEquals(ExitCode.USAGE, shell.type("fuzz", "--resume").exitCode());
     assertEquals(ExitCode.USAGE, shell.type("fuzz", "--jobs", "-1").exitCode());
-    assertEquals(ExitCode.HELD, shell.type("fuzz", holds.toString(), "--jobs", "0").exitCode());
+    assertEquals(ExitCode.SUCCESS, shell.type("fuzz", holds.toString(), "--jobs", "0").exitCode());
   }
 
   @Test

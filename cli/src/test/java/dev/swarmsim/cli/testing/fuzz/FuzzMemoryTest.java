@@ -60,7 +60,7 @@ class FuzzMemoryTest {
             .waitFor();
 
     String text = Files.readString(output);
-    assertEquals(ExitCode.HELD, exit, text);
+    assertEquals(ExitCode.SUCCESS, exit, text);
     assertTrue(text.startsWith("200,000 runs in "), text);
   }
 

@@ -62,7 +62,7 @@ class ShardsTest {
     assertTrue(merge("json").out().contains("\"shard\": \"1/2\""));
     assertTrue(merge("junit").out().contains("<error "));
     shard("1/2");
-    assertEquals(ExitCode.HELD, merge("text").exitCode());
+    assertEquals(ExitCode.SUCCESS, merge("text").exitCode());
   }
 
   @Test
@@ -72,7 +72,7 @@ class ShardsTest {
 
     assertTrue(merge("text").out().contains("is unfinished (7 of 8 runs)"));
     shard("0/1", "--resume");
-    assertEquals(ExitCode.HELD, merge("text").exitCode());
+    assertEquals(ExitCode.SUCCESS, merge("text").exitCode());
   }
 
   @Test
@@ -81,7 +81,7 @@ class ShardsTest {
     shard("1/4");
     shard("3/4");
 
-    assertEquals(ExitCode.HELD, merge("text").exitCode());
+    assertEquals(ExitCode.SUCCESS, merge("text").exitCode());
   }
 
   @Test
@@ -97,7 +97,7 @@ class ShardsTest {
   void timeLimitCompletesAShardUnlessRunsWereLost() throws IOException {
     shard("0/1");
     shard("0/1", "--resume", "--seeds", "0..999999999", "--time", "1ms");
-    assertEquals(ExitCode.HELD, merge("text").exitCode());
+    assertEquals(ExitCode.SUCCESS, merge("text").exitCode());
 
     Path file = directory.resolve("shard-0-of-1").resolve(ResultLog.FILE);
     Files.write(

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.container;
 
-import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.engine.ContainerErrors;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.engine.RegistryAddress;
@@ -140,7 +140,7 @@ public record RegistryAccess(ContainerHost host) {
           .pulling()
           .error()
           .map(text -> new EngineException(500, text))
-          .orElseGet(() -> ContainerRefusals.pullDenied(name.repository()));
+          .orElseGet(() -> ContainerErrors.pullDenied(name.repository()));
     }
     return new Download(
         Optional.empty(),

@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.Networks;
 import dev.swarmsim.scheduler.allocator.Cidr;
 import dev.swarmsim.scheduler.model.IpamConfig;
 import dev.swarmsim.scheduler.model.Network;
-import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.engine.ContainerErrors;
 import dev.swarmsim.simulator.engine.EngineException;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -69,7 +69,7 @@ public final class AddressAllocator {
           "Invalid address %s: It does not belong to any of this network's subnets"
               .formatted(requested));
     } else if (exhausted) {
-      throw ContainerRefusals.noAddress(
+      throw ContainerErrors.noAddress(
           network.getSpec().getAnnotations().getName() + " (" + network.getId() + ")");
     }
     return Optional.empty();

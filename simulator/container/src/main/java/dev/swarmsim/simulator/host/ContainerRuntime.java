@@ -4,8 +4,8 @@ import dev.swarmsim.scheduler.allocator.Subnet;
 import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.container.ImageStore;
 import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.EngineErrors;
 import dev.swarmsim.simulator.engine.Lookup;
-import dev.swarmsim.simulator.engine.Refusals;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -151,7 +151,7 @@ public final class ContainerRuntime {
                 standalone.candidates(reference).map(StandaloneContainer::container))
             .toList();
     return withId(Lookup.CONTAINERS.find(candidates, reference).id())
-        .orElseThrow(() -> Refusals.noSuchContainer(reference));
+        .orElseThrow(() -> EngineErrors.noSuchContainer(reference));
   }
 
   /** Returns the container with exactly this name. */

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.host;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.placement.HostModePort;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.engine.ContainerErrors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -60,7 +60,7 @@ public final class HostPorts {
         reason = conflict.get();
       }
     }
-    throw ContainerRefusals.notPublished(container, reason);
+    throw ContainerErrors.notPublished(container, reason);
   }
 
   /** Docker keeps track of each address, and leaves a conflict with a wildcard to the kernel. */

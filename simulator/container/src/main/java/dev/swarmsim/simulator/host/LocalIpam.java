@@ -4,8 +4,8 @@ import dev.swarmsim.scheduler.allocator.Cidr;
 import dev.swarmsim.scheduler.model.IpamConfig;
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkSpec;
+import dev.swarmsim.simulator.engine.EngineErrors;
 import dev.swarmsim.simulator.engine.EngineException;
-import dev.swarmsim.simulator.engine.Refusals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -107,7 +107,7 @@ final class LocalIpam {
               .formatted(config.getSubnet(), config.getRange()));
     }
     if (overlaps(config)) {
-      throw Refusals.noLocalSubnet(config.getSubnet());
+      throw EngineErrors.noLocalSubnet(config.getSubnet());
     }
     used.add(subnet);
     if (gateway.isEmpty()) {

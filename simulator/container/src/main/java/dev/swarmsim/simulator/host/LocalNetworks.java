@@ -10,9 +10,9 @@ import dev.swarmsim.scheduler.model.Meta;
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkAttachment;
 import dev.swarmsim.scheduler.model.NetworkSpec;
+import dev.swarmsim.simulator.engine.EngineErrors;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.NetworkRequest;
-import dev.swarmsim.simulator.engine.Refusals;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -226,7 +226,7 @@ public final class LocalNetworks {
     if (Networks.isNodeLocal(swarmNetwork.getSpec())) {
       var unused = withConfiguration(swarmNetwork.getSpec());
     } else if (new LocalIpam(own.stream()).overlaps(swarmNetwork)) {
-      throw Refusals.noLocalSubnet(swarmNetwork.getIpam().getConfigs(0).getSubnet());
+      throw EngineErrors.noLocalSubnet(swarmNetwork.getIpam().getConfigs(0).getSubnet());
     }
   }
 

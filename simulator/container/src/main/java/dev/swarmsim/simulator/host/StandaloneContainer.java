@@ -5,9 +5,9 @@ import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.container.RegistryProcess;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerPlan;
+import dev.swarmsim.simulator.engine.EngineErrors;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.LogEntry;
-import dev.swarmsim.simulator.engine.Refusals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -239,7 +239,7 @@ public final class StandaloneContainer implements HostContainer {
   void remove() {
     lifecycle.end(ContainerLifecycle.KILLED, false);
     lifecycle.cancel();
-    starting.completeExceptionally(Refusals.noSuchContainer(container().id()));
+    starting.completeExceptionally(EngineErrors.noSuchContainer(container().id()));
     removed.complete(null);
   }
 }

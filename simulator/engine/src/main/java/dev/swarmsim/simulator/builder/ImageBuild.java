@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.builder;
 
 import dev.swarmsim.simulator.archive.FileTrees;
 import dev.swarmsim.simulator.catalog.CatalogEntry;
-import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.engine.ContainerErrors;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.engine.ImageProgress;
@@ -234,7 +234,7 @@ public final class ImageBuild {
     if (from.matches("[\\w.-]+")
         && !CatalogEntry.repositories().contains(from)
         && engine.content().image(from).isEmpty()) {
-      throw new BuildException(invalid + ContainerRefusals.pullDenied(from).getMessage());
+      throw new BuildException(invalid + ContainerErrors.pullDenied(from).getMessage());
     }
     return stageOrImage(from);
   }
@@ -255,7 +255,7 @@ public final class ImageBuild {
             engine
                 .content()
                 .image(name)
-                .orElseThrow(() -> ContainerRefusals.noSuchImage(name))
+                .orElseThrow(() -> ContainerErrors.noSuchImage(name))
                 .image());
   }
 

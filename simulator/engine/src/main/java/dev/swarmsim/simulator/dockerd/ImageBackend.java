@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.dockerd;
 
 import dev.swarmsim.simulator.builder.BuildRequest;
 import dev.swarmsim.simulator.builder.ImageBuild;
-import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.engine.ContainerErrors;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineImages;
@@ -66,7 +66,7 @@ public final class ImageBackend {
         .image(reference)
         .orElseThrow(
             () ->
-                ContainerRefusals.noSuchImage(
+                ContainerErrors.noSuchImage(
                     reference.contains("sha256:") ? reference : ImageName.of(reference).tagged()));
   }
 
@@ -149,7 +149,7 @@ public final class ImageBackend {
     ImageName name = ImageName.of(reference);
     // When /grpc fails, buildx silently tries to run this image, and prints only the pull's error.
     if (name.tagged().startsWith("moby/buildkit:buildx-")) {
-      throw ContainerRefusals.noBuildKit();
+      throw ContainerErrors.noBuildKit();
     }
     return new ImagePull(name, engine.registries().pull(reference, login));
   }

@@ -69,7 +69,7 @@ public interface EngineContainers {
 
   /** Removes a link, given the name that it gives to its container, such as {@code /web/db}. */
   default CompletableFuture<Void> unlink(String name) {
-    return CompletableFuture.failedFuture(Refusals.noSuchContainer(name));
+    return CompletableFuture.failedFuture(EngineErrors.noSuchContainer(name));
   }
 
   /** Removes all stopped containers and returns their ids. */

@@ -16,7 +16,7 @@ public interface EngineExecs {
     return options.equals(ExecOptions.NONE)
         ? create(container, plan)
         : CompletableFuture.failedFuture(
-            ContainerRefusals.unsimulated("apply these options of an exec", "leave them out"));
+            ContainerErrors.unsimulated("apply these options of an exec", "leave them out"));
   }
 
   /** Returns the options that an exec was created with. */

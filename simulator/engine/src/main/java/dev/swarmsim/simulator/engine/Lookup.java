@@ -41,14 +41,14 @@ public record Lookup<T>(
       new Lookup<>(
           NetworkInfo::id,
           (network, name) -> network.name().equals(name),
-          Refusals::noSuchNetwork,
-          Refusals::ambiguousNetwork);
+          EngineErrors::noSuchNetwork,
+          EngineErrors::ambiguousNetwork);
   public static final Lookup<Container> CONTAINERS =
       new Lookup<>(
           Container::id,
           (container, name) -> name.equals(container.name()) || name.equals("/" + container.name()),
-          Refusals::noSuchContainer,
-          (reference, matches) -> ContainerRefusals.ambiguous(reference));
+          EngineErrors::noSuchContainer,
+          (reference, matches) -> ContainerErrors.ambiguous(reference));
 
   private static <T> Lookup<T> inSwarm(
       String kind, Function<T, String> id, Function<T, String> name) {

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.json;
 
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.engine.ContainerErrors;
 import dev.swarmsim.simulator.engine.EngineContainers;
 import dev.swarmsim.simulator.engine.EngineException;
 import java.util.ArrayList;
@@ -114,7 +114,7 @@ public record ProcessTable(List<String> titles, List<List<String>> rows) {
       EngineContainers containers, String container, List<String> arguments) {
     Container found = containers.find(container);
     if (!found.state().alive()) {
-      throw ContainerRefusals.notRunning(found);
+      throw ContainerErrors.notRunning(found);
     }
     return of(found, containers.processes(found.id()), columns(arguments));
   }

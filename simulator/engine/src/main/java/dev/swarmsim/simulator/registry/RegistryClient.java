@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.registry;
 import dev.swarmsim.simulator.archive.ArchiveException;
 import dev.swarmsim.simulator.archive.FileContent;
 import dev.swarmsim.simulator.catalog.PublicImage;
-import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.engine.ContainerErrors;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.engine.RegistryAddress;
@@ -173,7 +173,7 @@ public final class RegistryClient {
     if (response.status() == NOT_FOUND) {
       throw address.equals(RegistryAddress.HUB)
               && send("GET", target(name, "tags/list"), "").status() == NOT_FOUND
-          ? ContainerRefusals.pullDenied(name.repository())
+          ? ContainerErrors.pullDenied(name.repository())
           : new EngineException(
               NOT_FOUND,
               "manifest for "

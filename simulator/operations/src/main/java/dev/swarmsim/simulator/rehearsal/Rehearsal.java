@@ -91,7 +91,7 @@ public final class Rehearsal {
     this.cancelled = cancelled;
     this.steps = new ArrayList<>(base.steps());
     this.files = new TreeMap<>(base.files().inline());
-    this.runner = ScenarioRunner.open(base, RunOptions.DEFAULT.watchedBy(new Events()), line -> {});
+    this.runner = ScenarioRunner.open(base, RunOptions.DEFAULT.watchedBy(new Events()));
     this.probe = new SwarmProbe(runner.simWorld());
     this.quiescence = new Quiescence(probe);
   }

@@ -115,9 +115,7 @@ class MaintenanceTest {
     assertEquals(
         Optional.empty(),
         ScenarioRunner.run(
-                run.but().expect(noGap).endsNanos(60 * DOWN_NANOS).build(),
-                RunOptions.DEFAULT,
-                line -> {})
+                run.but().expect(noGap).endsNanos(60 * DOWN_NANOS).build(), RunOptions.DEFAULT)
             .failure());
     assertEquals(
         5,

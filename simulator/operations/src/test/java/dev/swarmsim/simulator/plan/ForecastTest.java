@@ -321,9 +321,7 @@ class ForecastTest {
 
     RunResult repeated =
         ScenarioRunner.run(
-            TestSwarms.read(ScenarioWriter.write(third.scenario())),
-            RunOptions.DEFAULT,
-            line -> {});
+            TestSwarms.read(ScenarioWriter.write(third.scenario())), RunOptions.DEFAULT);
 
     assertEquals(third.traceHash(), repeated.traceHash());
     assertNotEquals(third.traceHash(), updated.apply(2).traceHash());

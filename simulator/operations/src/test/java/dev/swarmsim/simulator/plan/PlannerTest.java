@@ -175,9 +175,7 @@ class PlannerTest {
 
     RunResult repeated =
         ScenarioRunner.run(
-            TestSwarms.read(ScenarioWriter.write(swarm.scenario())),
-            RunOptions.DEFAULT,
-            line -> {});
+            TestSwarms.read(ScenarioWriter.write(swarm.scenario())), RunOptions.DEFAULT);
 
     assertTrue(repeated.held());
     assertEquals(swarm.traceHash(), repeated.traceHash());

@@ -72,8 +72,7 @@ public final class TestSwarms {
     ScenarioRunner run =
         ScenarioRunner.open(
             scenario.but().files(new ScenarioFiles(new TreeMap<>(files), Optional.empty())).build(),
-            RunOptions.DEFAULT.withSeed(random.nextLong()).watchedBy(observer),
-            line -> {});
+            RunOptions.DEFAULT.withSeed(random.nextLong()).watchedBy(observer));
     assertFalse(runTo(run, MINUTE_NANOS).all(ObjectKind.SERVICE).isEmpty());
     return run;
   }

@@ -15,8 +15,8 @@ import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.inspect.RaftPage;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.StageLook;
-import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ContainerFault;
@@ -160,8 +160,8 @@ public final class KubernetesRecorder implements Observer {
   }
 
   @Override
-  public void told(StoryLine line) {
-    if (line.kind() == StoryLine.Kind.FAULT) {
+  public void logged(RunLogLine line) {
+    if (line.kind() == RunLogLine.Kind.FAULT) {
       model.logCause(line.timeNanos(), line.text());
     }
   }

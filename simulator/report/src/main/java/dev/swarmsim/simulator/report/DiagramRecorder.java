@@ -4,8 +4,8 @@ import dev.swarmsim.raft.Effect;
 import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.StageLook;
-import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
@@ -141,12 +141,12 @@ public final class DiagramRecorder implements Observer {
   }
 
   @Override
-  public void told(StoryLine line) {
+  public void logged(RunLogLine line) {
     rows.advanceTo(line.timeNanos());
-    if (line.kind() == StoryLine.Kind.FAULT) {
+    if (line.kind() == RunLogLine.Kind.FAULT) {
       machines.readSlowLinks();
     }
-    if (line.kind() != StoryLine.Kind.OUTPUT && line.kind() != StoryLine.Kind.LATE) {
+    if (line.kind() != RunLogLine.Kind.OUTPUT && line.kind() != RunLogLine.Kind.LATE) {
       line(word(line.kind()), line.node(), line.text());
     }
   }

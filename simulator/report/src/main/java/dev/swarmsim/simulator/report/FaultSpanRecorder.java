@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.report;
 
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.FaultEnded;
-import dev.swarmsim.simulator.run.StoryLine;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.run.WorldChange.MachineState;
 import dev.swarmsim.simulator.scenario.ActionTargets;
@@ -90,8 +90,8 @@ final class FaultSpanRecorder {
   }
 
   /** Attaches a log line to the fault that started at the same time. */
-  void logged(StoryLine line) {
-    if (line.kind() == StoryLine.Kind.FAULT) {
+  void logged(RunLogLine line) {
+    if (line.kind() == RunLogLine.Kind.FAULT) {
       latest
           .filter(open -> open.fault.timeNanos() == line.timeNanos())
           .ifPresent(open -> open.effect.add(line.text()));

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.report;
 
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.Failure;
-import dev.swarmsim.simulator.run.StoryLine;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -187,7 +187,7 @@ public final class ReportPage {
         .collect(Collectors.joining());
   }
 
-  private static boolean matters(StoryLine.Kind kind) {
+  private static boolean matters(RunLogLine.Kind kind) {
     return switch (kind) {
       case FAULT, COMMAND, RAFT, NODE, CHECK -> true;
       case LATE, OUTPUT, TASK -> false;

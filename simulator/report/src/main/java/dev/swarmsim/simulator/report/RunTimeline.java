@@ -7,7 +7,7 @@ import dev.swarmsim.simulator.explain.HistoryEvent;
 import dev.swarmsim.simulator.history.ClientOperation;
 import dev.swarmsim.simulator.kubernetes.KubernetesComparison;
 import dev.swarmsim.simulator.run.DockerEnd;
-import dev.swarmsim.simulator.run.StoryLine;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.WorldChange;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +52,7 @@ public record RunTimeline(
     List<ClientOperation> operations,
     List<ServiceStrip> services,
     List<TaskStrip> tasks,
-    List<StoryLine> logLines,
+    List<RunLogLine> logLines,
     String diagram,
     KubernetesComparison kubernetes) {
   public RunTimeline {

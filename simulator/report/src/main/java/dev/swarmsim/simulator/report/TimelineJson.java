@@ -9,7 +9,7 @@ import dev.swarmsim.simulator.explain.ElectionHistory;
 import dev.swarmsim.simulator.history.ClientOperation;
 import dev.swarmsim.simulator.run.DockerEnd;
 import dev.swarmsim.simulator.run.Failure;
-import dev.swarmsim.simulator.run.StoryLine;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.run.WorldChange.MachineState;
 import dev.swarmsim.simulator.text.json.Json;
@@ -239,8 +239,8 @@ final class TimelineJson {
   private List<Object> commands() {
     var rows = new TreeMap<Long, List<Object>>();
     timeline.commands().forEach(end -> at(rows, end.startNanos()).add(command(end)));
-    for (StoryLine line : timeline.logLines()) {
-      boolean typed = line.kind() == StoryLine.Kind.COMMAND && line.text().startsWith(DOCKER);
+    for (RunLogLine line : timeline.logLines()) {
+      boolean typed = line.kind() == RunLogLine.Kind.COMMAND && line.text().startsWith(DOCKER);
       if (typed && timeline.commands().stream().noneMatch(end -> began(end, line))) {
         String words = line.text().substring(DOCKER.length());
         at(rows, line.timeNanos())
@@ -254,7 +254,7 @@ final class TimelineJson {
     return rows.computeIfAbsent(timeNanos, unused -> new ArrayList<>());
   }
 
-  private static boolean began(DockerEnd end, StoryLine line) {
+  private static boolean began(DockerEnd end, RunLogLine line) {
     return end.startNanos() == line.timeNanos()
         && end.node().equals(line.node())
         && line.text().equals(DOCKER + end.line());
@@ -293,7 +293,7 @@ final class TimelineJson {
         operation.attempts());
   }
 
-  private Object line(StoryLine line) {
+  private Object line(RunLogLine line) {
     String kind =
         switch (line.kind()) {
           case FAULT -> "F";

@@ -10,8 +10,8 @@ import dev.swarmsim.simulator.run.DockerEnd;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.FaultEnded;
 import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Scenario;
@@ -38,7 +38,7 @@ public final class TimelineRecorder implements Observer {
   private final List<DockerEnd> commands = new ArrayList<>();
   private final List<RunTimeline.Request> requests = new ArrayList<>();
   private final List<ClientOperation> operations = new ArrayList<>();
-  private final List<StoryLine> log = new ArrayList<>();
+  private final List<RunLogLine> log = new ArrayList<>();
 
   /** Creates a recorder for a world that starts at virtual time 0. */
   public TimelineRecorder(Scenario scenario) {
@@ -167,7 +167,7 @@ public final class TimelineRecorder implements Observer {
   }
 
   @Override
-  public void told(StoryLine line) {
+  public void logged(RunLogLine line) {
     log.add(line);
     bands.logged(line);
   }

@@ -232,8 +232,7 @@ class MeasuredSituationsTest {
     RunResult result =
         ScenarioRunner.run(
             ScenarioRunner.reader().read("measured.yaml", text),
-            RunOptions.DEFAULT.watchedBy(recorder),
-            line -> {});
+            RunOptions.DEFAULT.watchedBy(recorder));
     comparison = recorder.finish(result.virtualNanos());
   }
 

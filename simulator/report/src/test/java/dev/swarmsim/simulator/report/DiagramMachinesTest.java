@@ -28,7 +28,7 @@ class DiagramMachinesTest {
     Scenario scenario = RecordedTimeline.scenario("managers: 3, workers: " + workers, FAULTS);
     var stage = new DiagramRecorder(0, Long.MAX_VALUE / 4, false);
 
-    var unused = ScenarioRunner.run(scenario, RunOptions.DEFAULT.watchedBy(stage), line -> {});
+    var unused = ScenarioRunner.run(scenario, RunOptions.DEFAULT.watchedBy(stage));
 
     assertEquals(List.of("up", "off", "up"), values(stage, "machine", "w1"));
     assertEquals(List.of("up", "paused", "up"), values(stage, "machine", "w2"));

@@ -47,7 +47,7 @@ record RecordedTimeline(Scenario scenario, RunResult result, RunTimeline timelin
 
   static RecordedTimeline run(Scenario scenario) {
     var recorder = new TimelineRecorder(scenario);
-    RunResult result = ScenarioRunner.run(scenario, recorder.on(RunOptions.DEFAULT), line -> {});
+    RunResult result = ScenarioRunner.run(scenario, recorder.on(RunOptions.DEFAULT));
     return new RecordedTimeline(scenario, result, recorder.timeline());
   }
 

@@ -26,7 +26,7 @@ class TimelineRecorderTest {
               - {at: 40s, crash: leader, for: 30s}
             """);
 
-    String without = ScenarioRunner.run(scenario, RunOptions.DEFAULT, line -> {}).traceHash();
+    String without = ScenarioRunner.run(scenario, RunOptions.DEFAULT).traceHash();
 
     assertEquals(without, RecordedTimeline.run(scenario).result().traceHash());
   }

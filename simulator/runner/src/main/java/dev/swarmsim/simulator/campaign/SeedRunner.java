@@ -69,7 +69,7 @@ final class SeedRunner {
   }
 
   private static RunResult once(Scenario scenario, RunOptions options) {
-    return ScenarioRunner.run(scenario, options, line -> {});
+    return ScenarioRunner.run(scenario, options);
   }
 
   private Optional<Failure> differs(Scenario scenario, long seed, RunResult first) {

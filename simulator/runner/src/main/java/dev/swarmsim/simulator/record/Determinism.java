@@ -40,9 +40,9 @@ public final class Determinism {
   public static Proof prove(Scenario scenario, RunOptions options, RunOptions other) {
     TraceBuffer first = TraceBuffer.whole();
     TraceBuffer second = TraceBuffer.whole();
-    RunResult one = ScenarioRunner.run(scenario, options.watchedBy(first), line -> {});
+    RunResult one = ScenarioRunner.run(scenario, options.watchedBy(first));
     RunOptions again = other.but().unwatched().watchedBy(second).build();
-    RunResult two = ScenarioRunner.run(scenario, again, line -> {});
+    RunResult two = ScenarioRunner.run(scenario, again);
     return new Proof(one, two, Difference.between(first, second));
   }
 

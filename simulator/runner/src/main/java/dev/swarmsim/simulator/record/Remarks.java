@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.FaultEnded;
 import dev.swarmsim.simulator.run.Observer;
-import dev.swarmsim.simulator.run.StoryLine;
+import dev.swarmsim.simulator.run.RunLogLine;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -32,7 +32,7 @@ final class Remarks implements Observer {
   }
 
   @Override
-  public void told(StoryLine line) {
+  public void logged(RunLogLine line) {
     String node = line.node().isEmpty() ? "" : line.node() + " ";
     add(line.timeNanos(), "story: " + node + line.text());
   }

@@ -3,11 +3,11 @@ package dev.swarmsim.simulator.record;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunOptionsBuilder;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,9 +58,9 @@ public final class RunRecorder {
 
   /** Runs and records a scenario. */
   public static Recording record(
-      Scenario scenario, RunOptions options, TraceLevel level, Consumer<StoryLine> log) {
+      Scenario scenario, RunOptions options, TraceLevel level, Consumer<RunLogLine> log) {
     var recorder = new RunRecorder(scenario, options, level);
-    return recorder.recording(ScenarioRunner.run(scenario, recorder.watching(), log));
+    return recorder.recording(ScenarioRunner.run(scenario, recorder.watching().loggedTo(log)));
   }
 
   /** Returns the run options with this recorder's observers added. */

@@ -6,10 +6,10 @@ import dev.swarmsim.simulator.inspect.NodePage;
 import dev.swarmsim.simulator.machine.TraceHash;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.world.Inspector;
 import java.util.ArrayList;
@@ -28,11 +28,11 @@ import java.util.function.Predicate;
 public final class RunStepper {
   private final Scenario scenario;
   private final RunOptions options;
-  private final Consumer<StoryLine> log;
+  private final Consumer<RunLogLine> log;
   private ScenarioRunner run;
   private TraceBuffer trace;
   private BreakpointHits hits;
-  private Consumer<StoryLine> listener;
+  private Consumer<RunLogLine> listener;
   private long before;
   private long steps;
 
@@ -58,8 +58,8 @@ public final class RunStepper {
     }
 
     @Override
-    public void told(StoryLine line) {
-      if (line.kind() == StoryLine.Kind.CHECK) {
+    public void logged(RunLogLine line) {
+      if (line.kind() == RunLogLine.Kind.CHECK) {
         violations++;
       }
     }
@@ -80,7 +80,7 @@ public final class RunStepper {
    *
    * @param log receives log lines when moving forward, but not during a rerun
    */
-  public RunStepper(Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
+  public RunStepper(Scenario scenario, RunOptions options, Consumer<RunLogLine> log) {
     this.scenario = scenario;
     this.options = options;
     this.log = log;
@@ -94,7 +94,7 @@ public final class RunStepper {
     trace = TraceBuffer.whole();
     hits = new BreakpointHits();
     RunOptions watched = options.but().watchedBy(trace).watchedBy(hits).build();
-    run = ScenarioRunner.open(scenario, watched, line -> listener.accept(line));
+    run = ScenarioRunner.open(scenario, watched.loggedTo(line -> listener.accept(line)));
   }
 
   /** Returns the number of the latest event; 0 before the first. */
@@ -195,7 +195,7 @@ public final class RunStepper {
    */
   private boolean seek(LongPredicate there) {
     long from = steps;
-    var buffered = new ArrayList<StoryLine>();
+    var buffered = new ArrayList<RunLogLine>();
     listener = buffered::add;
     long known = event();
     while (step()) {

@@ -43,7 +43,7 @@ final class CommandSteps {
     String shown = Passwords.hide(line);
     var command = new Started(startNanos, node, shown);
     latest = command;
-    context.log(StoryLine.Kind.COMMAND, node, client.name() + " " + shown);
+    context.log(RunLogLine.Kind.COMMAND, node, client.name() + " " + shown);
     CompletableFuture<?> unused =
         client
             .run(node, line)
@@ -70,12 +70,12 @@ final class CommandSteps {
     boolean prints = !result.output().isEmpty();
     if (prints && age >= (latest.equals(command) ? LATE_NANOS : CROSSED_NANOS)) {
       context.log(
-          StoryLine.Kind.LATE,
+          RunLogLine.Kind.LATE,
           node,
           "%s %s  (typed %s)".formatted(client.name(), command.line(), HumanDuration.ago(age)));
     }
-    result.stdout().lines().forEach(line -> context.log(StoryLine.Kind.OUTPUT, node, line));
-    result.stderr().lines().forEach(line -> context.log(StoryLine.Kind.OUTPUT, node, line));
+    result.stdout().lines().forEach(line -> context.log(RunLogLine.Kind.OUTPUT, node, line));
+    result.stderr().lines().forEach(line -> context.log(RunLogLine.Kind.OUTPUT, node, line));
     infrastructure
         .trace()
         .record(

@@ -57,6 +57,17 @@ public interface Observer extends SwarmObserver {
   default void fileRead(String path, String text) {}
 
   /** Called for each line of the run's log. */
+  @SuppressWarnings("deprecation")
+  default void logged(RunLogLine line) {
+    told(StoryLine.of(line));
+  }
+
+  /**
+   * Called for each line of the log, unless {@link #logged} is overridden.
+   *
+   * @deprecated override that method
+   */
+  @Deprecated
   default void told(StoryLine line) {}
 
   /** Called when the run reaches a coverage mark. */

@@ -88,9 +88,15 @@ public class ObserverList implements Observer {
     all.forEach(observer -> observer.fileRead(path, text));
   }
 
+  /**
+   * Passes a line on. The inherited {@link #logged} calls this, so a subclass may override either.
+   *
+   * @deprecated call that method
+   */
+  @Deprecated
   @Override
   public void told(StoryLine line) {
-    all.forEach(observer -> observer.told(line));
+    all.forEach(observer -> observer.logged(line.toRunLogLine()));
   }
 
   @Override

@@ -19,17 +19,27 @@ import java.util.function.Consumer;
  */
 public final class Observers implements WorldObserver, RunEvents {
   private final SimWorld world;
-  private final Consumer<StoryLine> logConsumer;
+
   private final List<Observer> all = new ArrayList<>();
   private final Observer broadcast = new ObserverList(all);
   private final List<Observer> ofDeliveries = new ArrayList<>();
   private final List<Observer> ofMachines = new ArrayList<>();
 
-  /** Subscribes to the events of a world. */
-  public Observers(SimWorld world, Consumer<StoryLine> logConsumer) {
+  /** Creates a registry that receives the events of a world. */
+  public Observers(SimWorld world) {
     this.world = world;
-    this.logConsumer = logConsumer;
     world.observedBy(this);
+  }
+
+  /**
+   * Creates a registry with a consumer of the log.
+   *
+   * @deprecated add an observer for the log
+   */
+  @Deprecated
+  public Observers(SimWorld world, Consumer<StoryLine> log) {
+    this(world);
+    add(new LogObserver(StoryLine.adapt(log)));
   }
 
   public void add(Observer observer) {
@@ -90,12 +100,12 @@ public final class Observers implements WorldObserver, RunEvents {
   public void logged(long timeNanos, Topic topic, String node, String text) {
     var kind =
         switch (topic) {
-          case FAULT -> StoryLine.Kind.FAULT;
-          case RAFT -> StoryLine.Kind.RAFT;
-          case NODE -> StoryLine.Kind.NODE;
-          case TASK -> StoryLine.Kind.TASK;
+          case FAULT -> RunLogLine.Kind.FAULT;
+          case RAFT -> RunLogLine.Kind.RAFT;
+          case NODE -> RunLogLine.Kind.NODE;
+          case TASK -> RunLogLine.Kind.TASK;
         };
-    log(new StoryLine(timeNanos, kind, node, text));
+    log(new RunLogLine(timeNanos, kind, node, text));
   }
 
   @Override
@@ -113,14 +123,23 @@ public final class Observers implements WorldObserver, RunEvents {
   }
 
   /** Logs a line for a scenario step at the current time. */
-  void log(StoryLine.Kind kind, String node, String text) {
-    log(new StoryLine(world.nowNanos(), kind, node, text));
+  void log(RunLogLine.Kind kind, String node, String text) {
+    log(new RunLogLine(world.nowNanos(), kind, node, text));
   }
 
   @Override
+  public void log(RunLogLine line) {
+    all.forEach(observer -> observer.logged(line));
+  }
+
+  /**
+   * Adds a line to the run's log.
+   *
+   * @deprecated pass a {@link RunLogLine}
+   */
+  @Deprecated
   public void log(StoryLine line) {
-    broadcast.told(line);
-    logConsumer.accept(line);
+    log(line.toRunLogLine());
   }
 
   void clientEnded(ClientOperation operation) {

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.run;
 
 /** Receives what the steps of a run do. */
 interface RunEvents {
-  void log(StoryLine line);
+  void log(RunLogLine line);
 
   default void faultBegan(FaultBegan fault) {}
 

@@ -115,6 +115,11 @@ public record RunOptions(
     return but().chronicle(value).build();
   }
 
+  /** Returns a copy with an observer that passes on each line of the run's log as it occurs. */
+  public RunOptions loggedTo(Consumer<RunLogLine> log) {
+    return watchedBy(new LogObserver(log));
+  }
+
   /** Returns a copy with an additional observer. */
   public RunOptions watchedBy(Observer observer) {
     return but().watchedBy(observer).build();

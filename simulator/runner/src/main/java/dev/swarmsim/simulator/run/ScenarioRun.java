@@ -89,7 +89,7 @@ public final class ScenarioRun {
       Scenario given,
       long seed,
       Function<Infrastructure, ClusterSoftware> software,
-      Consumer<StoryLine> log) {
+      Consumer<RunLogLine> log) {
     Scenario scenario = ScenarioGenerator.concrete(given, seed);
     var infrastructure = new Infrastructure(InfrastructurePlan.of(scenario));
     infrastructure.install(software.apply(infrastructure));
@@ -98,7 +98,7 @@ public final class ScenarioRun {
         new InfrastructureListener() {
           @Override
           public void logged(long timeNanos, String text, boolean missed) {
-            log.accept(new StoryLine(timeNanos, StoryLine.Kind.FAULT, "", text));
+            log.accept(new RunLogLine(timeNanos, RunLogLine.Kind.FAULT, "", text));
           }
         });
     var context =
@@ -213,9 +213,9 @@ public final class ScenarioRun {
     context
         .events()
         .log(
-            new StoryLine(
+            new RunLogLine(
                 failure.timeNanos(),
-                StoryLine.Kind.CHECK,
+                RunLogLine.Kind.CHECK,
                 "",
                 failure.check() + " is broken: " + failure.text()));
   }
@@ -235,7 +235,7 @@ public final class ScenarioRun {
           .missingAfter(now)
           .ifPresent(
               missing ->
-                  context.log(StoryLine.Kind.NODE, "", SwarmFormationException.message(missing)));
+                  context.log(RunLogLine.Kind.NODE, "", SwarmFormationException.message(missing)));
     }
     steps.close();
     named.values().forEach(number -> ledger.decide(number, Outcome.HELD, now, ""));

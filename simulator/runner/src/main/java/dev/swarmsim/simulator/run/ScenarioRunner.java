@@ -46,7 +46,7 @@ public final class ScenarioRunner {
   private final ServiceNames services;
   private List<Condition> aboutServices = List.of();
 
-  private ScenarioRunner(Scenario given, RunOptions options, Consumer<StoryLine> log) {
+  private ScenarioRunner(Scenario given, RunOptions options) {
     this.scenario = ScenarioGenerator.concrete(given, options.seed().orElse(given.seed()));
 
     this.services = new ServiceNames(scenario.cluster());
@@ -62,7 +62,6 @@ public final class ScenarioRunner {
             scenario,
             scenario.cluster().nodes(),
             options,
-            log,
             options.explainRecorder().isPresent() || hasExplainStep(scenario),
             new Checks(checks, custom, this::onViolation),
             new BreachDesk());
@@ -104,29 +103,41 @@ public final class ScenarioRunner {
     }
   }
 
-  /**
-   * Runs a scenario.
-   *
-   * @param log receives log lines as they occur
-   */
-  public static RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
-    ScenarioRunner run = open(scenario, options, log);
+  /** Runs a scenario. */
+  public static RunResult run(Scenario scenario, RunOptions options) {
+    ScenarioRunner run = open(scenario, options);
     while (run.step()) {
       // Events schedule their successors.
     }
     return run.end();
   }
 
-  /**
-   * Opens a run that the caller advances with {@link #step}.
-   *
-   * @param log receives log lines as they occur
-   */
-  public static ScenarioRunner open(
-      Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
-    var runner = new ScenarioRunner(scenario, options, log);
+  /** Opens a run that the caller advances with {@link #step}. */
+  public static ScenarioRunner open(Scenario scenario, RunOptions options) {
+    var runner = new ScenarioRunner(scenario, options);
     runner.begin();
     return runner;
+  }
+
+  /**
+   * Runs a scenario and passes on its log.
+   *
+   * @deprecated use {@link RunOptions#loggedTo}
+   */
+  @Deprecated
+  public static RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
+    return run(scenario, options.loggedTo(StoryLine.adapt(log)));
+  }
+
+  /**
+   * Opens a run that passes on its log.
+   *
+   * @deprecated use {@link RunOptions#loggedTo}
+   */
+  @Deprecated
+  public static ScenarioRunner open(
+      Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
+    return open(scenario, options.loggedTo(StoryLine.adapt(log)));
   }
 
   private static boolean hasExplainStep(Scenario scenario) {

@@ -38,8 +38,8 @@ public final class ServiceNames implements Observer {
   }
 
   @Override
-  public void told(StoryLine line) {
-    if (line.kind() == StoryLine.Kind.COMMAND && line.text().contains("service create")) {
+  public void logged(RunLogLine line) {
+    if (line.kind() == RunLogLine.Kind.COMMAND && line.text().contains("service create")) {
       NAMED.matcher(line.text()).results().forEach(name -> existed.add(name.group(1)));
     }
   }

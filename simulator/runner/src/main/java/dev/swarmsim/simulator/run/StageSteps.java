@@ -57,7 +57,7 @@ final class StageSteps {
 
   private void logFailure(Step step, String error) {
     context.log(
-        StoryLine.Kind.CHECK, "", Passwords.hide(step.action().toString()) + " failed: " + error);
+        RunLogLine.Kind.CHECK, "", Passwords.hide(step.action().toString()) + " failed: " + error);
   }
 
   private static Optional<String> error(Ledger ledger, int number) {

@@ -27,7 +27,7 @@ record StepContext(Injectors faults, CommandClient client, Queries queries, RunE
   }
 
   /** Logs a line at the current time. */
-  void log(StoryLine.Kind kind, String node, String text) {
-    events.log(new StoryLine(infrastructure().nowNanos(), kind, node, text));
+  void log(RunLogLine.Kind kind, String node, String text) {
+    events.log(new RunLogLine(infrastructure().nowNanos(), kind, node, text));
   }
 }

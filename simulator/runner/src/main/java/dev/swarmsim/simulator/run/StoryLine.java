@@ -1,32 +1,46 @@
 package dev.swarmsim.simulator.run;
 
+import java.util.function.Consumer;
+
 /**
  * One line of a run's log.
  *
- * @param timeNanos when, in virtual nanoseconds
- * @param kind its category
- * @param node which node it is about; empty for none
- * @param text the line, without time and node
+ * @deprecated use {@link RunLogLine}
  */
+@Deprecated
 public record StoryLine(long timeNanos, Kind kind, String node, String text) {
-
-  /** Categories of log lines. */
+  /** The constants of {@link RunLogLine.Kind} that were released under this name. */
   public enum Kind {
-    /** A fault that a step caused, or its end. */
     FAULT,
-    /** A docker command as it was typed. */
     COMMAND,
-    /** A slow docker command, repeated above its output. */
     LATE,
-    /** A line that a docker command printed. */
     OUTPUT,
-    /** Elections, leaders, terms. */
     RAFT,
-    /** A node's state in the swarm. */
     NODE,
-    /** Tasks that start, end and move. */
     TASK,
-    /** A check that failed or was met. */
     CHECK
+  }
+
+  static StoryLine of(RunLogLine line) {
+    Kind kind =
+        switch (line.kind()) {
+          case FAULT -> Kind.FAULT;
+          case COMMAND -> Kind.COMMAND;
+          case LATE -> Kind.LATE;
+          case OUTPUT -> Kind.OUTPUT;
+          case RAFT -> Kind.RAFT;
+          case NODE -> Kind.NODE;
+          case TASK -> Kind.TASK;
+          case CHECK -> Kind.CHECK;
+        };
+    return new StoryLine(line.timeNanos(), kind, line.node(), line.text());
+  }
+
+  static Consumer<RunLogLine> adapt(Consumer<StoryLine> log) {
+    return line -> log.accept(of(line));
+  }
+
+  RunLogLine toRunLogLine() {
+    return new RunLogLine(timeNanos, RunLogLine.Kind.valueOf(kind.name()), node, text);
   }
 }

@@ -46,7 +46,7 @@ public final class SubsetExperiment implements QuorumExperiment {
     if (alive.isEmpty()) {
       return new Outcome(crashed, false);
     }
-    Stage stage = WorldStage.open(scenario, seed, line -> {});
+    Stage stage = WorldStage.open(scenario, seed);
     stage.crash(crashed);
     stage.runFor(ELECTIONS_NANOS);
     Stage.Printed printed =

@@ -51,9 +51,9 @@ final class SwarmQueries implements StepContext.Queries {
       verdict.failed(unknown.getMessage());
       return;
     }
-    observers.log(StoryLine.Kind.COMMAND, "", question.toString());
+    observers.log(RunLogLine.Kind.COMMAND, "", question.toString());
     for (String line : lines) {
-      observers.log(StoryLine.Kind.OUTPUT, "", line);
+      observers.log(RunLogLine.Kind.OUTPUT, "", line);
     }
     String output = String.join("\n", lines);
     verdict.checked(
@@ -102,8 +102,8 @@ final class SwarmQueries implements StepContext.Queries {
       List<String> shows,
       List<String> lacks,
       StepVerdict verdict) {
-    observers.log(StoryLine.Kind.COMMAND, "", action.toString());
-    responses.forEach(line -> observers.log(StoryLine.Kind.OUTPUT, "", line));
+    observers.log(RunLogLine.Kind.COMMAND, "", action.toString());
+    responses.forEach(line -> observers.log(RunLogLine.Kind.OUTPUT, "", line));
     String output = String.join("; ", responses);
     Optional<String> missing =
         shows.stream()

@@ -63,10 +63,10 @@ public final class WorldStage implements Stage {
 
   /** Creates a stage with all checks enabled and all machines off. */
   private static WorldStage poweredOff(
-      Scenario scenario, List<NodePlan> nodes, RunOptions options, Consumer<StoryLine> log) {
+      Scenario scenario, List<NodePlan> nodes, RunOptions options) {
     var breaches = new BreachDesk();
     var checks = Checks.allWith(options.customChecks(), breaches::add);
-    return new WorldStage(scenario, nodes, options, log, true, checks, breaches);
+    return new WorldStage(scenario, nodes, options, true, checks, breaches);
   }
 
   /**
@@ -81,7 +81,6 @@ public final class WorldStage implements Stage {
       Scenario scenario,
       List<NodePlan> nodes,
       RunOptions options,
-      Consumer<StoryLine> log,
       boolean explains,
       Checks checks,
       BreachDesk breaches) {
@@ -97,8 +96,7 @@ public final class WorldStage implements Stage {
                 new ScenarioWorkload(scenario.containers(), SwarmFile.of(scenario)),
                 options.members(),
                 options.loops().orElseGet(() -> loops(explains))),
-            checks,
-            log);
+            checks);
     this.world = created;
     this.observers = created.observers();
     options.trace().ifPresent(world.trace()::listen);
@@ -122,13 +120,13 @@ public final class WorldStage implements Stage {
    * Opens a stage with a scenario's cluster, ignoring its steps and expectations. Returns once the
    * swarm has formed.
    */
-  public static WorldStage open(Scenario scenario, long seed, Consumer<StoryLine> log) {
-    return open(scenario, RunOptions.DEFAULT.withSeed(seed), log);
+  public static WorldStage open(Scenario scenario, long seed) {
+    return open(scenario, RunOptions.DEFAULT.withSeed(seed));
   }
 
   /** Opens a stage with run options, which may supply different {@link RaftNode}s. */
-  public static WorldStage open(Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
-    return open(scenario, options, 0, log);
+  public static WorldStage open(Scenario scenario, RunOptions options) {
+    return open(scenario, options, 0);
   }
 
   /**
@@ -137,9 +135,8 @@ public final class WorldStage implements Stage {
    *
    * @param beginsNanos start time, in virtual nanoseconds
    */
-  public static WorldStage open(
-      Scenario scenario, RunOptions options, long beginsNanos, Consumer<StoryLine> log) {
-    var stage = poweredOff(scenario, scenario.cluster().nodes(), options, log);
+  public static WorldStage open(Scenario scenario, RunOptions options, long beginsNanos) {
+    var stage = poweredOff(scenario, scenario.cluster().nodes(), options);
     stage.world.queue().advanceTo(beginsNanos);
     stage.beganNanos = beginsNanos;
     if (!scenario.settings().raft().quorumRule().equals(QuorumRule.MAJORITY)) {
@@ -168,13 +165,57 @@ public final class WorldStage implements Stage {
   /**
    * Opens a stage whose machines are not yet in a swarm.
    *
+   * <p>Internal: not a supported API.
+   *
    * @param scenario supplies the settings; its cluster, steps and expectations are ignored
    */
   public static WorldStage openUnformed(
-      Scenario scenario, List<NodePlan> nodes, RunOptions options, Consumer<StoryLine> log) {
-    var stage = poweredOff(scenario, nodes, options, log);
+      Scenario scenario, List<NodePlan> nodes, RunOptions options) {
+    var stage = poweredOff(scenario, nodes, options);
     stage.world.boot();
     return stage;
+  }
+
+  /**
+   * Opens a stage that passes on its log.
+   *
+   * @deprecated use {@link RunOptions#loggedTo}
+   */
+  @Deprecated
+  public static WorldStage open(Scenario scenario, long seed, Consumer<StoryLine> log) {
+    return open(scenario, RunOptions.DEFAULT.withSeed(seed).loggedTo(StoryLine.adapt(log)));
+  }
+
+  /**
+   * Opens a stage that passes on its log.
+   *
+   * @deprecated use {@link RunOptions#loggedTo}
+   */
+  @Deprecated
+  public static WorldStage open(Scenario scenario, RunOptions options, Consumer<StoryLine> log) {
+    return open(scenario, options.loggedTo(StoryLine.adapt(log)));
+  }
+
+  /**
+   * Opens a stage that passes on its log.
+   *
+   * @deprecated use {@link RunOptions#loggedTo}
+   */
+  @Deprecated
+  public static WorldStage open(
+      Scenario scenario, RunOptions options, long beginsNanos, Consumer<StoryLine> log) {
+    return open(scenario, options.loggedTo(StoryLine.adapt(log)), beginsNanos);
+  }
+
+  /**
+   * Opens a stage that passes on its log.
+   *
+   * @deprecated use {@link RunOptions#loggedTo}
+   */
+  @Deprecated
+  public static WorldStage openUnformed(
+      Scenario scenario, List<NodePlan> nodes, RunOptions options, Consumer<StoryLine> log) {
+    return openUnformed(scenario, nodes, options.loggedTo(StoryLine.adapt(log)));
   }
 
   /** Limits the control requests of all Engines. A replay needs the same limit. */

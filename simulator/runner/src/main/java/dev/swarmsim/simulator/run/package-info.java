@@ -16,8 +16,8 @@
  * invariants are in {@code simulator.check}.
  *
  * <p>Supported API: {@code CheckResult}, {@code DockerEnd}, {@code Failure}, {@code FaultBegan},
- * {@code FaultEnded}, {@code NodeView}, {@code Observer}, {@code RunOptions}, {@code
- * RunOptionsBuilder}, {@code RunResult}, {@code ScenarioRunner}, {@code Stage}, {@code
+ * {@code FaultEnded}, {@code NodeView}, {@code Observer}, {@code RunLogLine}, {@code RunOptions},
+ * {@code RunOptionsBuilder}, {@code RunResult}, {@code ScenarioRunner}, {@code Stage}, {@code
  * WorldChange}, {@code WorldStage}. The other types are internal.
  */
 package dev.swarmsim.simulator.run;

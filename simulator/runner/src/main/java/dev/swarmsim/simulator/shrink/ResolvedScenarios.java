@@ -33,7 +33,7 @@ public final class ResolvedScenarios {
     Scenario holding = drawn.but().verdict(new ExpectedVerdict.Holds()).build();
     var seen = new Seen();
     try {
-      runs.run(holding, options.withSeed(holding.seed()).watchedBy(seen), line -> {});
+      runs.run(holding, options.withSeed(holding.seed()).watchedBy(seen));
     } catch (IllegalStateException | IllegalArgumentException | NullPointerException expected) {
       // The failure may be a simulator bug; the steps before it are still recorded.
     }

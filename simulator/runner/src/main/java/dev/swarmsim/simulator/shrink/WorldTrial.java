@@ -5,10 +5,8 @@ import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.scenario.Scenario;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Runs scenarios in the simulated world. An exception in the simulator also counts as a failure.
@@ -21,7 +19,7 @@ public final class WorldTrial implements Trial {
   @FunctionalInterface
   public interface Runs {
     /** Runs a scenario to its verdict. */
-    RunResult run(Scenario scenario, RunOptions options, Consumer<StoryLine> log);
+    RunResult run(Scenario scenario, RunOptions options);
   }
 
   /**
@@ -36,7 +34,7 @@ public final class WorldTrial implements Trial {
   public Result run(Scenario scenario) {
     RunOptions seeded = options.withSeed(scenario.seed());
     try {
-      RunResult result = runs.run(scenario, seeded, line -> {});
+      RunResult result = runs.run(scenario, seeded);
       long broken =
           result.checks().stream()
               .filter(check -> check.outcome() == CheckResult.Outcome.BROKEN)

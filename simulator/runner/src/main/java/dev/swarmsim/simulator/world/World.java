@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.run.StoryLine;
 import dev.swarmsim.simulator.run.Views;
 import dev.swarmsim.simulator.run.WorldChange;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The former name of {@link SimWorld}, with the methods that use the records of a run. It is in the
@@ -20,14 +21,19 @@ import java.util.function.Consumer;
 public final class World extends SimWorld {
   private final Observers observers;
 
-  private World(WorldPlan plan, Checks checks, Consumer<StoryLine> log) {
+  private World(WorldPlan plan, Checks checks, Function<SimWorld, Observers> observers) {
     super(plan, checks);
-    this.observers = new Observers(this, log);
+    this.observers = observers.apply(this);
   }
 
   /** Creates a world whose machines are off. */
   public static World create(WorldPlan plan, Checks checks, Consumer<StoryLine> log) {
-    return new World(plan, checks, log);
+    return new World(plan, checks, world -> new Observers(world, log));
+  }
+
+  /** Creates a world whose machines are off, without a consumer of the log. */
+  public static World create(WorldPlan plan, Checks checks) {
+    return new World(plan, checks, Observers::new);
   }
 
   /** Returns the registry of this world's observers. */

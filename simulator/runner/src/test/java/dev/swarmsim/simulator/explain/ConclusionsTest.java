@@ -193,7 +193,6 @@ class ConclusionsTest {
         RunOptions.DEFAULT
             .withWire(NetworkModel.Wire.DIRECT)
             .explainedBy(recorder)
-            .until(130_000_000_000L),
-        line -> {});
+            .until(130_000_000_000L));
   }
 }

@@ -217,9 +217,7 @@ class ExplainRecorderTest {
 
     RunResult plain =
         ScenarioRunner.run(
-            read(THREE_AND_THREE, steps),
-            RunOptions.DEFAULT.withWire(NetworkModel.Wire.DIRECT),
-            line -> {});
+            read(THREE_AND_THREE, steps), RunOptions.DEFAULT.withWire(NetworkModel.Wire.DIRECT));
 
     assertEquals(plain.traceHash(), kept.traceHash());
   }
@@ -231,8 +229,7 @@ class ExplainRecorderTest {
         RunOptions.DEFAULT
             .withWire(NetworkModel.Wire.DIRECT)
             .explainedBy(recorder)
-            .until(25_000_000_000L),
-        line -> {});
+            .until(25_000_000_000L));
 
     assertFalse(recorder.elections().stream().anyMatch(election -> election.term() > 2));
   }
@@ -240,8 +237,7 @@ class ExplainRecorderTest {
   private RunResult run(String cluster, String steps) {
     return ScenarioRunner.run(
         read(cluster, steps),
-        RunOptions.DEFAULT.withWire(NetworkModel.Wire.DIRECT).explainedBy(recorder),
-        line -> {});
+        RunOptions.DEFAULT.withWire(NetworkModel.Wire.DIRECT).explainedBy(recorder));
   }
 
   private ElectionHistory wonBy(java.util.function.Predicate<ElectionHistory> which) {

@@ -64,8 +64,7 @@ class ClientsTest {
         };
     return ScenarioRunner.run(
         read(text),
-        RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT).watchedBy(observer),
-        line -> {});
+        RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT).watchedBy(observer));
   }
 
   private static CheckResult history(RunResult result) {

@@ -45,8 +45,7 @@ class LockTest {
 
     assertEquals(
         recording.result().traceHash(),
-        ScenarioRunner.run(again, RunOptions.DEFAULT.until(70_000_000_000L), line -> {})
-            .traceHash());
+        ScenarioRunner.run(again, RunOptions.DEFAULT.until(70_000_000_000L)).traceHash());
     assertEquals(NetworkModel.Wire.NETTY, again.network().wire());
   }
 
@@ -76,8 +75,7 @@ class LockTest {
 
     assertEquals(Optional.of(""), again.files().read("web.env"));
     assertEquals(
-        recording.result().traceHash(),
-        ScenarioRunner.run(again, RunOptions.DEFAULT, line -> {}).traceHash());
+        recording.result().traceHash(), ScenarioRunner.run(again, RunOptions.DEFAULT).traceHash());
   }
 
   @Test
@@ -98,8 +96,7 @@ class LockTest {
 
     assertEquals(Optional.of("hello"), again.files().read("./greeting.txt"));
     assertEquals(
-        recording.result().traceHash(),
-        ScenarioRunner.run(again, RunOptions.DEFAULT, line -> {}).traceHash());
+        recording.result().traceHash(), ScenarioRunner.run(again, RunOptions.DEFAULT).traceHash());
   }
 
   @Test

@@ -79,7 +79,7 @@ final class BenchmarkWorld {
                 new ScenarioWorkload(Behaviours.standard()),
                 RaftNode::new),
             new Checks(Checks.names(), breaches::add));
-    this.observers = new Observers(world, line -> {});
+    this.observers = new Observers(world);
     if (lane.ring) {
       observers.add(TraceBuffer.lastOf(RING));
     }

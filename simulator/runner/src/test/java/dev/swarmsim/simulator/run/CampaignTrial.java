@@ -30,7 +30,7 @@ public final class CampaignTrial implements LongFunction<String> {
   @Override
   public String apply(long seed) {
     try {
-      return ScenarioRunner.run(scenario, options.withSeed(seed), line -> {})
+      return ScenarioRunner.run(scenario, options.withSeed(seed))
           .failure()
           .map(failure -> failure.check().replaceFirst("^always ", ""))
           .orElse("");

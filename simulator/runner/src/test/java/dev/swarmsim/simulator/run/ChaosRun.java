@@ -91,7 +91,7 @@ final class ChaosRun {
     new StepRunner(
             StepContext.of(
                 world,
-                new Observers(world, line -> {}),
+                new Observers(world),
                 new Explanations(new ExplainRecorder()),
                 new SwarmClient(world, Workspace.EMPTY)),
             new Ledger())

@@ -47,13 +47,13 @@ final class FaultRun implements Observer {
             .watchedBy(run)
             .countingMarks()
             .build();
-    run.result = ScenarioRunner.run(scenario, options, line -> {});
+    run.result = ScenarioRunner.run(scenario, options);
     return run;
   }
 
   @Override
-  public void told(StoryLine line) {
-    if (line.kind() == StoryLine.Kind.FAULT) {
+  public void logged(RunLogLine line) {
+    if (line.kind() == RunLogLine.Kind.FAULT) {
       faults.add(line.text());
     }
   }

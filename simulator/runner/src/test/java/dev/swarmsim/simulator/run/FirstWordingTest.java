@@ -81,7 +81,6 @@ class FirstWordingTest {
   }
 
   private static RunResult run(String text) throws ScenarioException {
-    return ScenarioRunner.run(
-        ScenarioRunner.reader().read("test.yaml", text), RunOptions.DEFAULT, line -> {});
+    return ScenarioRunner.run(ScenarioRunner.reader().read("test.yaml", text), RunOptions.DEFAULT);
   }
 }

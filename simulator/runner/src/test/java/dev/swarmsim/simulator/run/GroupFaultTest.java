@@ -43,8 +43,7 @@ final class GroupFaultTest {
       seen.result =
           ScenarioRunner.run(
               ScenarioRunner.reader().read("groups.yaml", text + expect + "\n"),
-              RunOptions.DEFAULT.watchedBy(seen),
-              line -> {});
+              RunOptions.DEFAULT.watchedBy(seen));
       assertTrue(seen.result.held(), seen.result.toString());
       return seen;
     }

@@ -25,9 +25,9 @@ class LateResponseTest {
                   - {at: 80s, on: m3, docker: node ls}
                   - {at: 110s, restart: m2}
                 """);
-    List<StoryLine> log = new ArrayList<>();
+    List<RunLogLine> log = new ArrayList<>();
 
-    ScenarioRunner.run(scenario, RunOptions.DEFAULT, log::add);
+    ScenarioRunner.run(scenario, RunOptions.DEFAULT.loggedTo(log::add));
 
     assertEquals(
         "docker service scale web=5  (typed 20 seconds ago)", before(log, "web: Error response"));
@@ -36,7 +36,7 @@ class LateResponseTest {
   }
 
   /** Returns the log line above the one with that prefix. */
-  private static String before(List<StoryLine> log, String start) {
+  private static String before(List<RunLogLine> log, String start) {
     for (int i = 1; i < log.size(); i++) {
       if (log.get(i).text().startsWith(start)) {
         return log.get(i - 1).text();

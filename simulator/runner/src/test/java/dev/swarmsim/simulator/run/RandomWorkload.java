@@ -49,7 +49,7 @@ final class RandomWorkload {
                   Checks.names(), line -> DockerCli.validate(DockerCommandLine.parse(line)))
               .read("unrest", SWARM);
       var options = RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT);
-      this.stage = WorldStage.open(scenario, options, line -> {});
+      this.stage = WorldStage.open(scenario, options);
     } catch (ScenarioException malformed) {
       throw new IllegalStateException(malformed.getMessage(), malformed);
     }

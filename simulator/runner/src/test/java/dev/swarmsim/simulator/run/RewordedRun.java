@@ -34,8 +34,10 @@ public final class RewordedRun implements Callable<List<String>> {
     RunResult result =
         ScenarioRunner.run(
             ScenarioRunner.reader().read("reworded.yaml", SCENARIO),
-            RunOptions.DEFAULT.withWire(NetworkModel.Wire.DIRECT).watchedBy(clients),
-            line -> printed.add(line.text()));
+            RunOptions.DEFAULT
+                .withWire(NetworkModel.Wire.DIRECT)
+                .watchedBy(clients)
+                .loggedTo(line -> printed.add(line.text())));
     return Stream.of(
             Stream.of(result.traceHash()),
             printed.build(),

@@ -30,8 +30,7 @@ class RunLimitsTest {
   void stageThatFormsTooSlowlySaysHowFarItGot() throws ScenarioException {
     Scenario slow = read("cluster: {managers: 1, workers: 2}\nnetwork: {delay: 50s}");
 
-    var error =
-        assertThrows(SwarmFormationException.class, () -> WorldStage.open(slow, 1, line -> {}));
+    var error = assertThrows(SwarmFormationException.class, () -> WorldStage.open(slow, 1));
 
     assertTrue(error.getMessage().contains("of 3 nodes were ready after 1m"), error::getMessage);
   }
@@ -40,7 +39,7 @@ class RunLimitsTest {
   void crashDuringSwarmInitFailsTheRunWithAReason() throws ScenarioException {
     Scenario early = read("cluster: {managers: 3}\nsteps: [{at: 1ms, crash: m1}]");
 
-    RunResult result = ScenarioRunner.run(early, RunOptions.DEFAULT, line -> {});
+    RunResult result = ScenarioRunner.run(early, RunOptions.DEFAULT);
 
     assertFalse(result.held());
     assertTrue(result.checks().toString().contains("the swarm did not form"));
@@ -51,7 +50,8 @@ class RunLimitsTest {
     Scenario slow = read("cluster: {managers: 1, workers: 2}\nnetwork: {delay: 50s}\nends: 90s");
     var log = new StringBuilder();
 
-    var unused = ScenarioRunner.run(slow, RunOptions.DEFAULT, line -> log.append(line.text()));
+    var unused =
+        ScenarioRunner.run(slow, RunOptions.DEFAULT.loggedTo(line -> log.append(line.text())));
 
     assertTrue(log.toString().contains("did not form: 1 of 3 nodes were ready"), log::toString);
   }

@@ -110,7 +110,7 @@ class ShrinkPlantedBugsTest {
     assertTrue(shrunk.after().faults() <= A_HANDFUL, text);
     assertTrue(shrunk.steady(), text);
     Scenario kept = ScenarioRunner.reader().read("kept.yaml", text);
-    assertTrue(ScenarioRunner.run(kept, options, line -> {}).held(), text);
+    assertTrue(ScenarioRunner.run(kept, options).held(), text);
   }
 
   @Test

@@ -18,7 +18,7 @@ final class SimulatedManagers implements ElectingGroup {
             .formatted(managers, rules);
     var options = RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT);
     try {
-      stage = WorldStage.open(ScenarioRunner.reader().read("elections", text), options, line -> {});
+      stage = WorldStage.open(ScenarioRunner.reader().read("elections", text), options);
     } catch (ScenarioException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }

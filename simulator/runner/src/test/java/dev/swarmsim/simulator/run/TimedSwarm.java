@@ -60,7 +60,7 @@ final class TimedSwarm {
                   Checks.names(), line -> DockerCli.validate(DockerCommandLine.parse(line)))
               .read("timing", text);
       var options = RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT);
-      return new TimedSwarm(WorldStage.open(scenario, options, line -> {}), seed);
+      return new TimedSwarm(WorldStage.open(scenario, options), seed);
     } catch (ScenarioException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }

@@ -146,7 +146,10 @@ final class UncheckedExpectationTest {
                 "{scenario: 1, name: late, cluster: {managers: 1}, steps: [{at: 1s, on: m1, docker:"
                     + " run alpine sleep 3, shows: done}]}");
     var lines = new ArrayList<String>();
-    WorldStage stage = WorldStage.open(scenario, scenario.seed(), line -> lines.add(line.text()));
+    WorldStage stage =
+        WorldStage.open(
+            scenario,
+            RunOptions.DEFAULT.withSeed(scenario.seed()).loggedTo(line -> lines.add(line.text())));
 
     stage.schedule(scenario.steps());
     stage.runFor(TimeUnit.SECONDS.toNanos(30));

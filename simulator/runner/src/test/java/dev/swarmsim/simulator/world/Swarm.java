@@ -51,9 +51,7 @@ final class Swarm {
     Scenario scenario = read("steps: []\n", cluster).but().files(files).build();
     return new Swarm(
         WorldStage.open(
-            scenario,
-            RunOptions.DEFAULT.withSeed(1).withWire(NetworkModel.Wire.DIRECT),
-            line -> {}));
+            scenario, RunOptions.DEFAULT.withSeed(1).withWire(NetworkModel.Wire.DIRECT)));
   }
 
   /** Runs a scenario with several seeds; it must pass with each. */
@@ -62,9 +60,7 @@ final class Swarm {
     for (long seed = 1; seed <= SEEDS; seed++) {
       RunResult result =
           ScenarioRunner.run(
-              scenario,
-              RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT),
-              line -> {});
+              scenario, RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT));
       List<CheckResult> bad =
           result.checks().stream()
               .filter(check -> check.outcome() != CheckResult.Outcome.HELD)

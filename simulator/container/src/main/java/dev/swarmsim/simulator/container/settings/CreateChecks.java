@@ -3,8 +3,8 @@ package dev.swarmsim.simulator.container.settings;
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.HealthCheck;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.engine.ContainerErrors;
 import dev.swarmsim.simulator.engine.ContainerPlan;
-import dev.swarmsim.simulator.engine.ContainerRefusals;
 import dev.swarmsim.simulator.engine.IpLiterals;
 import dev.swarmsim.simulator.engine.SignalNames;
 import dev.swarmsim.simulator.image.Image;
@@ -208,7 +208,7 @@ public final class CreateChecks {
           "the working directory '%s' is invalid, it needs to be an absolute path", spec.getDir());
     }
     if (!SignalNames.isValid(spec.getStopSignal())) {
-      throw ContainerRefusals.badSignal(spec.getStopSignal());
+      throw ContainerErrors.badSignal(spec.getStopSignal());
     }
     for (String variable : spec.getEnvList()) {
       if (variable.isEmpty() || variable.startsWith("=")) {

@@ -35,8 +35,7 @@ public record CommitTimeExperiment(List<Integer> managers, int trials) implement
     WorldStage stage =
         WorldStage.open(
             scenario.but().cluster(cluster).build(),
-            RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT),
-            line -> {});
+            RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT));
     // The writes that follow the forming of the swarm must not count.
     stage.runFor(ExperimentResult.LIMIT_NANOS);
     var timer = new CommitTimer();

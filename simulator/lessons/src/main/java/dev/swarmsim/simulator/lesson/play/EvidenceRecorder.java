@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.lesson.LessonAction;
 import dev.swarmsim.simulator.run.DockerEnd;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.Observer;
-import dev.swarmsim.simulator.run.StoryLine;
+import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.text.VirtualTimes;
@@ -47,7 +47,7 @@ final class EvidenceRecorder implements Observer {
   }
 
   @Override
-  public void told(StoryLine line) {
+  public void logged(RunLogLine line) {
     switch (line.kind()) {
       case OUTPUT -> output.add(line.text());
       case FAULT, RAFT, NODE, TASK ->

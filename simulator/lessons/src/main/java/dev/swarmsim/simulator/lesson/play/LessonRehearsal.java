@@ -125,7 +125,7 @@ public final class LessonRehearsal {
    * @param readingNanos the virtual time that passes after each result
    */
   public List<LessonProblem> play(List<Integer> path, long readingNanos, Listener listener) {
-    WorldStage stage = WorldStage.open(lesson.scenario(), seed, line -> {});
+    WorldStage stage = WorldStage.open(lesson.scenario(), seed);
     listener.opened(stage);
     LessonPlay play = LessonPlay.alone(lesson, stage, seed, cache);
     var problems = new ArrayList<LessonProblem>();

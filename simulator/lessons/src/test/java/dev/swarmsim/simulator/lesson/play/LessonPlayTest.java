@@ -34,7 +34,7 @@ class LessonPlayTest {
   @ValueSource(longs = 42)
   void taskIsDoneByAnyWayToItsGoal(long seed) throws ScenarioException {
     Lesson lesson = lesson(TWO_OF_THREE);
-    WorldStage stage = WorldStage.open(lesson.scenario(), seed, line -> {});
+    WorldStage stage = WorldStage.open(lesson.scenario(), seed);
     LessonPlay play = LessonPlay.alone(lesson, stage, seed, new ExperimentCache());
     play.guess(OptionalInt.of(1));
 
@@ -78,7 +78,7 @@ class LessonPlayTest {
   void healingASplitBrainStartsNoMessageStorm(long seed) throws ScenarioException {
     Lesson lesson =
         LessonLibrary.named("half-is-not-a-majority", ScenarioRunner.reader()).orElseThrow();
-    WorldStage stage = WorldStage.open(lesson.scenario(), seed, line -> {});
+    WorldStage stage = WorldStage.open(lesson.scenario(), seed);
     LessonPlay play = LessonPlay.alone(lesson, stage, seed, new ExperimentCache());
     play.guess(OptionalInt.empty());
     play.solve();

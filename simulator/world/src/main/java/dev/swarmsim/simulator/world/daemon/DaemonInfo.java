@@ -2,8 +2,8 @@ package dev.swarmsim.simulator.world.daemon;
 
 import dev.swarmsim.scheduler.model.Peer;
 import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.simulator.engine.EngineErrors;
 import dev.swarmsim.simulator.engine.EngineInfo;
-import dev.swarmsim.simulator.engine.Refusals;
 import dev.swarmsim.simulator.world.manager.Manager;
 import dev.swarmsim.simulator.world.node.Environment;
 import dev.swarmsim.simulator.world.node.SavedNode;
@@ -17,7 +17,7 @@ final class DaemonInfo {
 
   static EngineInfo of(Daemon daemon) {
     if (daemon.membership().isLocked()) {
-      return unavailable(daemon, "locked", Refusals.LOCKED);
+      return unavailable(daemon, "locked", EngineErrors.LOCKED);
     }
     return daemon
         .membership()
@@ -37,7 +37,7 @@ final class DaemonInfo {
         saved.map(SavedNode::nodeId).orElse(""),
         saved.isEmpty() && joining.isEmpty() ? "" : daemon.machine().ip().current(),
         manager.isPresent(),
-        leaderless ? Optional.of(Refusals.noLeader().getMessage()) : Optional.empty(),
+        leaderless ? Optional.of(EngineErrors.noLeader().getMessage()) : Optional.empty(),
         led.flatMap(known -> known.store().cluster())
             .map(cluster -> cluster.toBuilder().clearUnlockKey().build()),
         led.map(known -> known.members().size()).orElse(0),

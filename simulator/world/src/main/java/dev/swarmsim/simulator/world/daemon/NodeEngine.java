@@ -9,6 +9,7 @@ import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineContainers;
 import dev.swarmsim.simulator.engine.EngineContent;
+import dev.swarmsim.simulator.engine.EngineErrors;
 import dev.swarmsim.simulator.engine.EngineEvent;
 import dev.swarmsim.simulator.engine.EngineExecs;
 import dev.swarmsim.simulator.engine.EngineImages;
@@ -19,7 +20,6 @@ import dev.swarmsim.simulator.engine.EngineRegistries;
 import dev.swarmsim.simulator.engine.EngineVolumes;
 import dev.swarmsim.simulator.engine.LogEntry;
 import dev.swarmsim.simulator.engine.LogLine;
-import dev.swarmsim.simulator.engine.Refusals;
 import dev.swarmsim.simulator.engine.SwarmInit;
 import dev.swarmsim.simulator.engine.SwarmJoin;
 import dev.swarmsim.simulator.host.HostContainer;
@@ -149,22 +149,22 @@ final class NodeEngine implements Engine {
     }
     if ((daemon.machine().saved().isEmpty() && daemon.membership().joiningAt().isEmpty())
         || daemon.membership().error().isPresent()) {
-      return CompletableFuture.failedFuture(Refusals.notInSwarm());
+      return CompletableFuture.failedFuture(EngineErrors.notInSwarm());
     }
     if (daemon.membership().isLocked()) {
-      return CompletableFuture.failedFuture(Refusals.locked());
+      return CompletableFuture.failedFuture(EngineErrors.locked());
     }
     if (!daemon.isManager()) {
-      return CompletableFuture.failedFuture(Refusals.worker());
+      return CompletableFuture.failedFuture(EngineErrors.worker());
     }
     if (daemon.manager().isEmpty()) {
       return CompletableFuture.failedFuture(
           daemon.membership().isJoiningRaft()
-              ? Refusals.managerBeingPrepared()
-              : Refusals.worker());
+              ? EngineErrors.managerBeingPrepared()
+              : EngineErrors.worker());
     }
     if (daemon.manager().get().wasRemoved()) {
-      return CompletableFuture.failedFuture(Refusals.managerStopped());
+      return CompletableFuture.failedFuture(EngineErrors.managerStopped());
     }
     CompletableFuture<ControlReply> done =
         operations.submitAsync(() -> daemon.gateway().submit(request));

@@ -8,8 +8,8 @@ import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.placement.HostModePort;
 import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.ContainerErrors;
 import dev.swarmsim.simulator.engine.ContainerPlan;
-import dev.swarmsim.simulator.engine.ContainerRefusals;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.IpLiterals;
 import dev.swarmsim.simulator.engine.NetworkInfo;
@@ -230,7 +230,7 @@ final class ContainerEndpoints {
           : new EngineException(404, missing);
     }
     if (!isLocal(network) && !network.getSpec().getAttachable()) {
-      throw ContainerRefusals.notAttachable(name(network));
+      throw ContainerErrors.notAttachable(name(network));
     }
   }
 
@@ -290,7 +290,7 @@ final class ContainerEndpoints {
       return Optional.of(
           host.containers()
               .freeBridgeAddress(network.getId())
-              .orElseThrow(() -> ContainerRefusals.noAddress(name(network))));
+              .orElseThrow(() -> ContainerErrors.noAddress(name(network))));
     }
     List<Set<String>> taken =
         (isLocal(network) ? Stream.of(host.containers()) : host.containersEverywhere())
@@ -320,14 +320,14 @@ final class ContainerEndpoints {
     JsonView bindings = new JsonView(plan(container).host()).object("PortBindings");
     for (String key : new JsonView(plan(container).config()).map("ExposedPorts").keySet()) {
       if (!key.matches("(?i)[^/]*(/|/tcp|/udp|/sctp)?") && !bindings.objects(key).isEmpty()) {
-        throw ContainerRefusals.notPublished(container, "invalid transport protocol: 0");
+        throw ContainerErrors.notPublished(container, "invalid transport protocol: 0");
       }
     }
     List<PortConfig> ports =
         host.containers().hostPorts().allocateAll(container, requested.getSpec().getPortsList());
     for (PortConfig port : ports) {
       if (!canListenOn(port.getHostIp())) {
-        throw ContainerRefusals.notPublished(
+        throw ContainerErrors.notPublished(
             container,
             HostPorts.listenError(
                 new HostModePort(port.getProtocol(), port.getPublishedPort()),
@@ -374,7 +374,7 @@ final class ContainerEndpoints {
       check(network, settings);
       requireCompatible(container, network);
       throw isLocal(network)
-          ? ContainerRefusals.onNetwork(container.name(), name(network))
+          ? ContainerErrors.onNetwork(container.name(), name(network))
           : new EngineException(
               409, container.name() + " is already attached to network " + name(network));
     }
@@ -425,7 +425,7 @@ final class ContainerEndpoints {
     reject(runs && name(network).equals("host") && isOnHost(container), HOST);
     if (index < 0) {
       throw runs
-          ? ContainerRefusals.notOnNetwork(container.id(), name(network))
+          ? ContainerErrors.notOnNetwork(container.id(), name(network))
           : new EngineException(
               500,
               "container %s is not connected to the network %s"

@@ -8,9 +8,9 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.archive.FileTrees;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerPlan;
+import dev.swarmsim.simulator.engine.EngineErrors;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.ImageDefaults;
-import dev.swarmsim.simulator.engine.Refusals;
 import dev.swarmsim.simulator.host.HostContainer;
 import dev.swarmsim.simulator.host.StandaloneContainer;
 import dev.swarmsim.simulator.image.Image;
@@ -288,7 +288,7 @@ final class ContainerPeers {
         || !editLinks(
             parent.get(),
             link -> Optional.of(link).filter(kept -> !kept.alias().equals(FileTrees.name(path))))) {
-      throw Refusals.noSuchContainer(name);
+      throw EngineErrors.noSuchContainer(name);
     }
   }
 

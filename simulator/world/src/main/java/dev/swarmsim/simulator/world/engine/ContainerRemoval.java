@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.world.engine;
 
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.engine.ContainerErrors;
 import dev.swarmsim.simulator.host.ContainerRuntime;
 import dev.swarmsim.simulator.host.HostContainer;
 import dev.swarmsim.simulator.host.StandaloneContainer;
@@ -41,11 +41,11 @@ final class ContainerRemoval {
   void remove(HostContainer found, boolean force, boolean volumes) {
     Container container = found.container();
     if (container.state() == Container.State.RESTARTING && !force) {
-      throw ContainerRefusals.removesRunning(container);
+      throw ContainerErrors.removesRunning(container);
     }
     if (container.state().alive()) {
       if (!force) {
-        throw ContainerRefusals.removesRunning(container);
+        throw ContainerErrors.removesRunning(container);
       }
       events.publish(container, "kill", Map.of("signal", "9"));
     }

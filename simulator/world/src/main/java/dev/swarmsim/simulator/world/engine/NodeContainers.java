@@ -8,14 +8,14 @@ import dev.swarmsim.simulator.container.settings.CreateChecks;
 import dev.swarmsim.simulator.container.settings.UpdateChecks;
 import dev.swarmsim.simulator.engine.ChangedFile;
 import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.ContainerErrors;
 import dev.swarmsim.simulator.engine.ContainerPlan;
-import dev.swarmsim.simulator.engine.ContainerRefusals;
 import dev.swarmsim.simulator.engine.EngineContainers;
 import dev.swarmsim.simulator.engine.EngineContainers.Until;
+import dev.swarmsim.simulator.engine.EngineErrors;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.ExecReader;
 import dev.swarmsim.simulator.engine.ImageName;
-import dev.swarmsim.simulator.engine.Refusals;
 import dev.swarmsim.simulator.engine.Typing;
 import dev.swarmsim.simulator.engine.VolumeInfo;
 import dev.swarmsim.simulator.host.ContainerRuntime;
@@ -123,7 +123,7 @@ public final class NodeContainers implements EngineContainers {
   private StandaloneContainer own(String reference, String what) {
     return switch (containers().find(reference)) {
       case StandaloneContainer own -> own;
-      case TaskContainer ofTask -> throw ContainerRefusals.belongsToTask(ofTask.container(), what);
+      case TaskContainer ofTask -> throw ContainerErrors.belongsToTask(ofTask.container(), what);
     };
   }
 
@@ -188,11 +188,11 @@ public final class NodeContainers implements EngineContainers {
 
   private void checkName(String name) {
     if (!name.matches(NAME)) {
-      throw ContainerRefusals.badName(name);
+      throw ContainerErrors.badName(name);
     }
     Optional<Container> holder = containers().named(name);
     if (holder.isPresent()) {
-      throw ContainerRefusals.nameTaken(name, holder.get().id());
+      throw ContainerErrors.nameTaken(name, holder.get().id());
     }
   }
 
@@ -200,7 +200,7 @@ public final class NodeContainers implements EngineContainers {
     return containers()
         .images()
         .find(reference, host.nowNanos())
-        .orElseThrow(() -> ContainerRefusals.noSuchImage(ImageName.of(reference).tagged()))
+        .orElseThrow(() -> ContainerErrors.noSuchImage(ImageName.of(reference).tagged()))
         .image();
   }
 
@@ -211,7 +211,7 @@ public final class NodeContainers implements EngineContainers {
           StandaloneContainer container = own(reference, "start");
           return switch (container.container().state()) {
             case RUNNING -> CompletableFuture.completedFuture(false);
-            case PAUSED -> CompletableFuture.failedFuture(ContainerRefusals.startsPaused());
+            case PAUSED -> CompletableFuture.failedFuture(ContainerErrors.startsPaused());
             case CREATED, RESTARTING, EXITED ->
                 endpoints
                     .refresh(container)
@@ -264,7 +264,7 @@ public final class NodeContainers implements EngineContainers {
   public CompletableFuture<Void> kill(String reference, String signal) {
     return operations.submit(
         () -> {
-          Signal sent = Signal.of(signal).orElseThrow(() -> ContainerRefusals.badSignal(signal));
+          Signal sent = Signal.of(signal).orElseThrow(() -> ContainerErrors.badSignal(signal));
           HostContainer found;
           try {
             found = containers().find(reference);
@@ -274,7 +274,7 @@ public final class NodeContainers implements EngineContainers {
                 "Cannot kill container: " + reference + ": " + missing.getMessage());
           }
           if (!found.container().state().alive()) {
-            throw Refusals.notRunning(reference);
+            throw EngineErrors.notRunning(reference);
           }
           events.publish(
               found.container(), "kill", Map.of("signal", Integer.toString(sent.number())));
@@ -302,10 +302,10 @@ public final class NodeContainers implements EngineContainers {
           HostContainer found = containers().find(reference);
           Container before = found.container();
           if (!before.state().alive()) {
-            throw ContainerRefusals.notRunning(before);
+            throw ContainerErrors.notRunning(before);
           }
           if (paused == (before.state() == Container.State.PAUSED)) {
-            throw ContainerRefusals.pausedAlready(before, paused);
+            throw ContainerErrors.pausedAlready(before, paused);
           }
           found.lifecycle().pause(paused);
           events.publish(before, paused ? "pause" : "unpause", Map.of());
@@ -399,7 +399,7 @@ public final class NodeContainers implements EngineContainers {
           }
           try {
             if (!name.matches(NAME)) {
-              throw ContainerRefusals.badName("/" + name);
+              throw ContainerErrors.badName("/" + name);
             }
             checkName(name);
           } catch (EngineException invalid) {

@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.container.ExecProcess;
 import dev.swarmsim.simulator.container.settings.ExecChecks;
 import dev.swarmsim.simulator.container.shell.Shell;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.engine.ContainerErrors;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineExecs;
 import dev.swarmsim.simulator.engine.Exec;
@@ -107,9 +107,9 @@ public final class NodeExecs implements EngineExecs {
     Container now = found.container();
     return switch (now.state()) {
       case RUNNING -> found;
-      case PAUSED -> throw ContainerRefusals.entersPaused(reference);
-      case RESTARTING -> throw ContainerRefusals.entersRestarting(now);
-      case CREATED, EXITED -> throw ContainerRefusals.notRunning(now);
+      case PAUSED -> throw ContainerErrors.entersPaused(reference);
+      case RESTARTING -> throw ContainerErrors.entersRestarting(now);
+      case CREATED, EXITED -> throw ContainerErrors.notRunning(now);
     };
   }
 
@@ -122,7 +122,7 @@ public final class NodeExecs implements EngineExecs {
   private Entry entry(String id) {
     return Optional.ofNullable(entries.get(id))
         .filter(this::exists)
-        .orElseThrow(() -> ContainerRefusals.noSuchExec(id));
+        .orElseThrow(() -> ContainerErrors.noSuchExec(id));
   }
 
   /** An exec that has not started is removed when its container exits. */
@@ -167,7 +167,7 @@ public final class NodeExecs implements EngineExecs {
         () -> {
           Entry entry = entry(id);
           if (entry.begun()) {
-            throw ContainerRefusals.execBegun(id, entry.exitCode.isPresent());
+            throw ContainerErrors.execBegun(id, entry.exitCode.isPresent());
           }
           HostContainer container = running(entry.container);
 

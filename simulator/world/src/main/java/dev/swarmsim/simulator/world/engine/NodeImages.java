@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.world.engine;
 
 import dev.swarmsim.simulator.container.ImageStore;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.engine.ContainerErrors;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineImages;
 import dev.swarmsim.simulator.engine.EngineRegistries;
@@ -53,7 +53,7 @@ public final class NodeImages implements EngineImages {
   private LocalImage require(String reference) {
     return content
         .image(reference)
-        .orElseThrow(() -> ContainerRefusals.noSuchImage(ImageName.of(reference).tagged()));
+        .orElseThrow(() -> ContainerErrors.noSuchImage(ImageName.of(reference).tagged()));
   }
 
   @Override
@@ -109,7 +109,7 @@ public final class NodeImages implements EngineImages {
             .findFirst();
     if (user.isPresent()) {
       throw byName
-          ? ContainerRefusals.imageInUse(name, user.get().id(), image.id())
+          ? ContainerErrors.imageInUse(name, user.get().id(), image.id())
           : conflict(
               image,
               (user.get().state().alive()

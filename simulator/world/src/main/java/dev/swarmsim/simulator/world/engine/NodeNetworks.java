@@ -9,12 +9,12 @@ import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkAttachment;
 import dev.swarmsim.scheduler.model.NetworkSpec;
 import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.EngineErrors;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineNetworks;
 import dev.swarmsim.simulator.engine.Lookup;
 import dev.swarmsim.simulator.engine.NetworkInfo;
 import dev.swarmsim.simulator.engine.NetworkRequest;
-import dev.swarmsim.simulator.engine.Refusals;
 import dev.swarmsim.simulator.host.AddressAllocator;
 import dev.swarmsim.simulator.host.LocalNetworks;
 import dev.swarmsim.simulator.host.NetworkRules;
@@ -280,10 +280,10 @@ public final class NodeNetworks implements EngineNetworks {
     if ((host.managerRuns() && List.of("bridge", "host").contains(name))
         || inSwarm.stream()
             .anyMatch(network -> network.getSpec().getAnnotations().getName().equals(name))) {
-      throw Refusals.networkExists(name);
+      throw EngineErrors.networkExists(name);
     }
     if (LocalNetworks.isPredefined(name) || name.equals("default")) {
-      throw Refusals.predefinedName(name);
+      throw EngineErrors.predefinedName(name);
     }
     // To the daemon, an empty name means the default bridge.
     if (request.checkDuplicate()
@@ -293,7 +293,7 @@ public final class NodeNetworks implements EngineNetworks {
                 .anyMatch(
                     overlay ->
                         overlay.network().getSpec().getAnnotations().getName().equals(name)))) {
-      throw Refusals.networkExists(name);
+      throw EngineErrors.networkExists(name);
     }
   }
 
@@ -309,7 +309,7 @@ public final class NodeNetworks implements EngineNetworks {
       return createInSwarm(request.spec());
     }
     if (!List.of("", "local").contains(request.scope())) {
-      throw Refusals.overlayWithoutSwarm(); // The daemon has no store for any other scope.
+      throw EngineErrors.overlayWithoutSwarm(); // The daemon has no store for any other scope.
     }
     String ipam = request.spec().getIpam().getDriver().getName();
     return List.of("", "default").contains(ipam) ? createHere(request) : noSuchDriver(ipam);
@@ -317,15 +317,15 @@ public final class NodeNetworks implements EngineNetworks {
 
   private CompletableFuture<String> noSuchDriver(String driver) {
     return host.sleep(DRIVER_SEARCH_NANOS)
-        .thenCompose(unused -> CompletableFuture.failedFuture(Refusals.noSuchDriver(driver)));
+        .thenCompose(unused -> CompletableFuture.failedFuture(EngineErrors.noSuchDriver(driver)));
   }
 
   private CompletableFuture<String> createInSwarm(NetworkSpec spec) {
     if (!host.inSwarm()) {
-      return CompletableFuture.failedFuture(Refusals.overlayWithoutSwarm());
+      return CompletableFuture.failedFuture(EngineErrors.overlayWithoutSwarm());
     }
     if (!host.isManager()) {
-      return CompletableFuture.failedFuture(Refusals.overlayFromWorker());
+      return CompletableFuture.failedFuture(EngineErrors.overlayFromWorker());
     }
     // The daemon always sends a driver, and does not pass auxiliary addresses on.
     var sent = spec.toBuilder().setDriver(spec.getDriver());
@@ -378,7 +378,7 @@ public final class NodeNetworks implements EngineNetworks {
   private static Throwable goneOr(Throwable failure, String id) {
     Throwable cause = failure.getCause() == null ? failure : failure.getCause();
     boolean gone = cause instanceof EngineException error && error.status() == NOT_FOUND;
-    return gone ? Refusals.networkGone(id) : cause;
+    return gone ? EngineErrors.networkGone(id) : cause;
   }
 
   private void publish(String action, String id, String name, String driver) {
@@ -390,7 +390,7 @@ public final class NodeNetworks implements EngineNetworks {
 
   private Optional<EngineException> error(NetworkInfo own) {
     if (LocalNetworks.isPredefined(own.name())) {
-      return Optional.of(Refusals.predefinedNetwork(own.name()));
+      return Optional.of(EngineErrors.predefinedNetwork(own.name()));
     }
     if (own.network().getSpec().getConfigOnly()
         && onMachine().own().stream()
@@ -405,7 +405,7 @@ public final class NodeNetworks implements EngineNetworks {
     boolean gateway = own.name().equals(LocalNetworks.GATEWAY_BRIDGE);
     boolean used = !attached(own.id(), "").isEmpty();
     return used || (gateway && !onMachine().overlays().isEmpty())
-        ? Optional.of(Refusals.networkHasEndpoints(own.name()))
+        ? Optional.of(EngineErrors.networkHasEndpoints(own.name()))
         : Optional.empty();
   }
 

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.world.engine;
 import dev.swarmsim.simulator.catalog.PublicImage;
 import dev.swarmsim.simulator.container.ImageStore;
 import dev.swarmsim.simulator.container.RegistryAccess;
-import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.engine.ContainerErrors;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineRegistries;
 import dev.swarmsim.simulator.engine.ImageName;
@@ -90,7 +90,7 @@ public final class NodeRegistries implements EngineRegistries {
               return content
                   .image(reference)
                   .or(() -> content.image(name.tagged()))
-                  .orElseThrow(() -> ContainerRefusals.noSuchImage(name.tagged()))
+                  .orElseThrow(() -> ContainerErrors.noSuchImage(name.tagged()))
                   .info();
             }));
   }
@@ -126,14 +126,14 @@ public final class NodeRegistries implements EngineRegistries {
 
   private EngineException error(ImageName name, Behaviour.Image image) {
     if (platform().registryIsDown()) {
-      return ContainerRefusals.registryUnreachable();
+      return ContainerErrors.registryUnreachable();
     }
     return image
         .pulling()
         .error()
         .filter(words -> !image.missing())
         .map(words -> new EngineException(500, words))
-        .orElseGet(() -> ContainerRefusals.pullDenied(name.repository()));
+        .orElseGet(() -> ContainerErrors.pullDenied(name.repository()));
   }
 
   @Override
@@ -144,7 +144,7 @@ public final class NodeRegistries implements EngineRegistries {
           Image image =
               store()
                   .find(name.tagged(), host.nowNanos())
-                  .orElseThrow(() -> ContainerRefusals.noSuchImage(name.tagged()))
+                  .orElseThrow(() -> ContainerErrors.noSuchImage(name.tagged()))
                   .image();
           requirePush(name);
           return new ImagePush(
@@ -186,10 +186,10 @@ public final class NodeRegistries implements EngineRegistries {
             return access().client(RegistryAddress.of(name), login).resolve(name).digest();
           }
           if (platform().failsRegistryRequest()) {
-            throw ContainerRefusals.registryUnreachable();
+            throw ContainerErrors.registryUnreachable();
           }
           if (platform().behaviour(name.tagged()).image().missing()) {
-            throw ContainerRefusals.distributionDenied();
+            throw ContainerErrors.distributionDenied();
           }
           return name.manifestDigest();
         });

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.world.engine;
 
 import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.engine.ContainerRefusals;
+import dev.swarmsim.simulator.engine.ContainerErrors;
 import dev.swarmsim.simulator.engine.EngineVolumes;
 import dev.swarmsim.simulator.engine.VolumeInfo;
 import dev.swarmsim.simulator.host.ContainerRuntime;
@@ -71,7 +71,7 @@ public final class NodeVolumes implements EngineVolumes {
     return volumes()
         .of(name)
         .map(volume -> counted(volume, countUsers()))
-        .orElseThrow(() -> ContainerRefusals.noSuchVolume(name));
+        .orElseThrow(() -> ContainerErrors.noSuchVolume(name));
   }
 
   @Override
@@ -86,7 +86,7 @@ public final class NodeVolumes implements EngineVolumes {
     String chosen = anonymous ? volumes().freeName() : name;
     String resolved = VolumeInfo.driverFor(driver);
     if (!resolved.equals(LOCAL) && !host.hasPlugin(InstalledPlugin.Kind.VOLUME, driver)) {
-      throw ContainerRefusals.noVolumeDriver(chosen, driver);
+      throw ContainerErrors.noVolumeDriver(chosen, driver);
     }
     var requested =
         new VolumeInfo(chosen, resolved, labels, options, anonymous, host.nowNanos(), 0);
@@ -111,11 +111,11 @@ public final class NodeVolumes implements EngineVolumes {
       if (force) {
         return;
       }
-      throw ContainerRefusals.noSuchVolume(name);
+      throw ContainerErrors.noSuchVolume(name);
     }
     List<Container> users = users(host.containers(), name);
     if (!users.isEmpty()) {
-      throw ContainerRefusals.volumeInUse(name, users.getFirst().id());
+      throw ContainerErrors.volumeInUse(name, users.getFirst().id());
     }
     VolumeInfo removed = find(name);
     volumes().remove(name);

@@ -6,8 +6,8 @@ import dev.swarmsim.scheduler.model.ControlRequest;
 import dev.swarmsim.scheduler.model.ManagerStatus;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.SwarmMessage;
+import dev.swarmsim.simulator.engine.EngineErrors;
 import dev.swarmsim.simulator.engine.EngineException;
-import dev.swarmsim.simulator.engine.Refusals;
 import dev.swarmsim.simulator.world.node.NodeMessage;
 import dev.swarmsim.simulator.world.node.PendingCalls;
 import java.util.Optional;
@@ -40,7 +40,8 @@ public final class ControlGateway {
     }
 
     ReportedFailure timeoutError() {
-      return new ReportedFailure(sent ? Refusals.deadlineExceeded() : Refusals.noLeaderInTime());
+      return new ReportedFailure(
+          sent ? EngineErrors.deadlineExceeded() : EngineErrors.noLeaderInTime());
     }
   }
 
@@ -57,7 +58,7 @@ public final class ControlGateway {
             .flatMap(manager -> daemon.world().quota().rejection(request, manager.store()));
     if (overQuota.isPresent()) {
       return CompletableFuture.failedFuture(
-          Refusals.control(
+          EngineErrors.control(
               ControlError.newBuilder()
                   .setCode(ControlError.Code.INVALID_ARGUMENT)
                   .setMessage(overQuota.get())
@@ -69,7 +70,7 @@ public final class ControlGateway {
     long number = calls.open(TIMEOUT_NANOS, call::timeoutError);
     CompletableFuture<ControlReply> result = calls.future(number);
     if (leaderless()) {
-      calls.fail(number, new ReportedFailure(Refusals.noLeader()));
+      calls.fail(number, new ReportedFailure(EngineErrors.noLeader()));
     } else {
       send(number, call);
     }
@@ -89,7 +90,7 @@ public final class ControlGateway {
     }
     Optional<Manager> manager = daemon.manager();
     if (manager.isEmpty()) {
-      calls.fail(number, new ReportedFailure(Refusals.managerBeingPrepared()));
+      calls.fail(number, new ReportedFailure(EngineErrors.managerBeingPrepared()));
       return;
     }
     Optional<Leadership> leadership = manager.get().leadership();
@@ -126,7 +127,7 @@ public final class ControlGateway {
       reply(
           from,
           forwarded.getRequest(),
-          ControlReply.newBuilder().setError(Refusals.STOPPED).build());
+          ControlReply.newBuilder().setError(EngineErrors.STOPPED).build());
     } else if (leadership.isPresent()) {
       leadership
           .get()
@@ -189,7 +190,7 @@ public final class ControlGateway {
 
   private static ControlReply throwIfError(ControlReply reply) {
     if (reply.hasError()) {
-      throw new ReportedFailure(Refusals.control(reply.getError()));
+      throw new ReportedFailure(EngineErrors.control(reply.getError()));
     }
     return reply;
   }

@@ -4,8 +4,8 @@ import dev.swarmsim.scheduler.JoinToken;
 import dev.swarmsim.scheduler.model.ControlError;
 import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.SwarmMessage;
+import dev.swarmsim.simulator.engine.EngineErrors;
 import dev.swarmsim.simulator.engine.EngineException;
-import dev.swarmsim.simulator.engine.Refusals;
 import dev.swarmsim.simulator.engine.SwarmJoin;
 import dev.swarmsim.simulator.machine.SimProcess;
 import dev.swarmsim.simulator.world.manager.Manager;
@@ -76,7 +76,7 @@ final class JoinClient {
     Optional<Join> abandoned = unfinished;
     unfinished = Optional.empty();
     error = Optional.empty();
-    abandoned.ifPresent(join -> join.result().completeExceptionally(Refusals.notPartOfSwarm()));
+    abandoned.ifPresent(join -> join.result().completeExceptionally(EngineErrors.notPartOfSwarm()));
   }
 
   /**
@@ -85,10 +85,10 @@ final class JoinClient {
    */
   CompletableFuture<NodeSpec.Role> join(SwarmJoin request, String advertiseAddress) {
     if (daemon.machine().saved().isPresent() || unfinished.isPresent()) {
-      return CompletableFuture.failedFuture(Refusals.alreadyInSwarm());
+      return CompletableFuture.failedFuture(EngineErrors.alreadyInSwarm());
     }
     if (!request.token().isEmpty() && JoinToken.parse(request.token()).isEmpty()) {
-      return CompletableFuture.failedFuture(Refusals.invalidToken());
+      return CompletableFuture.failedFuture(EngineErrors.invalidToken());
     }
     String given = request.remote();
     String remote = given.contains(":") ? given : given + ":" + Machine.SWARM_PORT;
@@ -96,7 +96,7 @@ final class JoinClient {
     String port = remote.substring(host.length());
     Optional<Machine> target = daemon.world().machines().resolve(host);
     if (target.isEmpty() && !host.matches("[0-9.]+|\\[.*")) {
-      return CompletableFuture.failedFuture(Refusals.noSuchHost(host));
+      return CompletableFuture.failedFuture(EngineErrors.noSuchHost(host));
     }
     String ip =
         daemon.world().machines().find(host).map(named -> named.ip().current()).orElse(host);
@@ -117,7 +117,7 @@ final class JoinClient {
       return;
     }
     if (number > ATTEMPTS) {
-      fail(join, Refusals.deadlineExceeded());
+      fail(join, EngineErrors.deadlineExceeded());
       return;
     }
     Optional<Machine> target =
@@ -129,7 +129,8 @@ final class JoinClient {
     if (number == 1) {
       daemon
           .process()
-          .after(TIMEOUT_NANOS, () -> join.result().completeExceptionally(Refusals.joinTimeout()));
+          .after(
+              TIMEOUT_NANOS, () -> join.result().completeExceptionally(EngineErrors.joinTimeout()));
     }
     daemon.process().after(SILENCE_NANOS + PAUSE_NANOS, () -> attempt(join, number + 1));
   }
@@ -160,7 +161,7 @@ final class JoinClient {
       return;
     }
     long started = daemon.nowNanos();
-    long number = calls.open(RETRY_PERIOD_NANOS, () -> Refusals.cannotConnect(join.remote()));
+    long number = calls.open(RETRY_PERIOD_NANOS, () -> EngineErrors.cannotConnect(join.remote()));
     CompletableFuture<SwarmMessage.JoinReply> result = calls.future(number);
     daemon.send(
         target.hostname() + join.port(),
@@ -220,7 +221,7 @@ final class JoinClient {
     // The joining node compares the digest itself, so this message has no gRPC prefix.
     return error.getMessage().startsWith("remote CA")
         ? new EngineException(500, error.getMessage())
-        : Refusals.control(error);
+        : EngineErrors.control(error);
   }
 
   private void enter(Join join, SwarmMessage.JoinReply reply) {
@@ -259,7 +260,7 @@ final class JoinClient {
     if (joined) {
       done.complete(role);
     } else if (daemon.nowNanos() >= deadlineNanos) {
-      done.completeExceptionally(Refusals.joinTimeout());
+      done.completeExceptionally(EngineErrors.joinTimeout());
     } else {
       daemon.process().after(POLL_NANOS, () -> awaitMembership(role, done, deadlineNanos));
     }

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.world.membership;
 
 import dev.swarmsim.scheduler.model.ControlError;
 import dev.swarmsim.scheduler.model.SwarmMessage;
-import dev.swarmsim.simulator.engine.Refusals;
+import dev.swarmsim.simulator.engine.EngineErrors;
 import dev.swarmsim.simulator.world.manager.Leadership;
 import dev.swarmsim.simulator.world.manager.Manager;
 import dev.swarmsim.simulator.world.manager.ManagerContext;
@@ -51,7 +51,7 @@ final class JoinProxy {
                       .setError(
                           ControlError.newBuilder()
                               .setCode(ControlError.Code.UNKNOWN)
-                              .setMessage(Refusals.NO_LEADER)))
+                              .setMessage(EngineErrors.NO_LEADER)))
               .build());
     }
     // A worker ignores joins, so the joining node times out with a connection error.

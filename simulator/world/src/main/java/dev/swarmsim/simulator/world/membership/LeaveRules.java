@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.world.membership;
 
+import dev.swarmsim.simulator.engine.EngineErrors;
 import dev.swarmsim.simulator.engine.EngineException;
-import dev.swarmsim.simulator.engine.Refusals;
 import dev.swarmsim.simulator.world.manager.Manager;
 import dev.swarmsim.simulator.world.manager.ManagerContext;
 import java.util.Optional;
@@ -13,10 +13,10 @@ final class LeaveRules {
   /** Returns the error that prevents leaving; empty if the node may leave. */
   static Optional<EngineException> error(ManagerContext daemon, boolean locked) {
     if (daemon.machine().saved().isEmpty()) {
-      return Optional.of(Refusals.notPartOfSwarm());
+      return Optional.of(EngineErrors.notPartOfSwarm());
     }
     if (locked) {
-      return Optional.of(Refusals.lockedLeaves());
+      return Optional.of(EngineErrors.lockedLeaves());
     }
     return daemon.manager().map(LeaveRules::error);
   }
@@ -29,14 +29,14 @@ final class LeaveRules {
     int managers = manager.members().size();
     long reachable = manager.members().stream().filter(member -> member.reachable()).count();
     if (manager.raft().leader().isEmpty()) {
-      return Refusals.leaderlessLeaves();
+      return EngineErrors.leaderlessLeaves();
     }
     if (managers == 1) {
-      return Refusals.lastManagerLeaves();
+      return EngineErrors.lastManagerLeaves();
     }
     long unreachable = managers - reachable;
     return reachable - 2 <= unreachable
-        ? Refusals.quorumLeaves((int) reachable - 1, managers)
-        : Refusals.managerLeaves();
+        ? EngineErrors.quorumLeaves((int) reachable - 1, managers)
+        : EngineErrors.managerLeaves();
   }
 }

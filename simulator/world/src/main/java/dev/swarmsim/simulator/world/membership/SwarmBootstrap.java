@@ -11,8 +11,8 @@ import dev.swarmsim.scheduler.model.ControlRequest;
 import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.Peer;
 import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.simulator.engine.EngineErrors;
 import dev.swarmsim.simulator.engine.EngineException;
-import dev.swarmsim.simulator.engine.Refusals;
 import dev.swarmsim.simulator.engine.SwarmInit;
 import dev.swarmsim.simulator.host.ContainerRuntime;
 import dev.swarmsim.simulator.world.manager.ControlGateway;
@@ -62,10 +62,10 @@ public final class SwarmBootstrap {
   CompletableFuture<String> init(SwarmInit requested) {
     Optional<SavedNode> saved = daemon.machine().saved();
     if (saved.isPresent() && !requested.forceNewCluster()) {
-      return CompletableFuture.failedFuture(Refusals.alreadyInSwarm());
+      return CompletableFuture.failedFuture(EngineErrors.alreadyInSwarm());
     }
     if (saved.isPresent() && !saved.get().manager()) {
-      return CompletableFuture.failedFuture(Refusals.worker());
+      return CompletableFuture.failedFuture(EngineErrors.worker());
     }
     Optional<EngineException> error = error(requested);
     if (error.isPresent()) {
@@ -87,7 +87,7 @@ public final class SwarmBootstrap {
       }
     } catch (CorruptLogException | DiskException e) {
       rollBack(saved, e.getMessage());
-      return CompletableFuture.failedFuture(Refusals.noRaftNode(e.getMessage()));
+      return CompletableFuture.failedFuture(EngineErrors.noRaftNode(e.getMessage()));
     }
     return awaitLeadership().thenCompose(this::applySettings);
   }
@@ -107,15 +107,15 @@ public final class SwarmBootstrap {
 
   private Optional<EngineException> error(SwarmInit requested) {
     if (!daemon.machine().ip().canAdvertise(requested.advertiseAddress())) {
-      return Optional.of(Refusals.badAdvertiseAddress());
+      return Optional.of(EngineErrors.badAdvertiseAddress());
     }
     int port = requested.dataPathPort();
     if (port != 0 && (port < MIN_PORT || port > MAX_PORT)) {
-      return Optional.of(Refusals.badDataPathPort(port));
+      return Optional.of(EngineErrors.badDataPathPort(port));
     }
     int size = requested.subnetSize();
     return size < 0 || size > MAX_SUBNET_SIZE
-        ? Optional.of(Refusals.badSubnetSize(size))
+        ? Optional.of(EngineErrors.badSubnetSize(size))
         : Optional.empty();
   }
 
@@ -168,7 +168,7 @@ public final class SwarmBootstrap {
     if (there) {
       done.complete(daemon.nodeId());
     } else if (daemon.nowNanos() >= deadlineNanos) {
-      done.completeExceptionally(Refusals.deadlineExceeded());
+      done.completeExceptionally(EngineErrors.deadlineExceeded());
     } else {
       daemon.process().after(POLL_NANOS, () -> pollLeadership(done, deadlineNanos));
     }
@@ -193,7 +193,7 @@ public final class SwarmBootstrap {
 
   private static Throwable settingsError(Throwable failure) {
     Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-    return cause instanceof EngineException error ? Refusals.settingsRefused(error) : cause;
+    return cause instanceof EngineException error ? EngineErrors.settingsRefused(error) : cause;
   }
 
   private ControlRequest.Builder merged(Cluster cluster) {

@@ -5,8 +5,8 @@ import dev.swarmsim.raft.transport.RaftEnvelope;
 import dev.swarmsim.scheduler.UnlockKey;
 import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.SwarmMessage;
+import dev.swarmsim.simulator.engine.EngineErrors;
 import dev.swarmsim.simulator.engine.EngineException;
-import dev.swarmsim.simulator.engine.Refusals;
 import dev.swarmsim.simulator.engine.SwarmInit;
 import dev.swarmsim.simulator.engine.SwarmJoin;
 import dev.swarmsim.simulator.world.manager.ControlGateway;
@@ -153,17 +153,17 @@ public final class SwarmMembership {
   public CompletableFuture<Void> unlock(String text) {
     Optional<SavedNode> saved = daemon.machine().saved();
     if (saved.isEmpty()) {
-      return CompletableFuture.failedFuture(Refusals.notInSwarm());
+      return CompletableFuture.failedFuture(EngineErrors.notInSwarm());
     }
     if (!locked) {
-      return CompletableFuture.failedFuture(Refusals.notLocked());
+      return CompletableFuture.failedFuture(EngineErrors.notLocked());
     }
     Optional<UnlockKey> key = UnlockKey.parse(text);
     if (key.isEmpty()) {
-      return CompletableFuture.failedFuture(Refusals.invalidUnlockKey());
+      return CompletableFuture.failedFuture(EngineErrors.invalidUnlockKey());
     }
     if (!key.get().text().equals(saved.get().lock().key())) {
-      return CompletableFuture.failedFuture(Refusals.wrongUnlockKey());
+      return CompletableFuture.failedFuture(EngineErrors.wrongUnlockKey());
     }
     locked = false;
     startComponents(saved.get());
@@ -197,13 +197,13 @@ public final class SwarmMembership {
   public CompletableFuture<String> init(SwarmInit request) {
     if (joiningAt().isPresent()) {
       return CompletableFuture.failedFuture(
-          request.forceNewCluster() ? Refusals.worker() : Refusals.alreadyInSwarm());
+          request.forceNewCluster() ? EngineErrors.worker() : EngineErrors.alreadyInSwarm());
     }
     if (error().isPresent() && request.forceNewCluster()) {
-      return CompletableFuture.failedFuture(Refusals.worker());
+      return CompletableFuture.failedFuture(EngineErrors.worker());
     }
     return locked && request.forceNewCluster()
-        ? CompletableFuture.failedFuture(Refusals.locked())
+        ? CompletableFuture.failedFuture(EngineErrors.locked())
         : bootstrap.init(request);
   }
 

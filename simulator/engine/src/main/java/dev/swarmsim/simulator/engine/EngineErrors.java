@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.engine;
 import dev.swarmsim.scheduler.model.ControlError;
 
 /** Errors for swarm and network operations, with the exact messages of dockerd 20.10. */
-public final class Refusals {
+public final class EngineErrors {
   private static final int BAD_REQUEST = 400;
   private static final int UNAUTHORIZED = 401;
   private static final int FORBIDDEN = 403;
@@ -35,7 +35,7 @@ public final class Refusals {
                   + " /var/run/docker/swarm/control.sock: connect: no such file or directory\"")
           .build();
 
-  private Refusals() {}
+  private EngineErrors() {}
 
   /** A swarm operation was sent to a node outside a swarm. */
   public static EngineException notInSwarm() {

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.engine;
 import dev.swarmsim.simulator.wording.Phrase;
 
 /** dockerd's errors for containers, execs, volumes and images. */
-public final class ContainerRefusals {
+public final class ContainerErrors {
   private static final int BAD_REQUEST = 400;
   private static final int UNAUTHORIZED = 401;
   private static final int FORBIDDEN = 403;
@@ -12,7 +12,7 @@ public final class ContainerRefusals {
   private static final int SERVER_ERROR = 500;
   private static final int NOT_IMPLEMENTED = 501;
 
-  private ContainerRefusals() {}
+  private ContainerErrors() {}
 
   /** The name is in use by another container. */
   public static EngineException nameTaken(String name, String id) {
