@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /** Finds the public members of a supported type whose Javadoc declares them internal. */
 final class InternalMembers {
-  static final String MARK = "<p>Internal: not a supported API.";
+  static final String MARK = "Internal: not a supported API.";
 
   /** The declaration after a comment with the mark, up to its body or initializer. */
   private static final Pattern MARKED =

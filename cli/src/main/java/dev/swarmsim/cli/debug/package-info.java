@@ -1,7 +1,5 @@
 /**
  * The commands under "Debug" in the help: {@code replay}, {@code shrink}, {@code cause}, {@code
- * inspect}, {@code step} and {@code report}.
- *
- * <p>Internal: not a supported API.
+ * inspect}, {@code step} and {@code report}. Internal: not a supported API.
  */
 package dev.swarmsim.cli.debug;

@@ -1,7 +1,6 @@
 /**
  * Recordings of runs ({@code RunDirectory}) and of sessions ({@code SessionDirectory}), and {@code
- * RunSelection}, with which a command takes a scenario, a run or a session.
- *
- * <p>Internal: not a supported API.
+ * RunSelection}, with which a command takes a scenario, a run or a session. Internal: not a
+ * supported API.
  */
 package dev.swarmsim.cli.recording;

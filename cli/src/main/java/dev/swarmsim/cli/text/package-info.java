@@ -1,7 +1,6 @@
 /**
  * Text utilities that the commands share: colours ({@link dev.swarmsim.cli.text.Paint}), durations,
- * seeds, line endings and JSON. Report layout is in {@code dev.swarmsim.cli.report}.
- *
- * <p>Internal: not a supported API.
+ * seeds, line endings and JSON. Report layout is in {@code dev.swarmsim.cli.report}. Internal: not
+ * a supported API.
  */
 package dev.swarmsim.cli.text;

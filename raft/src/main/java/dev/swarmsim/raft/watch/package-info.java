@@ -1,7 +1,6 @@
 /**
  * Runtime checks of Raft's rules: {@link dev.swarmsim.raft.watch.StepWatch} inspects each step of a
  * member and reports violations. For tests and simulators; production hosts do not use it.
- *
- * <p>Internal: not a supported API.
+ * Internal: not a supported API.
  */
 package dev.swarmsim.raft.watch;

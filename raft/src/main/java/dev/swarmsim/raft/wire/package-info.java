@@ -1,6 +1,5 @@
 /**
- * Raft's messages and log records, generated from the files in {@code src/main/proto}.
- *
- * <p>Internal: not a supported API.
+ * Raft's messages and log records, generated from the files in {@code src/main/proto}. Internal:
+ * not a supported API.
  */
 package dev.swarmsim.raft.wire;

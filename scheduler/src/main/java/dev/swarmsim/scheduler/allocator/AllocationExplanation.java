@@ -23,10 +23,6 @@ import java.util.stream.Collectors;
  * all of them, so use it only on demand.
  */
 public final class AllocationExplanation {
-  /** Description, for users, of when a failed allocation is retried. */
-  public static final String RETRY =
-      "retried when a service, task, node or network releases an address or port, at most 5"
-          + " minutes after the last attempt";
 
   private final StoreView view;
   private final AllocationUsage usage;

@@ -8,8 +8,6 @@
  * from the same objects why an allocation is blocked.
  *
  * <p>IPv6 addresses are not allocated. Source: SwarmKit, {@code manager/allocator}, and
- * libnetwork's {@code ipam}.
- *
- * <p>Internal: not a supported API.
+ * libnetwork's {@code ipam}. Internal: not a supported API.
  */
 package dev.swarmsim.scheduler.allocator;

@@ -6,7 +6,6 @@
  * dev.swarmsim.scheduler.mesh.RoutingMesh}. Both work on the running tasks known to one node; each
  * task carries its service's name, virtual IPs and ports. The caller decides which tasks are known
  * and whether they are reachable. Source: libnetwork's {@code service_common} and {@code resolver}.
- *
- * <p>Internal: not a supported API.
+ * Internal: not a supported API.
  */
 package dev.swarmsim.scheduler.mesh;

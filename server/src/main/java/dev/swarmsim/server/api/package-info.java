@@ -6,7 +6,6 @@
  * operation parses its request, calls the node's daemon and writes the response in the form of
  * dockerd 20.10. The daemon's rules are in {@code dev.swarmsim.simulator.dockerd}, shared with the
  * in-process docker command; the JSON of objects is in {@code dev.swarmsim.simulator.json}.
- *
- * <p>Internal: not a supported API.
+ * Internal: not a supported API.
  */
 package dev.swarmsim.server.api;

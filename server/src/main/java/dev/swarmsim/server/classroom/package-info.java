@@ -7,8 +7,7 @@
  * rejects what is known to be too large; {@code SeatWatchdog} stops a swarm that is too costly
  * anyway.
  *
- * <p>Seats have no Engine ports, no recordings and no access to the host's files.
- *
- * <p>Internal: not a supported API.
+ * <p>Seats have no Engine ports, no recordings and no access to the host's files. Internal: not a
+ * supported API.
  */
 package dev.swarmsim.server.classroom;

@@ -3,8 +3,7 @@
  * connection upgrade, TLS and Unix sockets.
  *
  * <p>Start at {@link dev.swarmsim.server.http.HttpServer}; {@code ConnectionHandler} runs one
- * connection. This package has no routes and does not depend on the simulator.
- *
- * <p>Internal: not a supported API.
+ * connection. This package has no routes and does not depend on the simulator. Internal: not a
+ * supported API.
  */
 package dev.swarmsim.server.http;

@@ -16,8 +16,6 @@
  * another build, {@code RequestTranslator} rewrites the ids and versions in the requests.
  *
  * <p>{@link dev.swarmsim.server.session.Branches} replays the input that {@code InputLog} keeps in
- * memory into further worlds, for the page.
- *
- * <p>Internal: not a supported API.
+ * memory into further worlds, for the page. Internal: not a supported API.
  */
 package dev.swarmsim.server.session;

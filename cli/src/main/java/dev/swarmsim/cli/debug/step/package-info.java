@@ -1,7 +1,6 @@
 /**
  * The interactive shell of {@code swarmsim step}. {@link dev.swarmsim.cli.debug.step.StepShell}
- * parses commands and prints events; the simulator's runner module moves through the run.
- *
- * <p>Internal: not a supported API.
+ * parses commands and prints events; the simulator's runner module moves through the run. Internal:
+ * not a supported API.
  */
 package dev.swarmsim.cli.debug.step;

@@ -2,8 +2,6 @@
  * Lessons in a terminal of 80 by 24 characters. {@link
  * dev.swarmsim.cli.learn.lesson.TerminalLesson} turns typed lines into moves, {@code Screen}
  * formats what is shown, and {@link dev.swarmsim.cli.learn.lesson.Pager} waits before anything
- * scrolls away.
- *
- * <p>Internal: not a supported API.
+ * scrolls away. Internal: not a supported API.
  */
 package dev.swarmsim.cli.learn.lesson;

@@ -6,8 +6,6 @@
  * to keep. {@link Tar} reads an archive of any size within an {@link ArchiveBudget}, and writes the
  * same bytes for the same tree.
  *
- * <p>Owners, modes and times are not kept. No real file is accessed.
- *
- * <p>Internal: not a supported API.
+ * <p>Owners, modes and times are not kept. No real file is accessed. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.archive;

@@ -5,8 +5,7 @@
  * into tokens, {@code TemplateParser} builds a tree of {@code TemplateNode} and {@code
  * TemplateOperand} nodes, and {@code TemplateExecution} executes it. Not supported are {@code
  * define}, {@code template} and {@code block}, which one-line formats do not need, and the
- * functions {@code call}, {@code html}, {@code js} and {@code urlquery}.
- *
- * <p>Internal: not a supported API.
+ * functions {@code call}, {@code html}, {@code js} and {@code urlquery}. Internal: not a supported
+ * API.
  */
 package dev.swarmsim.simulator.template;

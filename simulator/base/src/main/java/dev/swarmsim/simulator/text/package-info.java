@@ -1,7 +1,5 @@
 /**
  * Text utilities: durations, sizes, natural sort order and spelling suggestions. The classes are
- * independent of YAML and of the scenario model.
- *
- * <p>Internal: not a supported API.
+ * independent of YAML and of the scenario model. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.text;

@@ -27,8 +27,7 @@
  * <p>Each use of randomness has its own stream, named after the machine, the slot and the number of
  * earlier containers in it, so an additional container does not affect the rest.
  *
- * <p>No real process is started, and this package decides neither placement nor restarts.
- *
- * <p>Internal: not a supported API.
+ * <p>No real process is started, and this package decides neither placement nor restarts. Internal:
+ * not a supported API.
  */
 package dev.swarmsim.simulator.container;

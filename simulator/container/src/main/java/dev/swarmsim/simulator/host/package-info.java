@@ -10,8 +10,6 @@
  *
  * <p>The lifecycle of a single container is in {@code simulator.container}, the Engine's operations
  * in {@code simulator.world.engine}. Only ids, names and container behaviour are random, and all
- * derive from the world's seed.
- *
- * <p>Internal: not a supported API.
+ * derive from the world's seed. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.host;

@@ -15,8 +15,6 @@
  *
  * <p>Texts, tables and exit codes are those of docker 28.2 against Engine 20.10. Commands that are
  * not simulated, such as {@code compose}, fail with a message that starts with "swarmsim does not
- * simulate", so that a gap is not taken for Docker's behaviour.
- *
- * <p>Internal: not a supported API.
+ * simulate", so that a gap is not taken for Docker's behaviour. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.docker;

@@ -4,7 +4,6 @@
  *
  * <p>The classes are independent of each other and do no I/O. Invalid input throws {@link
  * java.lang.IllegalArgumentException} with docker's message; the caller adds the flag or key.
- *
- * <p>Internal: not a supported API.
+ * Internal: not a supported API.
  */
 package dev.swarmsim.simulator.opts;

@@ -11,8 +11,6 @@
  *
  * <p>Docker's surprises are kept on purpose, so that a file which misbehaves in production does so
  * here. Where docker iterates in random order, this package sorts by name. It does no I/O: the
- * caller supplies files and variables.
- *
- * <p>Internal: not a supported API.
+ * caller supplies files and variables. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.stack;

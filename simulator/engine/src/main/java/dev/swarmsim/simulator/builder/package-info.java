@@ -8,8 +8,7 @@
  * DockerIgnore}.
  *
  * <p>RUN is left to the node's simulated shell. {@link RunInstruction} prepares it. Of BuildKit,
- * the builder has the syntax: {@link Heredoc}, {@link RunMount} and {@link Platforms}.
- *
- * <p>Internal: not a supported API.
+ * the builder has the syntax: {@link Heredoc}, {@link RunMount} and {@link Platforms}. Internal:
+ * not a supported API.
  */
 package dev.swarmsim.simulator.builder;

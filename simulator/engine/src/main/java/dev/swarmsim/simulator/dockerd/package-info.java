@@ -17,8 +17,6 @@
  * writing are separate methods, and a caller that has read an object does not read it again to
  * update it. Adding or reordering requests changes stored runs.
  *
- * <p>This package has no state, knows no HTTP and prints nothing.
- *
- * <p>Internal: not a supported API.
+ * <p>This package has no state, knows no HTTP and prints nothing. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.dockerd;

@@ -103,12 +103,6 @@ public final class ContainerErrors {
     return new EngineException(BAD_REQUEST, "Invalid signal: " + signal);
   }
 
-  /** The host port is in use by another container. */
-  public static EngineException portTaken(Container container, int port) {
-    return notPublished(
-        container, "Bind for 0.0.0.0:" + port + " failed: port is already allocated");
-  }
-
   /** A port cannot be published. */
   public static EngineException notPublished(Container container, String reason) {
     return new EngineException(

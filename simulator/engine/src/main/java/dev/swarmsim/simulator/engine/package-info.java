@@ -4,7 +4,6 @@
  * <p>Start at {@link dev.swarmsim.simulator.engine.Engine}. The package {@code simulator.world}
  * implements it; the Engine API and the in-process docker command call it, so they do not depend on
  * how a node is simulated. Filters and request validation are in {@code simulator.dockerd}.
- *
- * <p>Internal: not a supported API.
+ * Internal: not a supported API.
  */
 package dev.swarmsim.simulator.engine;

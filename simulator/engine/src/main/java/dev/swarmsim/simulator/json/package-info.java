@@ -16,8 +16,7 @@
  * of Go's encoding/json. The prefix {@code "invalid JSON: "} of API 1.45 and later is left to the
  * caller.
  *
- * <p>This package does not depend on HTTP or the docker command; both use it.
- *
- * <p>Internal: not a supported API.
+ * <p>This package does not depend on HTTP or the docker command; both use it. Internal: not a
+ * supported API.
  */
 package dev.swarmsim.simulator.json;

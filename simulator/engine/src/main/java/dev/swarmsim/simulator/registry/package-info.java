@@ -8,8 +8,6 @@
  * what it receives, and {@link ImagePush} paces them in virtual time.
  *
  * <p>Which container is at an address is decided in the world. There is no TLS and no token
- * authentication.
- *
- * <p>Internal: not a supported API.
+ * authentication. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.registry;

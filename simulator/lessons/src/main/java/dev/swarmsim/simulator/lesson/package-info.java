@@ -4,8 +4,6 @@
  * <p>{@link dev.swarmsim.simulator.lesson.LessonReader} turns a file into a {@link
  * dev.swarmsim.simulator.lesson.Lesson}, and {@link dev.swarmsim.simulator.lesson.LessonLibrary}
  * has the shipped ones. Nothing here runs a swarm: {@code play} does that, {@code experiment}
- * measures over many seeds, and {@code page} serves browsers.
- *
- * <p>Internal: not a supported API.
+ * measures over many seeds, and {@code page} serves browsers. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.lesson;

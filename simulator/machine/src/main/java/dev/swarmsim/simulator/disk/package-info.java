@@ -6,8 +6,6 @@
  * holds injected faults, and {@link OpenFile} applies them.
  *
  * <p>Everything is in memory, and there is no clock: the disk draws a {@link Latency}, and its host
- * waits for it in virtual time.
- *
- * <p>Internal: not a supported API.
+ * waits for it in virtual time. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.disk;

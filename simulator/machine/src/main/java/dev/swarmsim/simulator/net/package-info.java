@@ -20,7 +20,6 @@
  * timeout.
  *
  * <p>This package opens no sockets and does not choose which links fail; the scenario's faults do.
- *
- * <p>Internal: not a supported API.
+ * Internal: not a supported API.
  */
 package dev.swarmsim.simulator.net;

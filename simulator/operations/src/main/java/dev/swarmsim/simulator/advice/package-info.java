@@ -3,7 +3,6 @@
  *
  * <p>{@code Advice} is a verdict with {@code Block}s of text, tables and pictures; {@code Prose}
  * formats counts, durations and lists for them. The command line module renders and escapes them.
- *
- * <p>Internal: not a supported API.
+ * Internal: not a supported API.
  */
 package dev.swarmsim.simulator.advice;

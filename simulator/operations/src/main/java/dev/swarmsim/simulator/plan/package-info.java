@@ -6,8 +6,6 @@
  * {@code ObjectChange}s, each with its settings from {@code SpecDiff} and, for a service, its
  * {@code Rollout}. {@code FailingTasks} makes new tasks fail; a {@code Forecast} holds several
  * runs. {@code PlanAdvice} and {@code ChangeText} word the result, with {@code Assumptions} and the
- * warnings of {@code KeptVolumes} and {@code KeptNetworks}.
- *
- * <p>Internal: not a supported API.
+ * warnings of {@code KeptVolumes} and {@code KeptNetworks}. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.plan;

@@ -7,8 +7,6 @@
  * missing tasks, and {@code Pictures} turns states and impacts into pictures. {@code Runs} asks one
  * question in several runs and merges their {@code Finding}s; {@code Unknowns} words what an import
  * could not know. The packages {@code plan}, {@code survive} and {@code maintenance} choose the
- * steps and judge the results.
- *
- * <p>Internal: not a supported API.
+ * steps and judge the results. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.rehearsal;

@@ -7,8 +7,6 @@
  * {@code ComparisonLog}. The result is a {@code KubernetesComparison}.
  *
  * <p>No second orchestrator is simulated: the rules apply timings of Kubernetes 1.36 and place no
- * pods.
- *
- * <p>Internal: not a supported API.
+ * pods. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.kubernetes;

@@ -15,8 +15,6 @@
  *
  * <p>The page is the timeline as JSON plus plain script and CSS, inlined from this package's
  * resources. It has no build step, uses no library and loads nothing, so that it still opens in ten
- * years.
- *
- * <p>Internal: not a supported API.
+ * years. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.report;

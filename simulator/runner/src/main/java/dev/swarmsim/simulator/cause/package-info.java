@@ -6,8 +6,7 @@
  * their times, but random targets are drawn again. Earlier choices, such as running timers and
  * messages in flight, stay in effect.
  *
- * <p>This package has no clock, threads or output of its own; the caller supplies them.
- *
- * <p>Internal: not a supported API.
+ * <p>This package has no clock, threads or output of its own; the caller supplies them. Internal:
+ * not a supported API.
  */
 package dev.swarmsim.simulator.cause;

@@ -16,8 +16,6 @@
  * real swarm.
  *
  * <p>Scenarios match these texts with {@code shows:}; read {@code run.FirstWording} before
- * rewording one.
- *
- * <p>Internal: not a supported API.
+ * rewording one. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.explain;

@@ -1,6 +1,5 @@
 /**
- * Deprecated names of the types in {@link dev.swarmsim.simulator.explain}.
- *
- * <p>Internal: not a supported API.
+ * Deprecated names of the types in {@link dev.swarmsim.simulator.explain}. Internal: not a
+ * supported API.
  */
 package dev.swarmsim.simulator.why;

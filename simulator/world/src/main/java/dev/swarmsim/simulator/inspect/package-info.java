@@ -4,8 +4,6 @@
  *
  * <p>Start at {@link NodePage}. {@link PageText} formats it for the terminal and {@link PageTree}
  * for JSON. This package does not read a running world; {@link
- * dev.swarmsim.simulator.world.Inspector} takes the snapshots.
- *
- * <p>Internal: not a supported API.
+ * dev.swarmsim.simulator.world.Inspector} takes the snapshots. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.inspect;

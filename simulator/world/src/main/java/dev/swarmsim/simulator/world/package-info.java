@@ -64,8 +64,6 @@
  * <p>Not in this package: Raft ({@code dev.swarmsim.raft}), scheduling and orchestration ({@code
  * dev.swarmsim.scheduler}), machines, links and disks ({@code simulator.machine}), the behaviour of
  * a single container ({@code simulator.container}), and running a scenario ({@code simulator.run}).
- * Nothing here starts a thread or reads the real clock.
- *
- * <p>Internal: not a supported API.
+ * Nothing here starts a thread or reads the real clock. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.world;

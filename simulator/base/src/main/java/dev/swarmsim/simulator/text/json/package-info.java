@@ -4,8 +4,7 @@
  * {@link dev.swarmsim.simulator.text.json.JsonObject} builds an object, and {@link
  * dev.swarmsim.simulator.text.json.JsonView} reads one.
  *
- * <p>This package knows no Docker object; the Engine API's are in {@code simulator.json}.
- *
- * <p>Internal: not a supported API.
+ * <p>This package knows no Docker object; the Engine API's are in {@code simulator.json}. Internal:
+ * not a supported API.
  */
 package dev.swarmsim.simulator.text.json;

@@ -7,8 +7,6 @@
  * selects. The root file system starts as a copy of the image's files.
  *
  * <p>Files are {@link dev.swarmsim.simulator.archive.FileContent} in memory, without owners, modes
- * or times. No real file is accessed.
- *
- * <p>Internal: not a supported API.
+ * or times. No real file is accessed. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.container.files;

@@ -9,8 +9,7 @@
  * ImageChecks}.
  *
  * <p>What only a real host or an unknown image could decide is assumed to succeed. Settings that
- * name networks, volumes or other containers are checked where those are looked up.
- *
- * <p>Internal: not a supported API.
+ * name networks, volumes or other containers are checked where those are looked up. Internal: not a
+ * supported API.
  */
 package dev.swarmsim.simulator.container.settings;

@@ -9,7 +9,6 @@
  * pipes, output redirection, script files, and the commands in {@link Builtins}. Only {@code sleep}
  * and network tools take time. A container's main process that reaches anything unsupported keeps
  * running forever. In {@code docker exec} and interactive shells, an unsupported command fails.
- *
- * <p>Internal: not a supported API.
+ * Internal: not a supported API.
  */
 package dev.swarmsim.simulator.container.shell;

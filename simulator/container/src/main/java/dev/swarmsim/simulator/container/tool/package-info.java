@@ -3,8 +3,7 @@
  *
  * <p>{@link NetworkTools} and {@link TextFilters} list them. A network tool is a chain of {@link
  * ToolStep}s, each computed from the {@link ContainerNetwork} at its time. Output and exit codes
- * are those of BusyBox, curl 7.88, BIND's dig and glibc's getent, whatever the image.
- *
- * <p>Internal: not a supported API.
+ * are those of BusyBox, curl 7.88, BIND's dig and glibc's getent, whatever the image. Internal: not
+ * a supported API.
  */
 package dev.swarmsim.simulator.container.tool;

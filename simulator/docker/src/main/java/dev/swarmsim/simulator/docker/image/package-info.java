@@ -3,7 +3,6 @@
  * builder prune}, listed in {@code ImageCommands}.
  *
  * <p>Build contexts and archives are the user's files; no command opens a real file itself.
- *
- * <p>Internal: not a supported API.
+ * Internal: not a supported API.
  */
 package dev.swarmsim.simulator.docker.image;

@@ -2,8 +2,7 @@
  * The {@code docker stack} commands, listed in {@code StackCommands}.
  *
  * <p>The daemon knows no stacks: {@code StackDeployment} creates ordinary objects with a namespace
- * label. Compose files are parsed and converted in {@code simulator.stack}.
- *
- * <p>Internal: not a supported API.
+ * label. Compose files are parsed and converted in {@code simulator.stack}. Internal: not a
+ * supported API.
  */
 package dev.swarmsim.simulator.docker.stack;

@@ -5,8 +5,6 @@
  * leader. {@code SavedOutput} reads saved JSON and, with {@code PastedTable} and {@code
  * ListedObjects}, tables; {@code PastedInfo} reads the text of {@code docker info}. All feed a
  * {@code SwarmCollector}, which uses {@code NewerFields}, {@code InsertedDefaults} and {@code
- * MissingObjects}. The caller does the I/O.
- *
- * <p>Internal: not a supported API.
+ * MissingObjects}. The caller does the I/O. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.imported.source;

@@ -1,7 +1,6 @@
 /**
  * Measurements over many trials that lessons show as a table and a chart. Start at {@link
- * dev.swarmsim.simulator.lesson.experiment.Experiment}. All times are virtual.
- *
- * <p>Internal: not a supported API.
+ * dev.swarmsim.simulator.lesson.experiment.Experiment}. All times are virtual. Internal: not a
+ * supported API.
  */
 package dev.swarmsim.simulator.lesson.experiment;

@@ -1,8 +1,7 @@
 /**
  * Lessons for browsers. {@link dev.swarmsim.simulator.lesson.page.LessonJson} is the state that
  * {@code lesson-panel.js} draws; a served swarm delivers it live, and {@link
- * dev.swarmsim.simulator.lesson.page.LessonPage} computes it beforehand for every choice.
- *
- * <p>Internal: not a supported API.
+ * dev.swarmsim.simulator.lesson.page.LessonPage} computes it beforehand for every choice. Internal:
+ * not a supported API.
  */
 package dev.swarmsim.simulator.lesson.page;

@@ -5,8 +5,7 @@
  * the live page and the offline page. It runs as events of the world, so replaying a session also
  * restores the learner's progress. Its {@code LessonActionRunner} produces {@link
  * dev.swarmsim.simulator.lesson.play.Evidence}, which the front ends display. {@link
- * dev.swarmsim.simulator.lesson.play.LessonRehearsal} plays every combination of choices.
- *
- * <p>Internal: not a supported API.
+ * dev.swarmsim.simulator.lesson.play.LessonRehearsal} plays every combination of choices. Internal:
+ * not a supported API.
  */
 package dev.swarmsim.simulator.lesson.play;

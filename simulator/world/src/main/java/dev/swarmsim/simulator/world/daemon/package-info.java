@@ -7,8 +7,6 @@
  * and {@link CertificateRenewer} renews them.
  *
  * <p>The parts are in the packages {@code engine}, {@code manager} and {@code membership}; they see
- * the daemon through interfaces only.
- *
- * <p>Internal: not a supported API.
+ * the daemon through interfaces only. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.world.daemon;

@@ -5,8 +5,7 @@
  * <p>Start with {@link NodeContainers}. Operations run through the {@link OperationQueue} and
  * publish events to the {@link EventLog}. {@link EngineHost} is their only view of the daemon.
  *
- * <p>State that survives a restart of the daemon is in {@code simulator.host}.
- *
- * <p>Internal: not a supported API.
+ * <p>State that survives a restart of the daemon is in {@code simulator.host}. Internal: not a
+ * supported API.
  */
 package dev.swarmsim.simulator.world.engine;

@@ -5,8 +5,7 @@
  * store. While it is leader it has a {@link Leadership}, which runs the control loops and proposes
  * their transactions. {@link ControlGateway} forwards control requests to the leader.
  *
- * <p>When a manager starts or stops is decided in {@code world.membership}.
- *
- * <p>Internal: not a supported API.
+ * <p>When a manager starts or stops is decided in {@code world.membership}. Internal: not a
+ * supported API.
  */
 package dev.swarmsim.simulator.world.manager;

@@ -7,8 +7,7 @@
  * group. {@link JoinProxy} receives both requests on a manager. {@link CertificateAuthority} dates
  * the certificate. {@link SwarmSupervisor} restarts the manager and the agent after a fatal error.
  *
- * <p>The leader's decision about a join is in {@code scheduler.leader}.
- *
- * <p>Internal: not a supported API.
+ * <p>The leader's decision about a join is in {@code scheduler.leader}. Internal: not a supported
+ * API.
  */
 package dev.swarmsim.simulator.world.membership;

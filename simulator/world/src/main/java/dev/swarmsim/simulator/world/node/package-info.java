@@ -6,8 +6,6 @@
  * between nodes. The parts of a daemon see their process as a {@link NodeContext} and the rest of
  * the simulation as an {@link Environment}.
  *
- * <p>Nothing here depends on the daemon itself or on faults.
- *
- * <p>Internal: not a supported API.
+ * <p>Nothing here depends on the daemon itself or on faults. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.world.node;

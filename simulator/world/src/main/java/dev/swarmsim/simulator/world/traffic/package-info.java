@@ -3,8 +3,7 @@
  *
  * <p>{@link IngressRouter} leads from a port of a node to a container. {@link ContainerTraffic} is
  * the network inside a container, with {@link EmbeddedDns} for names. {@link ContainerServers}
- * decides what a container responds. No packets enter the event queue.
- *
- * <p>Internal: not a supported API.
+ * decides what a container responds. No packets enter the event queue. Internal: not a supported
+ * API.
  */
 package dev.swarmsim.simulator.world.traffic;
