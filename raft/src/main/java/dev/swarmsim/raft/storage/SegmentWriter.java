@@ -75,11 +75,6 @@ final class SegmentWriter {
     return SegmentFormat.name(firstSequence);
   }
 
-  /** Returns whether there is a record that is not known to be durable. */
-  boolean unsynced() {
-    return unsynced;
-  }
-
   /** Returns whether the next record needs a new segment. */
   boolean full() {
     return offset >= segmentBytes;

@@ -28,7 +28,7 @@ final class DockerHelpCommand extends Subcommand {
 
   @Override
   public ArgumentCount argumentCount() {
-    return ArgumentCount.ANY;
+    return ArgumentCount.atLeast(0);
   }
 
   @Override

@@ -2,19 +2,24 @@ package dev.swarmsim.simulator.docker.command;
 
 /** Number of arguments that a command accepts, with docker's error messages. */
 public record ArgumentCount(int min, int max) {
-  public static final ArgumentCount NONE = new ArgumentCount(0, 0);
-  public static final ArgumentCount ANY = new ArgumentCount(0, Integer.MAX_VALUE);
-
-  public static ArgumentCount exactly(int count) {
-    return new ArgumentCount(count, count);
-  }
-
   public static ArgumentCount atLeast(int count) {
     return new ArgumentCount(count, Integer.MAX_VALUE);
   }
 
-  public static ArgumentCount atMost(int count) {
-    return new ArgumentCount(0, count);
+  /**
+   * Counts the arguments of a usage line without its command, such as {@code [OPTIONS] IMAGE
+   * [ARG...]}.
+   */
+  static ArgumentCount shownBy(String usage) {
+    int min = 0;
+    int max = 0;
+    for (String word : usage.replace(" | ", "|").split(" ", -1)) {
+      if (!word.isEmpty() && !word.equals("[OPTIONS]")) {
+        max++;
+        min += word.startsWith("[") && word.endsWith("]") ? 0 : 1;
+      }
+    }
+    return new ArgumentCount(min, usage.contains("...") ? Integer.MAX_VALUE : max);
   }
 
   /**

@@ -55,7 +55,10 @@ public abstract class Subcommand {
     givenFlags = List.copyOf(flags);
   }
 
-  public abstract ArgumentCount argumentCount();
+  /** Returns how many arguments it accepts: by default, as many as its usage line shows. */
+  public ArgumentCount argumentCount() {
+    return ArgumentCount.shownBy(usage().substring(name().length()));
+  }
 
   /**
    * Returns whether flag parsing stops at the first argument, because a container's command

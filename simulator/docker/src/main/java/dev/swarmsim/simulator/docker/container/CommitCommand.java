@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.container;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -39,11 +38,6 @@ final class CommitCommand extends Subcommand {
       names = {"-p", "--pause"},
       description = "No effect: a commit takes no time.")
   boolean pause;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return new ArgumentCount(1, 2);
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.container;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.LocalArchives;
@@ -20,11 +19,6 @@ final class ContainerExportCommand extends Subcommand {
       paramLabel = "FILE",
       description = "The archive.")
   private String output = "";
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.exactly(1);
-  }
 
   @Override
   public void check() {

@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.docker.container;
 
 import dev.swarmsim.simulator.archive.FileTrees;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
@@ -44,11 +43,6 @@ final class CpCommand extends Subcommand {
     boolean isLocal() {
       return container.isEmpty();
     }
-  }
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.exactly(2);
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.container;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import java.util.concurrent.CompletableFuture;
@@ -14,11 +13,6 @@ import picocli.CommandLine.Mixin;
     description = "Create a new container")
 final class CreateCommand extends Subcommand {
   @Mixin private StandaloneOptions container;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.atLeast(1);
-  }
 
   @Override
   public boolean flagsEndAtFirstArgument() {

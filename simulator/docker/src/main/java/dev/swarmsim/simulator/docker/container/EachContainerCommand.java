@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.container;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -8,10 +7,6 @@ import java.util.concurrent.CompletableFuture;
 
 /** Base class of commands that act on each named container and print its name. */
 abstract class EachContainerCommand extends Subcommand {
-  @Override
-  public final ArgumentCount argumentCount() {
-    return ArgumentCount.atLeast(1);
-  }
 
   @Override
   public final CompletableFuture<Void> run(CommandContext context) {

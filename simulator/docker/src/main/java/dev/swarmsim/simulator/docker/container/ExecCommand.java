@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.container;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -55,11 +54,6 @@ final class ExecCommand extends Subcommand {
       paramLabel = "DIRECTORY",
       description = "Working directory.")
   private String directory = "";
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.atLeast(2);
-  }
 
   @Override
   public boolean flagsEndAtFirstArgument() {

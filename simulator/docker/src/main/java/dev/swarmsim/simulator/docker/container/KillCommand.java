@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.container;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -19,11 +18,6 @@ final class KillCommand extends Subcommand {
       paramLabel = "SIGNAL",
       description = "Name or number (default KILL).")
   private String signal = "";
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.atLeast(1);
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

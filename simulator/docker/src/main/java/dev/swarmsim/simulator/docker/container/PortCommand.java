@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.docker.container;
 
 import dev.swarmsim.scheduler.model.PortConfig;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
@@ -20,11 +19,6 @@ import picocli.CommandLine.Command;
     customSynopsis = "docker port CONTAINER [PRIVATE_PORT[/PROTO]]",
     description = "List port mappings or a specific mapping for the container")
 final class PortCommand extends Subcommand {
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return new ArgumentCount(1, 2);
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

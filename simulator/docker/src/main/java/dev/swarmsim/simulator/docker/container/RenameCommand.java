@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.container;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import java.util.concurrent.CompletableFuture;
@@ -12,10 +11,6 @@ import picocli.CommandLine.Command;
     customSynopsis = "docker rename CONTAINER NEW_NAME",
     description = "Rename a container")
 final class RenameCommand extends Subcommand {
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.exactly(2);
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

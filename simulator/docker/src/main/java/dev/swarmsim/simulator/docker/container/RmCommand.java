@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.container;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -26,11 +25,6 @@ final class RmCommand extends Subcommand {
       names = {"-v", "--volumes"},
       description = "Also removes their anonymous volumes.")
   private boolean volumes;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.atLeast(1);
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.container;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
@@ -65,11 +64,6 @@ final class StatsCommand extends Subcommand {
 
   @Option(names = "--format", description = "Prints each by a Go template, or as json.")
   private String format = "";
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.ANY;
-  }
 
   @Override
   public void check() {

@@ -5,7 +5,6 @@ import dev.swarmsim.simulator.archive.FileTrees;
 import dev.swarmsim.simulator.builder.BuildRequest;
 import dev.swarmsim.simulator.builder.DockerIgnore;
 import dev.swarmsim.simulator.builder.ImageBuild;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.LocalArchives;
@@ -75,11 +74,6 @@ final class BuildCommand extends Subcommand {
       names = {"--rm", "--force-rm"},
       description = "No effect: no container is left behind.")
   boolean remove;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.exactly(1);
-  }
 
   @Override
   public void check() {

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.image;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -22,11 +21,6 @@ final class BuilderPruneCommand extends Subcommand {
       names = {"-a", "--all"},
       description = "Includes cache that is not dangling.")
   private boolean all;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.NONE;
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.image;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -50,11 +49,6 @@ final class ImageHistoryCommand extends Subcommand {
 
   @Option(names = "--no-trunc", description = "Does not truncate ids.")
   private boolean noTrunc;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.exactly(1);
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.image;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -74,11 +73,6 @@ final class ImagesCommand extends Subcommand {
 
   @Option(names = "--no-trunc", description = "Does not truncate ids.")
   private boolean noTrunc;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.atMost(1);
-  }
 
   @Override
   public void check() {

@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.docker.image;
 
 import dev.swarmsim.simulator.archive.ArchiveBudget;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
@@ -27,11 +26,6 @@ final class LoadCommand extends Subcommand {
       names = {"-q", "--quiet"},
       description = "No effect: there is no progress bar.")
   boolean quiet;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.NONE;
-  }
 
   @Override
   public void check() {

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.image;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -30,11 +29,6 @@ final class LoginCommand extends Subcommand {
 
   @Option(names = "--password-stdin", description = "Reads the password from standard input.")
   private boolean fromInput;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.atMost(1);
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

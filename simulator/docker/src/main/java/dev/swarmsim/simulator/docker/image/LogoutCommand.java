@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.image;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -14,10 +13,6 @@ import picocli.CommandLine.Command;
     customSynopsis = "docker logout [SERVER]",
     description = "Log out from a registry")
 final class LogoutCommand extends Subcommand {
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.atMost(1);
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

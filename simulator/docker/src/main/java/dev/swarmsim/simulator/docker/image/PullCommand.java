@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.image;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.dockerd.ImagePull;
@@ -20,11 +19,6 @@ final class PullCommand extends Subcommand {
       names = {"-q", "--quiet"},
       description = "Prints the image's name only.")
   private boolean quiet;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.exactly(1);
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.image;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -25,11 +24,6 @@ final class PushCommand extends Subcommand {
       names = {"-q", "--quiet"},
       description = "Prints the image's name only.")
   private boolean quiet;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.exactly(1);
-  }
 
   @Override
   public void check() {

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.image;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.flag.Converters;
@@ -48,11 +47,6 @@ final class SearchCommand extends Subcommand {
 
   @Option(names = "--no-trunc", description = "No effect: images have no description.")
   boolean noTrunc;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.exactly(1);
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.image;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -13,10 +12,6 @@ import picocli.CommandLine.Command;
     customSynopsis = "docker tag SOURCE_IMAGE[:TAG] TARGET_IMAGE[:TAG]",
     description = "Create a tag TARGET_IMAGE that refers to SOURCE_IMAGE")
 final class TagCommand extends Subcommand {
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.exactly(2);
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

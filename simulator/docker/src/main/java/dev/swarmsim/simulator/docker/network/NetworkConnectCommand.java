@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.network;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.flag.EndpointOptions;
@@ -26,11 +25,6 @@ final class NetworkConnectCommand extends Subcommand {
   private List<String> driverOptions = new ArrayList<>();
 
   @Mixin private EndpointOptions options;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.exactly(2);
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

@@ -3,7 +3,6 @@ package dev.swarmsim.simulator.docker.network;
 import dev.swarmsim.scheduler.allocator.Cidr;
 import dev.swarmsim.scheduler.model.IpamConfig;
 import dev.swarmsim.scheduler.model.NetworkSpec;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -90,11 +89,6 @@ final class NetworkCreateCommand extends Subcommand {
       paramLabel = "NETWORK",
       description = "Takes the configuration from this network.")
   private String configFrom = "";
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.exactly(1);
-  }
 
   @Override
   public void check() {

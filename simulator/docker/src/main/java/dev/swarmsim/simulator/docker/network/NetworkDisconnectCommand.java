@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.network;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import java.util.concurrent.CompletableFuture;
@@ -17,11 +16,6 @@ final class NetworkDisconnectCommand extends Subcommand {
       names = {"-f", "--force"},
       description = "Forces the container to disconnect.")
   private boolean force;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.exactly(2);
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.network;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.flag.ListOptions;
@@ -82,11 +81,6 @@ final class NetworkLsCommand extends Subcommand {
 
   @Option(names = "--no-trunc", description = "Prints whole ids.")
   private boolean whole;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.NONE;
-  }
 
   @Override
   public void check() {

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.network;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -18,11 +17,6 @@ import picocli.CommandLine.Mixin;
 final class NetworkPruneCommand extends Subcommand {
 
   @Mixin private PruneOptions options;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.NONE;
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

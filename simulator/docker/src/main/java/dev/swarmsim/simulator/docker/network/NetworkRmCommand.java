@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.network;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
@@ -34,11 +33,6 @@ final class NetworkRmCommand extends Subcommand {
       names = {"-f", "--force"},
       description = "No error if the network does not exist; removes ingress without asking.")
   private boolean force;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.atLeast(1);
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.docker.node;
 
 import dev.swarmsim.scheduler.model.NodeSpec;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import java.util.concurrent.CompletableFuture;
@@ -13,10 +12,6 @@ import picocli.CommandLine.Command;
     customSynopsis = "docker node demote NODE [NODE...]",
     description = "Demote one or more nodes from manager in the swarm")
 final class NodeDemoteCommand extends Subcommand {
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.atLeast(1);
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

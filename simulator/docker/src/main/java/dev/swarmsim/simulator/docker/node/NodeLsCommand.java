@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.docker.node;
 
 import dev.swarmsim.scheduler.model.ManagerStatus;
 import dev.swarmsim.scheduler.model.Node;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.flag.ListOptions;
@@ -77,11 +76,6 @@ final class NodeLsCommand extends Subcommand {
               ListFormatter.Column.of("TLS STATUS", "TLSStatus", Row::tlsStatus)));
 
   @Mixin private ListOptions options;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.NONE;
-  }
 
   @Override
   public void check() {

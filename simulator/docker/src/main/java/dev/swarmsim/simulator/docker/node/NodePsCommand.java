@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.docker.node;
 
 import dev.swarmsim.scheduler.model.Task;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
@@ -25,10 +24,6 @@ import picocli.CommandLine.Command;
     customSynopsis = "docker node ps [OPTIONS] [NODE...]",
     description = "List tasks running on one or more nodes, defaults to current node")
 final class NodePsCommand extends TasksCommand {
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.ANY;
-  }
 
   @Override
   protected void print(CommandContext context, Swarm swarm) {

@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.docker.node;
 
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeSpec;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -35,11 +34,6 @@ final class NodeUpdateCommand extends Subcommand {
 
   @Option(names = "--label-rm", paramLabel = "KEY", description = "Removes one.")
   private List<String> labelRm = new ArrayList<>();
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.exactly(1);
-  }
 
   @Override
   public void check() {

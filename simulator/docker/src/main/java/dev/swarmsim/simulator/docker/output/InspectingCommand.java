@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.output;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
@@ -17,11 +16,6 @@ import picocli.CommandLine.Mixin;
 /** Base class of inspect commands: prints the objects found, then an error for the missing ones. */
 public abstract class InspectingCommand extends Subcommand {
   @Mixin private InspectOptions options;
-
-  @Override
-  public final ArgumentCount argumentCount() {
-    return ArgumentCount.atLeast(1);
-  }
 
   @Override
   public void check() {

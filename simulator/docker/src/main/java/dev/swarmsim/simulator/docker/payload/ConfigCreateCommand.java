@@ -3,7 +3,6 @@ package dev.swarmsim.simulator.docker.payload;
 import com.google.protobuf.ByteString;
 import dev.swarmsim.scheduler.model.ConfigSpec;
 import dev.swarmsim.scheduler.model.Driver;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -25,11 +24,6 @@ final class ConfigCreateCommand extends Subcommand {
       paramLabel = "DRIVER",
       description = "Kept and shown; nothing is filled in.")
   private String templating = "";
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.exactly(2);
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.docker.payload;
 
 import dev.swarmsim.scheduler.model.Annotations;
 import dev.swarmsim.scheduler.model.Meta;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.flag.ListOptions;
@@ -65,11 +64,6 @@ abstract class PayloadLsCommand extends Subcommand {
   }
 
   abstract CompletableFuture<List<Payload>> list(Dockerd daemon, PayloadFilter filter);
-
-  @Override
-  public final ArgumentCount argumentCount() {
-    return ArgumentCount.NONE;
-  }
 
   @Override
   public final void check() {

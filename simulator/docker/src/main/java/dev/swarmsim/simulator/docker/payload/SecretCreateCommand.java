@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.docker.payload;
 
 import dev.swarmsim.scheduler.model.Driver;
 import dev.swarmsim.scheduler.model.SecretSpec;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -30,11 +29,6 @@ final class SecretCreateCommand extends Subcommand {
       paramLabel = "DRIVER",
       description = "Kept and shown; nothing is filled in.")
   private String templating = "";
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return new ArgumentCount(1, 2);
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

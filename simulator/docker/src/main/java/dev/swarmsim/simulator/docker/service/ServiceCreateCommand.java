@@ -3,7 +3,6 @@ package dev.swarmsim.simulator.docker.service;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.scheduler.model.TaskSpec;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
@@ -112,11 +111,6 @@ final class ServiceCreateCommand extends Subcommand {
   @Mixin private HealthOptions health;
   @Mixin private ContainerLists lists;
   @Mixin private WaitOptions wait;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.atLeast(1);
-  }
 
   @Override
   public boolean flagsEndAtFirstArgument() {

@@ -4,7 +4,6 @@ import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskSpec;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
@@ -51,11 +50,6 @@ final class ServiceLogsCommand extends Subcommand {
 
   @Option(names = "--raw", description = "Prints lines without a prefix.")
   private boolean raw;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.exactly(1);
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

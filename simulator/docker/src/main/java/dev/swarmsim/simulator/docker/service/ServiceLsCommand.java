@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.service;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.flag.ListOptions;
@@ -17,11 +16,6 @@ import picocli.CommandLine.Mixin;
 final class ServiceLsCommand extends Subcommand {
 
   @Mixin private ListOptions options;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.NONE;
-  }
 
   @Override
   public void check() {

@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.docker.service;
 
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.task.TasksCommand;
@@ -20,10 +19,6 @@ import picocli.CommandLine.Command;
     customSynopsis = "docker service ps [OPTIONS] SERVICE [SERVICE...]",
     description = "List the tasks of one or more services")
 final class ServicePsCommand extends TasksCommand {
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.atLeast(1);
-  }
 
   @Override
   protected List<String> namedServices() {

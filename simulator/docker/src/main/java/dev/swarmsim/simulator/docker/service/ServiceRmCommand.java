@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.service;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -13,10 +12,6 @@ import picocli.CommandLine.Command;
     customSynopsis = "docker service rm SERVICE [SERVICE...]",
     description = "Remove one or more services")
 final class ServiceRmCommand extends Subcommand {
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.atLeast(1);
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.service;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -16,11 +15,6 @@ import picocli.CommandLine.Mixin;
     description = "Revert changes to a service's configuration")
 final class ServiceRollbackCommand extends Subcommand {
   @Mixin private WaitOptions wait;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.exactly(1);
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.docker.service;
 
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
@@ -28,11 +27,6 @@ final class ServiceScaleCommand extends Subcommand {
       names = {"-d", "--detach"},
       description = "Does not wait for the services to converge.")
   private boolean detach;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.atLeast(1);
-  }
 
   @Override
   public void check() {

@@ -5,7 +5,6 @@ import dev.swarmsim.scheduler.model.Placement;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.scheduler.model.TaskSpec;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
@@ -91,11 +90,6 @@ final class ServiceUpdateCommand extends Subcommand {
   @Mixin private ContainerListEdits containerLists;
   @Mixin private ReferenceEdits references;
   @Mixin private WaitOptions wait;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.exactly(1);
-  }
 
   @Override
   public void check() {

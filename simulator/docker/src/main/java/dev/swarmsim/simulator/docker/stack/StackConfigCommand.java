@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.stack;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -19,11 +18,6 @@ final class StackConfigCommand extends Subcommand {
 
   @Option(names = "--skip-interpolation", description = "Does not substitute variables.")
   private boolean skipInterpolation;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.NONE;
-  }
 
   @Override
   public void check() {

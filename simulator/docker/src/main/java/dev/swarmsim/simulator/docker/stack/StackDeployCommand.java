@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.docker.stack;
 
 import dev.swarmsim.scheduler.model.NetworkSpec;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
@@ -59,11 +58,6 @@ final class StackDeployCommand extends Subcommand implements StackDefinition {
       names = {"-q", "--quiet"},
       description = "Prints no progress.")
   private boolean quiet;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.exactly(1);
-  }
 
   @Override
   public void check() {

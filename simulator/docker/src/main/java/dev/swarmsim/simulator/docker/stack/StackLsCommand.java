@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.docker.stack;
 
 import dev.swarmsim.scheduler.model.Service;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.output.ListFormatter;
@@ -33,11 +32,6 @@ final class StackLsCommand extends Subcommand {
 
   @Option(names = "--format", paramLabel = "FORMAT", description = "table, json or a template.")
   private String format = "";
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.NONE;
-  }
 
   @Override
   public void check() {

@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.docker.stack;
 
 import dev.swarmsim.scheduler.model.Task;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.task.TasksCommand;
@@ -15,10 +14,6 @@ import picocli.CommandLine.Command;
     customSynopsis = "docker stack ps [OPTIONS] STACK",
     description = "List the tasks in the stack")
 final class StackPsCommand extends TasksCommand {
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.exactly(1);
-  }
 
   @Override
   protected void print(CommandContext context, Swarm swarm) {

@@ -7,7 +7,6 @@ import dev.swarmsim.scheduler.model.Secret;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
@@ -48,11 +47,6 @@ final class StackRmCommand extends Subcommand {
     boolean none() {
       return services.isEmpty() && secrets.isEmpty() && configs.isEmpty() && networks.isEmpty();
     }
-  }
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.atLeast(1);
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.stack;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.flag.ListOptions;
@@ -20,11 +19,6 @@ import picocli.CommandLine.Mixin;
     description = "List the services in the stack")
 final class StackServicesCommand extends Subcommand {
   @Mixin private ListOptions options;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.exactly(1);
-  }
 
   @Override
   public void check() {

@@ -4,7 +4,6 @@ import dev.swarmsim.scheduler.JoinToken;
 import dev.swarmsim.scheduler.RootCertificate;
 import dev.swarmsim.scheduler.model.Cluster;
 import dev.swarmsim.scheduler.model.ControlRequest;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
@@ -46,11 +45,6 @@ final class SwarmCaCommand extends Subcommand {
       names = {"-q", "--quiet"},
       description = "Prints no progress.")
   private boolean quiet;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.NONE;
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

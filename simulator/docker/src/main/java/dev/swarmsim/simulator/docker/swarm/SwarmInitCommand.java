@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.docker.swarm;
 
 import dev.swarmsim.scheduler.model.ClusterSpec;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -53,11 +52,6 @@ final class SwarmInitCommand extends Subcommand {
   @Mixin private AddressOptions addresses;
 
   @Mixin private ClusterOptions cluster;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.NONE;
-  }
 
   @Override
   public void check() {

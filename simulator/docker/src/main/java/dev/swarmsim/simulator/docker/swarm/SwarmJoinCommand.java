@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.swarm;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.output.DisplayText;
@@ -23,11 +22,6 @@ final class SwarmJoinCommand extends Subcommand {
   private String availability = "active";
 
   @Mixin private AddressOptions addresses;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.exactly(1);
-  }
 
   @Override
   public void check() {

@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.docker.swarm;
 
 import dev.swarmsim.scheduler.model.Cluster;
 import dev.swarmsim.scheduler.model.ControlRequest;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
@@ -24,11 +23,6 @@ final class SwarmJoinTokenCommand extends Subcommand {
 
   @Option(names = "--rotate", description = "Rotates the token.")
   private boolean rotate;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.exactly(1);
-  }
 
   @Override
   public void check() {

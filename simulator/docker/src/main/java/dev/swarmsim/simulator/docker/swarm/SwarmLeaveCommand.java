@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.swarm;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import java.util.concurrent.CompletableFuture;
@@ -17,11 +16,6 @@ final class SwarmLeaveCommand extends Subcommand {
       names = {"-f", "--force"},
       description = "Forces a manager to leave, at the risk of losing the quorum.")
   private boolean force;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.NONE;
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.swarm;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -13,10 +12,6 @@ import picocli.CommandLine.Command;
     customSynopsis = "docker swarm unlock",
     description = "Unlock swarm")
 final class SwarmUnlockCommand extends Subcommand {
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.NONE;
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.docker.swarm;
 
 import dev.swarmsim.scheduler.model.Cluster;
 import dev.swarmsim.scheduler.model.ControlRequest;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
@@ -25,11 +24,6 @@ final class SwarmUnlockKeyCommand extends Subcommand {
 
   @Option(names = "--rotate", description = "Rotates the key.")
   private boolean rotate;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.NONE;
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

@@ -3,7 +3,6 @@ package dev.swarmsim.simulator.docker.swarm;
 import dev.swarmsim.scheduler.model.Cluster;
 import dev.swarmsim.scheduler.model.ClusterSpec;
 import dev.swarmsim.scheduler.model.ControlRequest;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -42,11 +41,6 @@ final class SwarmUpdateCommand extends Subcommand {
       """;
 
   @Mixin private ClusterOptions options;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.NONE;
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

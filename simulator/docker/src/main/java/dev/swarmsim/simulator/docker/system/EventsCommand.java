@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.system;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.flag.FilterFlags;
@@ -44,11 +43,6 @@ final class EventsCommand extends Subcommand {
 
   @Option(names = "--format", paramLabel = "FORMAT", description = "json or a template.")
   private String format = "";
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.NONE;
-  }
 
   @Override
   public void check() {

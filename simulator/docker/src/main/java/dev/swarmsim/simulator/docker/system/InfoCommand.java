@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.docker.system;
 
 import dev.swarmsim.scheduler.model.NodeDescription;
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -30,11 +29,6 @@ final class InfoCommand extends Subcommand {
   @Override
   public void check() {
     options.check();
-  }
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.NONE;
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.system;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -30,11 +29,6 @@ final class PluginLsCommand extends Subcommand {
           List.of());
 
   @Mixin private ListOptions options;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.NONE;
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

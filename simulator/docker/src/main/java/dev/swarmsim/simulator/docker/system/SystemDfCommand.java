@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.system;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -40,11 +39,6 @@ final class SystemDfCommand extends Subcommand {
       names = {"-v", "--verbose"},
       description = "Shows each image, container and volume.")
   private boolean verbose;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.NONE;
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

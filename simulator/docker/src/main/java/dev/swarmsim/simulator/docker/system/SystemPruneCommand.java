@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.system;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
@@ -30,11 +29,6 @@ final class SystemPruneCommand extends Subcommand {
 
   @Option(names = "--volumes", description = "Also volumes that have no name.")
   private boolean volumes;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.NONE;
-  }
 
   @Override
   public void check() {

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.system;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -19,11 +18,6 @@ import picocli.CommandLine.Mixin;
     description = "Show the Docker version information")
 final class SystemVersionCommand extends Subcommand {
   @Mixin private InspectOptions options;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.NONE;
-  }
 
   @Override
   public void check() {

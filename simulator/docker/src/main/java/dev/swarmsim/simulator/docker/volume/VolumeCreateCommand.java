@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.volume;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -36,11 +35,6 @@ final class VolumeCreateCommand extends Subcommand {
       paramLabel = "KEY=VALUE",
       description = "Checked and stored; files stay on the node.")
   private List<String> options = new ArrayList<>();
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.atMost(1);
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

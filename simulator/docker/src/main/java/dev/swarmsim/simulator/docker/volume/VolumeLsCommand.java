@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.volume;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -34,11 +33,6 @@ final class VolumeLsCommand extends Subcommand {
           .withLabels(VolumeInfo::labels);
 
   @Mixin private ListOptions options;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.NONE;
-  }
 
   @Override
   public void check() {

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.volume;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -25,11 +24,6 @@ final class VolumePruneCommand extends Subcommand {
       names = {"-a", "--all"},
       description = "Also removes named volumes.")
   private boolean all;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.NONE;
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.volume;
 
-import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -18,11 +17,6 @@ final class VolumeRmCommand extends Subcommand {
       names = {"-f", "--force"},
       description = "Ignores missing objects.")
   private boolean force;
-
-  @Override
-  public ArgumentCount argumentCount() {
-    return ArgumentCount.atLeast(1);
-  }
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
