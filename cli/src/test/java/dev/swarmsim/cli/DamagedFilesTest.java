@@ -155,7 +155,7 @@ class DamagedFilesTest {
     var result = SHELL.type("fuzz", "--merge", out);
 
     assertEquals(ExitCode.UNDECIDED, result.exitCode());
-    assertTrue(result.out().contains("\nheld 2, broken 0"), result.out());
+    assertTrue(result.out().contains("\npassed 2, failed 0"), result.out());
     assertTrue(result.err().startsWith(file + ": line "), result.err());
   }
 

@@ -198,7 +198,7 @@ class OlderFilesTest {
     assertEquals("", status.err());
     assertTrue(status.out().startsWith("8 of 8 runs, 5 failed; shards: 2 ended"), status.out());
     assertEquals(ExitCode.CHECK_FAILED, merged.exitCode(), merged.err());
-    assertTrue(merged.out().contains("\nheld 3, broken 5"), merged.out());
+    assertTrue(merged.out().contains("\npassed 3, failed 5"), merged.out());
   }
 
   @Test
@@ -244,7 +244,7 @@ class OlderFilesTest {
     assertEquals(ExitCode.CHECK_FAILED, result.exitCode(), result.err());
     assertEquals("", result.err());
     Matcher counts =
-        Pattern.compile("including 3 earlier runs: (held (\\d), broken (\\d))")
+        Pattern.compile("including 3 earlier runs: (passed (\\d), failed (\\d))")
             .matcher(result.out());
     assertTrue(counts.find(), result.out());
     assertEquals(8, Integer.parseInt(counts.group(2)) + Integer.parseInt(counts.group(3)));
@@ -258,7 +258,7 @@ class OlderFilesTest {
     var result = shell.type("fuzz", "--merge", at("70f2199/shard0"), at("70f2199/shard1"));
 
     assertEquals(ExitCode.CHECK_FAILED, result.exitCode(), result.err());
-    assertTrue(result.out().contains("\nheld 2, broken 6"), result.out());
+    assertTrue(result.out().contains("\npassed 2, failed 6"), result.out());
     assertTrue(
         result.out().contains("\nruns by build: 8 by swarmsim 0.1.0-SNAPSHOT. "), result.out());
   }

@@ -84,7 +84,12 @@ public final class TestTerminal {
       return out.lines().filter(line -> line.startsWith(start)).findFirst().orElse("");
     }
 
-    /** The last line of the output. */
+    /** Returns the output without padding. Golden files hold the layout. */
+    public String unpadded() {
+      return out.replaceAll(" {2,}", " ");
+    }
+
+    /** Returns the last line of the output. */
     public String lastLine() {
       return out.lines().reduce("", (earlier, later) -> later);
     }

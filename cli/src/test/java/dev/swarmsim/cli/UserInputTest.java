@@ -36,7 +36,7 @@ class UserInputTest {
     assertFalse(printed.contains("\033"), printed);
 
     String coloured = run(ExitCode.SUCCESS, HEAD + steps, "--color=always");
-    assertTrue(coloured.contains("\033[32mheld"), coloured);
+    assertTrue(coloured.contains("\033[32mpassed"), coloured);
     assertFalse(coloured.contains("\033[2J"), coloured);
   }
 

@@ -163,7 +163,7 @@ public final class ReplayCommand extends CliCommand {
             events.length(),
             result.traceHash(),
             VirtualTimes.clock(result.virtualNanos()),
-            result.held() ? "held" : "broken"));
+            result.held() ? "passed" : "failed"));
   }
 
   private void differs(

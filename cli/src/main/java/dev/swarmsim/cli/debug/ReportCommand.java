@@ -13,6 +13,7 @@ import dev.swarmsim.cli.recording.RunSelection;
 import dev.swarmsim.cli.recording.Session;
 import dev.swarmsim.cli.report.FollowUpCommands;
 import dev.swarmsim.cli.report.Outcome;
+import dev.swarmsim.cli.report.TextReport;
 import dev.swarmsim.cli.text.DurationConverter;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.cli.text.ShellQuoting;
@@ -145,7 +146,7 @@ public final class ReportCommand extends CliCommand {
             .formatted(
                 output,
                 result.scenario(),
-                verdict,
+                TextReport.forPeople(verdict),
                 Seeds.format(result.seed()),
                 result.traceHash()));
   }

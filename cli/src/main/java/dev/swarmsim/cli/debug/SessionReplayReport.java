@@ -13,6 +13,7 @@ import dev.swarmsim.server.session.SessionLine;
 import dev.swarmsim.server.session.SessionReplay;
 import dev.swarmsim.server.session.SessionReplayResult;
 import dev.swarmsim.server.session.TracePosition;
+import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.record.Difference;
 import dev.swarmsim.simulator.record.TraceBuffer;
 import dev.swarmsim.simulator.record.TraceException;
@@ -103,10 +104,10 @@ final class SessionReplayReport {
     String what =
         String.format(
             Locale.ROOT,
-            "%s: %,d requests, %,d responses, %,d events, trace %s, %s virtual",
+            "%s: %s, %s, %,d events, trace %s, %s virtual",
             name,
-            replayed.calls(),
-            replayed.responses(),
+            Prose.count(replayed.calls(), "request"),
+            Prose.count(replayed.responses(), "response"),
             reached.events(),
             reached.hash(),
             VirtualTimes.clock(reached.atNanos() - replayed.beganNanos()));

@@ -10,6 +10,7 @@ import dev.swarmsim.cli.recording.RerunNotice;
 import dev.swarmsim.cli.recording.RunSelection;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.cli.text.ShellQuoting;
+import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
@@ -121,10 +122,10 @@ public final class ShrinkCommand extends CliCommand {
     printError(
         String.format(
             Locale.ROOT,
-            "%.1f s, %d runs (%d duplicates skipped)",
+            "%.1f s, %s (%s skipped)",
             seconds,
-            shrunk.runs(),
-            shrunk.repeats()));
+            Prose.count(shrunk.runs(), "run"),
+            Prose.count(shrunk.repeats(), "duplicate")));
     if (context.interrupted().getAsBoolean()) {
       printError("interrupted: this is the smallest scenario found so far");
     } else if (!shrunk.finished()) {

@@ -2,6 +2,7 @@ package dev.swarmsim.cli.report;
 
 import dev.swarmsim.cli.text.JsonOutput;
 import dev.swarmsim.cli.text.Seeds;
+import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.campaign.CampaignStopReason;
 import dev.swarmsim.simulator.campaign.CampaignTotals;
 import dev.swarmsim.simulator.campaign.RunRecord;
@@ -103,12 +104,12 @@ public record CampaignReport(
     for (ShardCoverage.Gap gap : gaps.subList(0, Math.min(gaps.size(), MAX_LISTED_GAPS))) {
       lines.add(
           format(
-              "incomplete: shard %s of seeds %s is %s (%,d of %,d runs); %s",
+              "incomplete: shard %s of seeds %s is %s (%,d of %s); %s",
               gap.plan().shard(),
               gap.plan().ranges(),
               gap.missing() ? "missing" : "unfinished",
               gap.runs(),
-              gap.plan().runs(),
+              Prose.count(gap.plan().runs(), "run"),
               gap.missing() ? "run it, or name its directory" : "continue it with --resume"));
     }
     if (gaps.size() > MAX_LISTED_GAPS) {
@@ -122,8 +123,8 @@ public record CampaignReport(
     double seconds = Math.max(invocation.wallNanos(), 1) / NANOS;
     CampaignTotals runs = invocation.runs();
     return format(
-        "%,d runs in %.1f s: %,.1f runs/s, %,.0f virtual s/s, %,.0f events/s",
-        runs.runs(),
+        "%s in %.1f s: %,.1f runs/s, %,.0f virtual s/s, %,.0f events/s",
+        Prose.count(runs.runs(), "run"),
         seconds,
         runs.runs() / seconds,
         runs.virtualNanos() / NANOS / seconds,
@@ -152,8 +153,8 @@ public record CampaignReport(
               invocation.runs().failures() == 0
                   ? "stopped early: the shards together reached the --failures limit"
                   : format(
-                      "stopped early: %,d runs failed; raise --failures to continue",
-                      invocation.runs().failures()));
+                      "stopped early: %s failed; raise --failures to continue",
+                      Prose.count(invocation.runs().failures(), "run")));
       case TIME -> Optional.of("stopped early: reached the --time limit");
       case INTERRUPTED -> Optional.of("stopped early: interrupted");
     };
@@ -161,11 +162,11 @@ public record CampaignReport(
 
   private String verdicts() {
     long earlier = tally.runs() - invocation.runs().runs();
-    String all = earlier == 0 ? "" : format("including %,d earlier runs: ", earlier);
+    String all = earlier == 0 ? "" : format("including %s: ", Prose.count(earlier, "earlier run"));
     return all
         + format(
-            "held %,d, broken %,d, unknown %,d, not deterministic %,d of %,d run twice, internal"
-                + " errors %,d",
+            "passed %,d, failed %,d, undecided %,d, not deterministic %,d of %,d run twice,"
+                + " internal errors %,d",
             tally.runs(Verdict.HELD),
             tally.runs(Verdict.BROKEN),
             tally.runs(Verdict.UNKNOWN),

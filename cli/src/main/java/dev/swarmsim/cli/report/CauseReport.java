@@ -3,6 +3,7 @@ package dev.swarmsim.cli.report;
 import dev.swarmsim.cli.text.JsonOutput;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.cli.text.Seeds;
+import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.cause.Cause;
 import dev.swarmsim.simulator.cause.CauseSample;
 import dev.swarmsim.simulator.run.RunLogLine;
@@ -71,8 +72,8 @@ public final class CauseReport {
     lines.accept(
         String.format(
             Locale.ROOT,
-            "%d runs%s",
-            cause.runs(),
+            "%s%s",
+            Prose.count(cause.runs(), "run"),
             cause.finished() ? "" : "; stopped early: raise --wall for a more precise result"));
   }
 

@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 
 /**
  * Prints log lines: virtual time, node, a marker ({@code !} for a fault, {@code $} for a docker
- * command) and the text. It prints every line; put a {@link LogCondenser} in front to condense the
- * log.
+ * command, {@code *} for a check, {@code =} for the state of the quorum or a service) and the text.
+ * It prints every line; put a {@link LogCondenser} in front to condense the log.
  */
 public final class LogPrinter {
   private static final int TIME_WIDTH = 9;
@@ -42,9 +42,18 @@ public final class LogPrinter {
         });
   }
 
+  /** Prints a line of a {@link StatusLog}. */
+  public void print(long timeNanos, StatusLog.Line line) {
+    String text = "= " + InertText.of(line.text());
+    lines.accept(full(timeNanos, "", line.good() ? paint.good(text) : paint.bad(text)));
+  }
+
   private String full(RunLogLine line, String text) {
-    String time = VirtualTimes.clock(line.timeNanos());
-    String node = line.node();
+    return full(line.timeNanos(), line.node(), text);
+  }
+
+  private String full(long timeNanos, String node, String text) {
+    String time = VirtualTimes.clock(timeNanos);
     return " ".repeat(Math.max(0, TIME_WIDTH - time.length()))
         + paint.faint(time)
         + "  "

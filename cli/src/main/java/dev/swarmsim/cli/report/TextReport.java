@@ -2,6 +2,7 @@ package dev.swarmsim.cli.report;
 
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.cli.text.Seeds;
+import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Problem;
@@ -25,11 +26,30 @@ public final class TextReport {
     this.lines = lines;
   }
 
-  /** Prints every check, the verdict, and how to repeat the run. */
-  public void whole(Outcome.Ran ran) {
-    lines.accept("");
-    ran.result().checks().forEach(this::check);
+  /** Returns the word for people for a verdict of {@link Outcome#verdict}, which JSON keeps. */
+  public static String forPeople(String verdict) {
+    return switch (verdict) {
+      case "held" -> "passed";
+      case "broken" -> "failed";
+      default -> verdict;
+    };
+  }
+
+  /**
+   * Prints the checks that did not pass, the verdict, and how to repeat the run.
+   *
+   * @param all whether to list the checks that passed, too
+   */
+  public void whole(Outcome.Ran ran, boolean all) {
     RunResult result = ran.result();
+    List<CheckResult> listed =
+        result.checks().stream().filter(check -> all || needsAttention(check)).toList();
+    List<String> unchecked = unchecked(result);
+    if (!listed.isEmpty() || !unchecked.isEmpty()) {
+      lines.accept("");
+      listed.forEach(this::check);
+      unchecked.forEach(lines);
+    }
     lines.accept("");
     lines.accept(word(ran.verdict()) + result.scenario() + ": " + counts(ran));
     lines.accept(
@@ -43,6 +63,19 @@ public final class TextReport {
     if (!result.held()) {
       ran.followUp().lines().forEach(lines);
     }
+  }
+
+  /** A liveness check also passes if the faults have left no quorum, which must not go unseen. */
+  private static boolean needsAttention(CheckResult check) {
+    return check.outcome() != CheckResult.Outcome.HELD
+        || check.detail().endsWith("no progress is expected");
+  }
+
+  private static List<String> unchecked(RunResult result) {
+    return result.findings().stream()
+        .filter(finding -> finding.startsWith(RunResult.NOT_CHECKED))
+        .map(finding -> "  " + finding)
+        .toList();
   }
 
   /** Prints a one-line summary, followed by the reasons if the scenario did not hold. */
@@ -60,9 +93,7 @@ public final class TextReport {
                         + ", "
                         + VirtualTimes.clock(ran.result().virtualNanos())
                         + " virtual"));
-        ran.result().findings().stream()
-            .filter(finding -> finding.startsWith(RunResult.NOT_CHECKED))
-            .forEach(finding -> lines.accept("  " + finding));
+        unchecked(ran.result()).forEach(lines);
         if (!ran.result().held()) {
           ran.result().checks().stream()
               .filter(check -> check.outcome() != CheckResult.Outcome.HELD)
@@ -97,7 +128,9 @@ public final class TextReport {
   }
 
   private static String count(List<Outcome> outcomes, String verdict) {
-    return outcomes.stream().filter(one -> one.verdict().equals(verdict)).count() + " " + verdict;
+    return outcomes.stream().filter(one -> one.verdict().equals(verdict)).count()
+        + " "
+        + forPeople(verdict);
   }
 
   /** Prints one check, with the time and details if it did not hold. */
@@ -129,26 +162,27 @@ public final class TextReport {
   private static String counts(Outcome.Ran ran) {
     int all = ran.result().checks().size();
     if (ran.brokeAsExpected()) {
-      return "a check broke, as the scenario expects";
+      return "a check failed, as the scenario expects";
     }
     if (!ran.result().held() && ran.count(CheckResult.Outcome.HELD) == all) {
-      return "every check held, but the scenario expects one to break (verdict:)";
+      return "every check passed, but the scenario expects one to fail (verdict:)";
     }
     long undecided = ran.count(CheckResult.Outcome.UNDECIDED);
-    return ran.count(CheckResult.Outcome.HELD)
+    long failed = ran.count(CheckResult.Outcome.BROKEN);
+    return (failed > 0 ? failed : ran.count(CheckResult.Outcome.HELD))
         + " of "
-        + all
-        + (all == 1 ? " check held" : " checks held")
+        + Prose.count(all, "check")
+        + (failed > 0 ? " failed" : " passed")
         + (undecided == 0 ? "" : ", " + undecided + " undecided");
   }
 
   private String word(String outcome) {
-    String gap = " ".repeat(OUTCOME_WIDTH - outcome.length());
+    String word = forPeople(outcome);
     return switch (outcome) {
-          case "held" -> paint.good(outcome);
-          case "undecided" -> paint.warning(outcome);
-          default -> paint.bad(outcome);
+          case "held" -> paint.good(word);
+          case "undecided" -> paint.warning(word);
+          default -> paint.bad(word);
         }
-        + gap;
+        + " ".repeat(OUTCOME_WIDTH - word.length());
   }
 }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Runs scenarios and reports whether their checks held. */
+/** Runs scenarios and reports whether their checks passed. */
 @picocli.CommandLine.Command(
     header = "Runs scenarios and reports whether their checks held.",
     description = {

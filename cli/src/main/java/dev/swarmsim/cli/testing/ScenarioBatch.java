@@ -5,11 +5,10 @@ import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.cli.command.Version;
 import dev.swarmsim.cli.input.ScenarioLoader;
 import dev.swarmsim.cli.report.FollowUpCommands;
-import dev.swarmsim.cli.report.LogCondenser;
-import dev.swarmsim.cli.report.LogPrinter;
 import dev.swarmsim.cli.report.MachineReport;
 import dev.swarmsim.cli.report.Outcome;
 import dev.swarmsim.cli.report.ReportFormat;
+import dev.swarmsim.cli.report.RunLog;
 import dev.swarmsim.cli.report.TextReport;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.cli.text.Seeds;
@@ -68,9 +67,9 @@ final class ScenarioBatch {
     boolean single = files.size() == 1;
     var outcomes = new ArrayList<Outcome>();
     for (Path file : files) {
-      Outcome outcome = run(file, printsLog(single) ? printer(lines) : Listener.NONE, lines);
+      Outcome outcome = run(file, printsLog(single), lines);
       switch (outcome) {
-        case Outcome.Ran ran when single -> report.whole(ran);
+        case Outcome.Ran ran when single -> report.whole(ran, verbose);
         case Outcome.Invalid invalid when single ->
             invalid
                 .problems()
@@ -98,7 +97,7 @@ final class ScenarioBatch {
     var brief = new TextReport(Paint.PLAIN, progress);
     var outcomes = new ArrayList<Outcome>();
     for (Path file : files) {
-      Outcome outcome = run(file, Listener.NONE, progress);
+      Outcome outcome = run(file, false, progress);
       brief.brief(outcome);
       outcomes.add(outcome);
       if (interruptedBefore(files, outcomes)) {
@@ -118,7 +117,7 @@ final class ScenarioBatch {
     return true;
   }
 
-  private Outcome run(Path file, Listener listener, Consumer<String> lines) {
+  private Outcome run(Path file, boolean printsLog, Consumer<String> lines) {
     Scenario scenario;
     try {
       scenario = loader.read(file);
@@ -126,20 +125,21 @@ final class ScenarioBatch {
       return new Outcome.Invalid(file.toString(), invalid.problems());
     }
     var logLines = new ArrayList<RunLogLine>();
+    Optional<RunLog> printed =
+        printsLog ? Optional.of(new RunLog(scenario, verbose, paint, lines)) : Optional.empty();
     Consumer<RunLogLine> log =
-        listener
-            .start(scenario)
-            .andThen(
-                line -> {
-                  if (verbose) {
-                    logLines.add(line);
-                  }
-                });
-    RunOptions watched = views.on(options, scenario, paint, lines);
+        line -> {
+          printed.ifPresent(open -> open.print(line));
+          if (verbose) {
+            logLines.add(line);
+          }
+        };
+    RunOptions viewed = views.on(options, scenario, paint, lines);
+    RunOptions watched = printed.map(open -> open.on(viewed)).orElse(viewed);
     long beganNanos = System.nanoTime();
     RunResult result = simulator.run(scenario, watched, log);
     long wallNanos = System.nanoTime() - beganNanos;
-    listener.end();
+    printed.ifPresent(RunLog::end);
     views.done(file, scenario, result);
     return new Outcome.Ran(file.toString(), result, logLines, followUp(file, result), wallNanos);
   }
@@ -151,43 +151,5 @@ final class ScenarioBatch {
         Seeds.format(result.seed()),
         result.failure().isPresent(),
         kept.get().map(Path::toString).map(ShellQuoting::quote));
-  }
-
-  private Listener printer(Consumer<String> lines) {
-    return new Listener() {
-      private LogCondenser condenser;
-
-      @Override
-      public Consumer<RunLogLine> start(Scenario scenario) {
-        int width = scenario.cluster().names().stream().mapToInt(String::length).max().orElse(0);
-        var printer = new LogPrinter(width, paint, lines);
-        condenser = new LogCondenser(printer::print);
-        return verbose ? printer::print : condenser;
-      }
-
-      @Override
-      public void end() {
-        condenser.end();
-      }
-    };
-  }
-
-  /** Receives the log of a run in progress. */
-  private interface Listener {
-    /** Discards the log. */
-    Listener NONE =
-        new Listener() {
-          @Override
-          public Consumer<RunLogLine> start(Scenario scenario) {
-            return line -> {};
-          }
-
-          @Override
-          public void end() {}
-        };
-
-    Consumer<RunLogLine> start(Scenario scenario);
-
-    void end();
   }
 }

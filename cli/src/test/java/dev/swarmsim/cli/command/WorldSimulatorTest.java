@@ -1,8 +1,10 @@
 package dev.swarmsim.cli.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.cli.Golden;
 import dev.swarmsim.cli.TestTerminal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +23,19 @@ class WorldSimulatorTest {
     assertEquals(0, first.exitCode(), first.err());
     assertTrue(first.out().contains("becomes leader in term"), first.out());
     assertEquals(first.out(), second.out());
+  }
+
+  @Test
+  void logOfQuorumLossSaysWhenTheQuorumIsLostAndBack() {
+    Golden.check("quorum-loss.txt", shell.type("run", "quorum-loss").out());
+  }
+
+  @Test
+  void statusLinesStayOutOfJson() {
+    String json = shell.type("run", "quorum-loss", "-v", "--format", "json").out();
+
+    assertTrue(json.contains("loses power"), json);
+    assertFalse(json.contains("up and connected, 2 needed"), json);
   }
 
   @Test
@@ -49,7 +64,7 @@ class WorldSimulatorTest {
         shell.type("run", file.toString(), "--failures", directory.resolve("kept").toString());
 
     assertEquals(1, result.exitCode(), result.err());
-    assertTrue(result.out().contains("  broken     within 10s of 6s: leader exists"), result.out());
+    assertTrue(result.unpadded().contains("failed within 10s of 6s: leader exists"), result.out());
     assertTrue(
         result.out().contains("repeat with: swarmsim run " + file + " --seed 42\n"), result.out());
   }

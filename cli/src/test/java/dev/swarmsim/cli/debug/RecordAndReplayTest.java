@@ -86,10 +86,10 @@ class RecordAndReplayTest {
     var output = shell.type("replay", run.toString());
 
     assertEquals(5, output.exitCode(), output.out());
-    assertTrue(output.out().contains("\ndiffers   crash: trace "), output.out());
-    assertTrue(output.out().contains("\n  first difference: event "), output.out());
-    assertTrue(output.out().contains("\n    recorded:  "), output.out());
-    assertTrue(output.out().contains("\n    now:       "), output.out());
+    assertTrue(output.unpadded().contains("\ndiffers crash: trace "), output.out());
+    assertTrue(output.unpadded().contains("\n first difference: event "), output.out());
+    assertTrue(output.unpadded().contains("\n recorded: "), output.out());
+    assertTrue(output.unpadded().contains("\n now: "), output.out());
   }
 
   @Test

@@ -26,7 +26,8 @@ class ReportCommandTest {
     var result = shell.type("report", SCENARIO, "-o", page.toString());
 
     assertEquals(0, result.exitCode());
-    assertTrue(result.out().startsWith(page + ": quorum-loss held, seed 42, trace "), result.out());
+    assertTrue(
+        result.out().startsWith(page + ": quorum-loss passed, seed 42, trace "), result.out());
     String text = Files.readString(page);
     assertTrue(text.startsWith("<!doctype html>"), "the page begins as HTML does");
     assertTrue(text.contains("swarmsim run " + SCENARIO + " --seed 42"), "how to repeat it");
@@ -39,7 +40,7 @@ class ReportCommandTest {
     var result = shell.type("run", SCENARIO, "--html", page.toString());
 
     assertEquals(0, result.exitCode());
-    assertTrue(result.out().contains("quorum-loss: 15 of 15 checks held"), result.out());
+    assertTrue(result.out().contains("quorum-loss: 15 of 15 checks passed"), result.out());
     assertTrue(Files.size(page) < 5_000_000, "the page is small");
   }
 

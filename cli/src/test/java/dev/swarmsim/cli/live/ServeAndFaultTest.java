@@ -29,7 +29,7 @@ class ServeAndFaultTest {
     assertTrue(
         result.out().matches("(?s).*w1 +worker +tcp://127\\.0\\.0\\.1:\\d+.*"), result.out());
     assertTrue(result.out().contains("export DOCKER_HOST=tcp://127.0.0.1:"), result.out());
-    assertEquals("faults:  ./swarmsim fault crash w1", result.line("faults:"));
+    assertTrue(result.unpadded().contains("\nfaults: ./swarmsim fault crash w1\n"), result.out());
   }
 
   @Test

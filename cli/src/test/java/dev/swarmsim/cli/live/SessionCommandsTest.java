@@ -52,10 +52,11 @@ class SessionCommandsTest {
     assertEquals("time stands still", results.get(0).lastLine());
     assertEquals("crash m2", results.get(1).lastLine());
     assertTrue(results.get(4).out().contains("starts an election"), results.get(4).out());
-    assertTrue(results.get(7).out().contains("m2     manager  down"), results.get(7).out());
-    assertTrue(served.out().contains("page:    http://127.0.0.1:"), served.out());
+    assertTrue(results.get(7).unpadded().contains("m2 manager down"), results.get(7).out());
+    assertTrue(served.unpadded().contains("page: http://127.0.0.1:"), served.out());
     assertEquals("recorded 6 requests", served.line("recorded"));
-    assertEquals("replay:  swarmsim replay " + session, served.lastLine());
+    assertTrue(
+        served.unpadded().endsWith("replay: swarmsim replay " + session + "\n"), served.out());
     assertEquals(0, replayed.exitCode(), replayed.out() + replayed.err());
     assertTrue(replayed.out().contains("6 requests, 6 responses"), replayed.out());
     assertTrue(replayed.out().contains("all identical"), replayed.out());
@@ -99,7 +100,7 @@ class SessionCommandsTest {
     assertEquals(
         "the swarm is paused; continue with: swarmsim live resume", resumed.line("the swarm is"));
     assertEquals("web\n", results.get(4).out());
-    assertTrue(results.get(5).out().contains("m2     manager  down"), results.get(5).out());
+    assertTrue(results.get(5).unpadded().contains("m2 manager down"), results.get(5).out());
     assertEquals("recorded 5 requests", resumed.line("recorded"));
     assertTrue(replayed.out().contains("5 requests, 5 responses"), replayed.out());
     assertEquals(0, replayed.exitCode(), replayed.out());
@@ -127,10 +128,10 @@ class SessionCommandsTest {
     TestTerminal.CommandResult frame =
         shell.type("report", session.toString(), "--frame", "20s", "-o", directory + "/ring.svg");
 
-    String compared = shell.type("compare", session.toString()).out();
-    assertTrue(compared.contains("+373 s  Kubernetes  new pods replace those on m1"), compared);
+    String compared = shell.type("compare", session.toString()).unpadded();
+    assertTrue(compared.contains("+373 s Kubernetes new pods replace those on m1"), compared);
     assertEquals(0, report.exitCode(), report.err());
-    assertTrue(report.out().startsWith(page + ": serve held, seed 42, trace "), report.out());
+    assertTrue(report.out().startsWith(page + ": serve passed, seed 42, trace "), report.out());
     String text = Files.readString(page);
     assertTrue(text.contains("<code id=\"repeat\">swarmsim replay " + session));
     assertTrue(text.matches("(?s).*<dt>virtual time</dt><dd>1:1\\d\\.\\d{3}</dd>.*"));

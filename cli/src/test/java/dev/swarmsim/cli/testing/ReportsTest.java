@@ -1,6 +1,5 @@
 package dev.swarmsim.cli.testing;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.swarmsim.cli.FakeSimulator;
 import dev.swarmsim.cli.Golden;
@@ -73,9 +72,7 @@ class ReportsTest {
         new TestTerminal(FakeSimulator.held(FakeSimulator.HELD))
             .type("run", TestTerminal.ONE, "--format=JSON");
 
-    assertEquals(
-        "held       " + TestTerminal.ONE + "  1 of 1 check held, seed 42, 0:10.000 virtual\n",
-        result.err());
+    Golden.check("progress.txt", result.err());
   }
 
   private static TestTerminal.CommandResult run(String... arguments) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.cli.FakeSimulator;
+import dev.swarmsim.cli.Golden;
 import dev.swarmsim.cli.TestTerminal;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.WorldSimulator;
@@ -65,7 +66,7 @@ class RunCommandTest {
         new TestTerminal(FakeSimulator.held(FakeSimulator.BROKEN)).type("run", TestTerminal.ONE);
 
     assertEquals(0, result.exitCode());
-    assertTrue(result.out().contains("a check broke, as the scenario expects"), result.out());
+    assertTrue(result.out().contains("a check failed, as the scenario expects"), result.out());
   }
 
   @Test
@@ -150,15 +151,7 @@ class RunCommandTest {
             .type("run", TestTerminal.SCENARIOS);
 
     assertEquals(0, result.exitCode());
-    assertEquals(
-        """
-        held       %1$s/one.yaml  1 of 1 check held, seed 42, 0:10.000 virtual
-        held       %1$s/two.yaml  1 of 1 check held, seed 42, 0:10.000 virtual
-
-        2 scenarios: 2 held, 0 broken, 0 invalid
-        """
-            .formatted(TestTerminal.SCENARIOS),
-        result.out());
+    Golden.check("directory.txt", result.out());
   }
 
   @Test
@@ -168,7 +161,7 @@ class RunCommandTest {
     var result = new TestTerminal(world).type("run", TestTerminal.MISTAKEN, TestTerminal.SCENARIOS);
 
     assertEquals(3, result.exitCode());
-    assertEquals("3 scenarios: 2 held, 0 broken, 1 invalid", result.lastLine());
+    assertEquals("3 scenarios: 2 passed, 0 failed, 1 invalid", result.lastLine());
     assertEquals(2, world.asked().size());
   }
 
@@ -224,7 +217,7 @@ class RunCommandTest {
 
     assertEquals(0, result.exitCode());
     assertEquals("", result.out());
-    assertTrue(Files.readString(report).contains("held       one: 1 of 1 check held\n"));
+    assertTrue(Files.readString(report).contains("one: 1 of 1 check passed\n"));
     assertFalse(Files.readString(report).contains("\u001b"));
   }
 
@@ -276,7 +269,7 @@ class RunCommandTest {
     assertEquals(130, result.exitCode());
     assertEquals(1, world.asked().size());
     assertEquals("interrupted; 1 not run\n", result.err());
-    assertEquals("1 scenario: 0 held, 1 broken, 0 invalid", result.lastLine());
+    assertEquals("1 scenario: 0 passed, 1 failed, 0 invalid", result.lastLine());
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.swarmsim.cli.learn.quorum;
 
 import dev.swarmsim.cli.text.Paint;
+import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.run.QuorumExperiment;
 import java.util.Locale;
 import java.util.Optional;
@@ -88,8 +89,8 @@ public final class QuorumReport {
     lines.accept(
         String.format(
             Locale.ROOT,
-            "%d managers: majority %s, so %d may fail.",
-            numbers.managers(),
+            "%s: majority %s, so %d may fail.",
+            Prose.count(numbers.managers(), "manager"),
             numbers.sum(),
             numbers.tolerance()));
     lines.accept(

@@ -1,5 +1,6 @@
 package dev.swarmsim.cli.testing.fuzz;
 
+import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.campaign.CampaignTotals;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -63,13 +64,13 @@ final class FuzzProgress {
     double left = Math.min((runs - tally.runs()) / perSecond, (endNanos - tookNanos) / NANOS);
     return String.format(
         Locale.ROOT,
-        "%,d runs, %,.1f/s, %,.0f virtual s/s, %,d failures of %d kinds, %d marks, %,.0f s left",
-        tally.runs(),
+        "%s, %,.1f/s, %,.0f virtual s/s, %s of %s, %s, %,.0f s left",
+        Prose.count(tally.runs(), "run"),
         perSecond,
         fresh.virtualNanos() / NANOS / seconds,
-        tally.failures(),
-        tally.groups().size(),
-        tally.reached().size(),
+        Prose.count(tally.failures(), "failure"),
+        Prose.count(tally.groups().size(), "kind"),
+        Prose.count(tally.reached().size(), "mark"),
         left);
   }
 }

@@ -2,6 +2,7 @@ package dev.swarmsim.cli.testing.fuzz;
 
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.UserErrorException;
+import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.campaign.Shard;
 import dev.swarmsim.simulator.campaign.ShardPlan;
 import dev.swarmsim.simulator.campaign.ShardStatus;
@@ -41,9 +42,9 @@ final class FuzzStatus {
     long ended = shards.stream().filter(shard -> shard.endedBy().isPresent()).count();
     return String.format(
         Locale.ROOT,
-        "%,d of %,d runs, %,d failed; shards: %d ended, %d running or killed, %d not started",
+        "%,d of %s, %,d failed; shards: %d ended, %d running or killed, %d not started",
         shards.stream().mapToLong(ShardStatus::runs).sum(),
-        new ShardPlan(Shard.WHOLE, plan.seeds()).runs(),
+        Prose.count(new ShardPlan(Shard.WHOLE, plan.seeds()).runs(), "run"),
         shards.stream().mapToLong(ShardStatus::failures).sum(),
         ended,
         shards.size() - ended,

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.swarmsim.cli.Golden;
 import dev.swarmsim.cli.TestTerminal;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.WorldSimulator;
@@ -51,15 +52,7 @@ class FuzzCommandTest {
 
     assertEquals(ExitCode.SUCCESS, result.exitCode());
     assertTrue(result.out().startsWith("3 runs in "), result.out());
-    assertTrue(
-        result
-            .out()
-            .contains(
-                "held 3, broken 0, unknown 0, not deterministic 0 of 1 run twice, internal errors"
-                    + " 0"),
-        result.out());
-    assertTrue(result.out().contains("           3  election\n"), result.out());
-    assertTrue(result.out().contains("  never       rollback (try more seeds"), result.out());
+    Golden.check("campaign.txt", result.out().substring(result.out().indexOf('\n') + 1));
   }
 
   @Test
@@ -82,7 +75,7 @@ class FuzzCommandTest {
     List<String> lines = Files.readAllLines(Path.of(out, "results.jsonl"));
     assertEquals(6, lines.size(), "four runs, and a header for each range of seeds");
     assertTrue(result.out().startsWith("2 runs in "), result.out());
-    assertTrue(result.out().contains("\nincluding 2 earlier runs: held 4, "), result.out());
+    assertTrue(result.out().contains("\nincluding 2 earlier runs: passed 4, "), result.out());
   }
 
   @Test
@@ -98,7 +91,7 @@ class FuzzCommandTest {
     assertTrue(result.out().startsWith("3 runs in "), result.out());
     assertTrue(
         result.out().contains("repeat with: swarmsim run " + breaks + " --seed "), result.out());
-    assertTrue(result.out().contains("  never       rollback (try more seeds"), result.out());
+    assertTrue(result.unpadded().contains("never rollback (try more seeds"), result.out());
   }
 
   @Test
@@ -126,7 +119,7 @@ class FuzzCommandTest {
     var result = shell.type("fuzz", breaks.toString(), "--failures", "1", "--jobs", "1");
 
     assertTrue(
-        result.out().contains("\nstopped early: 1 runs failed; raise --failures to continue\n"),
+        result.out().contains("\nstopped early: 1 run failed; raise --failures to continue\n"),
         result.out());
   }
 
@@ -136,7 +129,7 @@ class FuzzCommandTest {
 
     var result = shell.type("fuzz", directory.toString());
 
-    assertTrue(result.out().contains("held 3, broken 2"), result.out());
+    assertTrue(result.out().contains("passed 3, failed 2"), result.out());
   }
 
   @Test
@@ -249,7 +242,7 @@ class FuzzCommandTest {
     assertEquals(ExitCode.CHECK_FAILED, many.exitCode());
     assertTrue(many.out().contains("expected one-leader-per-term to break; it held"), many.out());
     assertEquals(ExitCode.CHECK_FAILED, one.exitCode());
-    assertTrue(one.out().contains("every check held, but the scenario expects"), one.out());
+    assertTrue(one.out().contains("every check passed, but the scenario expects"), one.out());
   }
 
   @Test
@@ -273,6 +266,6 @@ class FuzzCommandTest {
   void builtInCampaignRunsWithoutAFile() {
     var result = shell.type("fuzz", "--seeds", "0..0", "--jobs", "1");
 
-    assertTrue(result.out().startsWith("1 runs in "), result.out() + result.err());
+    assertTrue(result.out().startsWith("1 run in "), result.out() + result.err());
   }
 }

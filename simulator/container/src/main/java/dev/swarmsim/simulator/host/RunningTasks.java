@@ -1,9 +1,12 @@
 package dev.swarmsim.simulator.host;
 
 import dev.swarmsim.simulator.engine.Container;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ObjIntConsumer;
 
 /**
  * Counts the running task containers of a machine, or of a world. A condition such as {@code
@@ -14,7 +17,20 @@ public final class RunningTasks {
   private final Map<String, Integer> byService = new HashMap<>();
 
   private Optional<RunningTasks> sum = Optional.empty();
+  private final Map<String, Integer> healthy = new HashMap<>();
+
+  private final List<ObjIntConsumer<String>> listeners = new ArrayList<>();
   private int all;
+
+  /** Returns the count without containers whose health check has not passed yet, or fails. */
+  public int healthy(String service) {
+    return healthy.getOrDefault(service, 0);
+  }
+
+  /** Adds a listener that receives a service's name and each change of {@link #healthy}. */
+  public void listen(ObjIntConsumer<String> listener) {
+    listeners.add(listener);
+  }
 
   /** Also counts all later changes in {@code total}. */
   public void addTo(RunningTasks total) {
@@ -29,10 +45,13 @@ public final class RunningTasks {
   void count(Container container, int by) {
     if (container.state() == Container.State.RUNNING) {
       all += by;
-      byService.merge(
-          container.task().getServiceAnnotations().getName(),
-          by,
-          (a, b) -> a + b == 0 ? null : a + b);
+      String service = container.task().getServiceAnnotations().getName();
+      byService.merge(service, by, (a, b) -> a + b == 0 ? null : a + b);
+      if (container.health() == Container.Health.NONE
+          || container.health() == Container.Health.HEALTHY) {
+        healthy.merge(service, by, (a, b) -> a + b == 0 ? null : a + b);
+        listeners.forEach(listener -> listener.accept(service, by));
+      }
       sum.ifPresent(total -> total.count(container, by));
     }
   }

@@ -128,7 +128,7 @@ public record Runs<T>(List<T> results, int total) {
 
   /** Returns a text such as "in 1 of 10 runs". */
   public String share() {
-    return "in " + results.size() + " of " + total + " runs";
+    return "in " + results.size() + " of " + total + (total == 1 ? " run" : " runs");
   }
 
   /** Puts the share before a statement that does not hold for all runs. */

@@ -9,6 +9,7 @@ import dev.swarmsim.simulator.world.Inspector;
 import dev.swarmsim.simulator.world.SimWorld;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ObjIntConsumer;
 
 /** Read-only view of a stage's trace, machines, links and Raft members. */
 public final class StageLook {
@@ -97,5 +98,24 @@ public final class StageLook {
   /** Returns the number of votes that this world's quorum rule requires; at least 1. */
   public int quorum(int voters) {
     return world.settings().raft().quorumRule().quorum(Math.max(1, voters));
+  }
+
+  /** Returns whether two machines can currently reach each other in both directions. */
+  public boolean connected(String one, String other) {
+    return world.connected(one, other);
+  }
+
+  /**
+   * Returns how many of a service's containers run and, if they have a health check, are healthy.
+   */
+  public int healthyContainers(String service) {
+    return world.machines().running().healthy(service);
+  }
+
+  /**
+   * Adds a listener that receives a service's name and each change of {@link #healthyContainers}.
+   */
+  public void listenToContainers(ObjIntConsumer<String> listener) {
+    world.machines().running().listen(listener);
   }
 }
