@@ -1,8 +1,8 @@
 package dev.swarmsim.cli.report;
 
 import dev.swarmsim.cli.text.Paint;
-import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.Scenario;
 import java.util.function.Consumer;
 

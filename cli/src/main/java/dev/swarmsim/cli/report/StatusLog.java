@@ -4,8 +4,8 @@ import dev.swarmsim.simulator.check.MemberStart;
 import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.run.Observer;
-import dev.swarmsim.simulator.run.StageLook;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.StageLook;
 import dev.swarmsim.simulator.run.WorldChange;
 
 /**

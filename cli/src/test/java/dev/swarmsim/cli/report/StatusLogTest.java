@@ -142,8 +142,7 @@ final class StatusLogTest {
     RunOptions options = RunOptions.DEFAULT.withSeed(seed);
 
     RunResult watched =
-        ScenarioRunner.run(
-            DefaultCampaign.scenario(), options.watchedBy(log).watchedBy(writes), line -> {});
+        ScenarioRunner.run(DefaultCampaign.scenario(), options.watchedBy(log).watchedBy(writes));
     log.end();
 
     assertFalse(writes.committedNanos.isEmpty());
@@ -155,8 +154,7 @@ final class StatusLogTest {
               entry + " in " + lost);
         });
     assertEquals(
-        ScenarioRunner.run(DefaultCampaign.scenario(), options, line -> {}).traceHash(),
-        watched.traceHash());
+        ScenarioRunner.run(DefaultCampaign.scenario(), options).traceHash(), watched.traceHash());
   }
 
   /** Notes when leaders append and commit their entries. */
@@ -185,9 +183,7 @@ final class StatusLogTest {
         new StatusLog((time, line) -> lines.add(VirtualTimes.clock(time) + " " + line.text()));
     RunResult result =
         ScenarioRunner.run(
-            ScenarioRunner.reader().read("status.yaml", text),
-            RunOptions.DEFAULT.watchedBy(log),
-            line -> {});
+            ScenarioRunner.reader().read("status.yaml", text), RunOptions.DEFAULT.watchedBy(log));
     log.end();
     assertTrue(result.held(), result.checks().toString());
     return lines;
