@@ -52,7 +52,7 @@ final class BugTable {
 
             Each row is a bug known from real Raft implementations, or a variant. It is planted in a group under
             random faults, and a check must find it; production code has no mutation switches. The check
-            "each step is allowed" is `StepWatch`, which reports a violated rule even if its consequences
+            "each step is allowed" is the check of single steps, which reports a violated rule even if its consequences
             would take very rare timing to appear.
 
             The search uses %d master seeds with up to %d seeds each, and at most %d s per bug. Seconds are

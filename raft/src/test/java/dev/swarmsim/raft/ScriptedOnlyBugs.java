@@ -19,7 +19,7 @@ final class ScriptedOnlyBugs {
     | bug | why |
     | --- | --- |
     | M31, second half (a voter is added before it has caught up) | allowed by design: `AddVoter` for a new member is the operator's choice; only the promotion of a learner is checked |
-    | M48 (a vote counts after the election is over) | the tally belongs to the `CandidateRole` object, which is discarded when the role changes |
+    | M48 (a vote counts after the election is over) | the tally belongs to the object of the candidate role, which is discarded when the role changes |
     | M49, second half (the old leader accepts proposals during a transfer) | the target never catches up and the transfer times out, which is a valid outcome |
     """;
   }

@@ -50,12 +50,12 @@ final class FormatTables {
             ScenarioKeys.DISK,
             ScenarioKeys.CLOCKS)
         + tables(
-            ScenarioKeys.BEHAVIOUR,
-            ScenarioKeys.FAILURE,
-            ScenarioKeys.EXIT,
-            ScenarioKeys.MEMORY,
-            ScenarioKeys.HEALTH,
-            ScenarioKeys.LOG)
+            BehaviourKeys.BEHAVIOUR,
+            BehaviourKeys.FAILURE,
+            BehaviourKeys.EXIT,
+            BehaviourKeys.MEMORY,
+            BehaviourKeys.HEALTH,
+            BehaviourKeys.LOG)
         + tables(ScenarioKeys.CLIENTS, ScenarioKeys.RANDOM)
         + section("Random faults", code(SwarmCatalogue.faults()) + "\n")
         + tables(

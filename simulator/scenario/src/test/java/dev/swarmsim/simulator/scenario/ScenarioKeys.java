@@ -9,6 +9,7 @@ import static dev.swarmsim.simulator.scenario.ValueSchema.DISTRIBUTION;
 import static dev.swarmsim.simulator.scenario.ValueSchema.DURATION;
 import static dev.swarmsim.simulator.scenario.ValueSchema.DURATION_RANGE;
 import static dev.swarmsim.simulator.scenario.ValueSchema.FLAG;
+import static dev.swarmsim.simulator.scenario.ValueSchema.PROBABILITY;
 import static dev.swarmsim.simulator.scenario.ValueSchema.SIZE;
 import static dev.swarmsim.simulator.scenario.ValueSchema.TEXT;
 import static dev.swarmsim.simulator.scenario.ValueSchema.TEXTS;
@@ -21,9 +22,11 @@ import static dev.swarmsim.simulator.scenario.ValueSchema.words;
 import dev.swarmsim.simulator.scenario.KeyTable.KeyRow;
 import java.util.List;
 
-/** The keys of a scenario file, apart from those of {@linkplain StepKeys steps}. */
+/**
+ * The keys of a scenario file, apart from those of {@linkplain StepKeys steps} and {@linkplain
+ * BehaviourKeys containers}.
+ */
 final class ScenarioKeys {
-  private static final ValueSchema PROBABILITY = decimal("0", "1");
   private static final ValueSchema TIME = TEXT.as("duration or step id");
   private static final ValueSchema COUNT_RANGE =
       either(integer(0, 10_000), pattern("a range", "(log:)? *[0-9]+( *\\.\\. *[0-9]+)?"));
@@ -214,119 +217,6 @@ final class ScenarioKeys {
               TEXT.as("range, such as `-200..200ppm`"),
               "the range from which each machine draws its drift once; at most 100000ppm either"
                   + " way"));
-
-  static final KeyTable FAILURE =
-      new KeyTable(
-          "Failure",
-          optional("chance", PROBABILITY, "the probability that an attempt fails", "`1`"),
-          optional(
-              "until", DURATION, "the time in the scenario after which attempts succeed", "no end"),
-          optional("error", TEXT, "the error message", "the Engine's usual one"));
-
-  static final KeyTable EXIT =
-      new KeyTable(
-          "Exit",
-          required("after", DISTRIBUTION, "the time from the container's start to its exit"),
-          optional("code", integer(0, 255), "the exit code", "`0`"),
-          optional(
-              "chance",
-              PROBABILITY,
-              "the probability for each container. The sum over all exits is at most 1, and the"
-                  + " remaining containers keep running",
-              "`1`"),
-          optional(
-              "until",
-              DURATION,
-              "containers that start after this time in the scenario keep running",
-              "no end"));
-
-  static final KeyTable MEMORY =
-      new KeyTable(
-          "Memory",
-          optional("starts", SIZE, "the initial size", "`0b`"),
-          required("grows", SIZE, "the size that is added in each interval"),
-          optional("every", DISTRIBUTION, "the interval", "`1s`"));
-
-  static final KeyTable HEALTH =
-      new KeyTable(
-          "Health",
-          optional(
-              "healthy-after", DISTRIBUTION, "probes fail until this long after the start", "`0s`"),
-          optional(
-              "unhealthy-after",
-              DISTRIBUTION,
-              "probes fail from this long after the start",
-              "never"),
-          optional("fails", PROBABILITY, "the probability that any other probe fails", "`0`"),
-          optional(
-              "takes",
-              DISTRIBUTION,
-              "the duration of a probe, which fails if this exceeds the check's timeout",
-              "`0s`"));
-
-  static final KeyTable LOG =
-      new KeyTable(
-          "Log",
-          required("line", TEXT, "the text, in which `{n}` is the number of the line"),
-          optional("every", DISTRIBUTION, "the interval, at least 1 ms", "once, at the start"));
-
-  static final KeyTable BEHAVIOUR =
-      new KeyTable(
-          "Behaviour",
-          optional(
-              "missing",
-              FLAG,
-              "whether no registry has the image, so that tasks fail with `No such image`",
-              "`false`"),
-          optional("pull", DISTRIBUTION, "the time to pull the image, once on each node", "`1s`"),
-          optional(
-              "pull-fails",
-              FAILURE.value(),
-              "pulls fail; nodes that have the image are unaffected",
-              "never"),
-          optional(
-              "create-fails",
-              FAILURE.value(),
-              "creating the container fails, so the task is rejected",
-              "never"),
-          optional(
-              "start",
-              DISTRIBUTION,
-              "the time from created to running",
-              "`{min: 200ms, exp: 100ms}`"),
-          optional(
-              "start-fails",
-              FAILURE.value(),
-              "the start fails with `starting container failed`",
-              "never"),
-          optional("stop", DISTRIBUTION, "the time from SIGTERM to the exit", "`100ms`"),
-          optional(
-              "ignores-sigterm",
-              FLAG,
-              "whether the container has to be killed after its grace period, with exit code 137",
-              "depends on the command"),
-          optional(
-              "kill",
-              DISTRIBUTION,
-              "the time from SIGKILL until the Engine has cleaned up; 1 to 3 s on a busy real"
-                  + " machine",
-              "`0s`"),
-          optional(
-              "exits",
-              EXIT.value().oneOrList(),
-              "how the container exits by itself",
-              "depends on the command"),
-          optional(
-              "memory",
-              MEMORY.value(),
-              "memory growth. At its limit, or at the node's total, the container is killed with"
-                  + " exit code 137"),
-          optional(
-              "health",
-              HEALTH.value(),
-              "the results of health checks",
-              "depends on the check's command"),
-          optional("logs", LOG.value().oneOrList(), "output for `service logs`"));
 
   static final KeyTable CLIENTS =
       new KeyTable(
@@ -552,12 +442,12 @@ final class ScenarioKeys {
           optional("clocks", CLOCKS.value(), "the drift of the clocks", "exact clocks"),
           optional(
               "images",
-              BEHAVIOUR.value().byName("image"),
+              BehaviourKeys.BEHAVIOUR.value().byName("image"),
               "how the containers of an image behave: `nginx`, or `nginx:bad` for one tag",
               "they run their command"),
           optional(
               "services",
-              BEHAVIOUR.value().byName("service"),
+              BehaviourKeys.BEHAVIOUR.value().byName("service"),
               "how the containers of a service behave; replaces the entry of its image"),
           optional("files", TEXT.byName("path"), "files that docker commands can open"),
           optional("workload", CLIENTS.value().oneOrList(), "clients that read and write"),

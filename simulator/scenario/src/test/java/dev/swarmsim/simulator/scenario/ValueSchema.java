@@ -24,6 +24,7 @@ record ValueSchema(String syntax, Map<String, Object> json) {
   static final ValueSchema TEXT = of("text", "type", List.of("string", "number", "boolean"));
   static final ValueSchema TEXTS = TEXT.oneOrList().as("text or list of texts");
   static final ValueSchema FLAG = of("`true` or `false`", "type", "boolean");
+  static final ValueSchema PROBABILITY = decimal("0", "1");
   static final ValueSchema CONDITION = TEXT.as("condition");
   static final ValueSchema DURATION = pattern("duration", TIME).named("duration");
   static final ValueSchema SIZE = pattern("size", "[0-9]+(\\.[0-9]+)?\\s?[bkmgt]").named("size");
