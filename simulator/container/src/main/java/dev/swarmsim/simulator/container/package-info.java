@@ -11,11 +11,11 @@
  *       instructions. {@link ContainerFiles}: files for cp and commit.
  *   <li>{@link RegistryDirectory}: which images need a push. {@link RegistryAccess} and {@link
  *       RegistryProcess}: the daemon's and the container's end of a registry request.
- *   <li>{@link PlannedExit}: when a container exits, and why running out of memory gives exit code
- *       137.
+ *   <li>{@link ContainerExit}: stop, kill and exit. {@link PlannedExit}: when a container exits,
+ *       and why running out of memory gives exit code 137.
  *   <li>{@link StopReaction}: the reaction to SIGTERM.
- *   <li>{@link HealthProbe}: health checks. {@link CheckProcess} runs one, and {@link
- *       UnknownInputs} decides whether its failure is certain.
+ *   <li>{@link ContainerHealth}, {@link HealthProbe}: health checks. {@link CheckProcess} runs one,
+ *       and {@link UnknownInputs} decides whether its failure is certain.
  *   <li>{@link CommandModel}, {@link Logs}: what the command does and prints.
  *   <li>{@link Processes}, {@link ExecProcess}, {@link Attachment}: exec and attach. All processes
  *       share the container's files.
