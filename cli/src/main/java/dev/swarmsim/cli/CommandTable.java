@@ -35,17 +35,20 @@ import dev.swarmsim.cli.raft.WalCommand;
 import dev.swarmsim.cli.testing.RunCommand;
 import dev.swarmsim.cli.testing.ValidateCommand;
 import dev.swarmsim.cli.testing.fuzz.FuzzCommand;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 
 /**
- * All {@code swarmsim} commands. Parsing, the help overview and suggestions follow from the rows.
+ * All {@code swarmsim} commands. Parsing, {@code help all}, the reference and suggestions follow
+ * from the rows.
  */
 final class CommandTable {
   private static final String HELP = "help";
   private static final String COMPLETION = "completion";
 
-  /** The commands, in the order of the help overview. */
+  /** The commands, in the order of {@code help all}. */
   static final List<Group> GROUPS =
       List.of(
           group(
@@ -93,9 +96,9 @@ final class CommandTable {
               new Row("list", ListCommand::new),
               new Row(COMPLETION, (simulator, context) -> new CompletionCommand()),
               new Row("version", (simulator, context) -> new VersionCommand()),
-              new Row(HELP, (simulator, context) -> new HelpCommand())));
+              new Row(HELP, (simulator, context) -> new HelpCommand(namesByHeading()))));
 
-  /** Commands that share a heading in the help overview. */
+  /** Commands that share a heading in {@code help all}, and a package. */
   record Group(String heading, List<Row> rows) {}
 
   /** The name of a command and its constructor. */
@@ -120,6 +123,14 @@ final class CommandTable {
         .findFirst()
         .map(List::of)
         .orElse(all);
+  }
+
+  /** Returns the names of the commands under each heading, in order. */
+  static Map<String, List<String>> namesByHeading() {
+    var names = new LinkedHashMap<String, List<String>>();
+    GROUPS.forEach(
+        group -> names.put(group.heading(), group.rows().stream().map(Row::name).toList()));
+    return names;
   }
 
   private static Group group(String heading, Row... rows) {

@@ -17,15 +17,26 @@ import picocli.CommandLine.ParseResult;
 
 /** Prints a user error as a short message, and an internal error with a stack trace. */
 final class ExecutionErrorHandler implements IExecutionExceptionHandler {
+  private final String program;
+
+  /**
+   * @param program the command that starts swarmsim
+   */
+  ExecutionErrorHandler(String program) {
+    this.program = ShellQuoting.quote(program);
+  }
+
   @Override
   public int handleExecutionException(Exception failure, CommandLine line, ParseResult parsed) {
     return report(failure, line.getErr(), parsed.expandedArgs());
   }
 
   /** Reports what a command threw, and returns the exit code. */
-  static int report(Throwable failure, PrintWriter err, List<String> arguments) {
+  int report(Throwable failure, PrintWriter err, List<String> arguments) {
     if (failure instanceof UserErrorException error) {
-      err.println(InertText.of("error: " + error.getMessage()));
+      // A suggested command starts with the program as it was called, so that it can be pasted.
+      String message = error.getMessage().replace(": swarmsim ", ": " + program + " ");
+      err.println(InertText.of("error: " + message));
       return error.exitCode();
     }
     if (failure instanceof ScenarioException invalid) {

@@ -4,6 +4,7 @@ import dev.swarmsim.cli.command.CliCommand;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.RootCommand;
 import dev.swarmsim.cli.command.Simulator;
+import dev.swarmsim.cli.help.HelpLayout;
 import dev.swarmsim.cli.help.UsageErrorHandler;
 import java.io.PrintWriter;
 import java.util.List;
@@ -41,7 +42,8 @@ public final class Swarmsim {
               : commandLine(out, err, arguments).execute(arguments);
     } catch (Exception | Error failure) {
       // picocli handles only exceptions. An uncaught Error would exit with 1, "check failed".
-      exitCode = ExecutionErrorHandler.report(failure, err, List.of(arguments));
+      exitCode =
+          new ExecutionErrorHandler(context.command()).report(failure, err, List.of(arguments));
     }
     out.flush();
     err.flush();
@@ -67,7 +69,8 @@ public final class Swarmsim {
     return command;
   }
 
-  private CommandLine commandLine(PrintWriter out, PrintWriter err, String... arguments) {
+  /** Returns the parser for a command line; without arguments, it has all commands. */
+  CommandLine commandLine(PrintWriter out, PrintWriter err, String... arguments) {
     var line = new CommandLine(new RootCommand());
     for (CommandTable.Row row : CommandTable.neededFor(arguments)) {
       CliCommand command = create(row, out, err);
@@ -80,7 +83,7 @@ public final class Swarmsim {
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.setAbbreviatedOptionsAllowed(false);
     line.setParameterExceptionHandler(new UsageErrorHandler(context.command()));
-    line.setExecutionExceptionHandler(new ExecutionErrorHandler());
+    line.setExecutionExceptionHandler(new ExecutionErrorHandler(context.command()));
     HelpLayout.apply(line, context.command());
     return line;
   }

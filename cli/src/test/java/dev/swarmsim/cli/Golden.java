@@ -21,10 +21,14 @@ public final class Golden {
         output
             .replaceAll("(\"commit\"(:| value=) ?)\"[^\"]*\"", "$1\"COMMIT\"")
             .replaceAll(" time=\"[0-9.]+\"", " time=\"SECONDS\"");
-    Path file = DIRECTORY.resolve(name);
+    check(DIRECTORY.resolve(name), actual);
+  }
+
+  /** Compares a text with any file, such as a generated page of the manual. */
+  public static void check(Path file, String actual) {
     try {
       if (Boolean.getBoolean("golden.rewrite")) {
-        Files.createDirectories(DIRECTORY);
+        Files.createDirectories(file.getParent());
         Files.writeString(file, actual);
       }
       assertEquals(Files.readString(file), actual);

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class HelpTest {
-  private static final int WIDEST = 100;
+  private static final int WIDEST = 80;
   private final TestTerminal shell = new TestTerminal(FakeSimulator.held()).calling("./swarmsim");
 
   static List<String> commands() {
@@ -29,16 +29,37 @@ class HelpTest {
   }
 
   @Test
+  void overviewFitsOneScreen() {
+    String help = shell.type("help").out();
+
+    Golden.check("help.txt", help);
+    assertTrue(help.lines().count() < 24 && help.lines().allMatch(line -> line.length() <= WIDEST));
+  }
+
+  @Test
+  void helpAllHasTheCommandsAndExitCodes() {
+    String help = shell.type("help", "all").out();
+
+    Golden.check("help-all.txt", help);
+    assertTrue(help.lines().allMatch(line -> line.length() <= WIDEST), help);
+  }
+
+  @Test
+  void longExamplesAreContinuedOnTheNextLine() {
+    Golden.check("help-serve.txt", shell.type("help", "serve").out());
+  }
+
+  @Test
   void globalOptionMayComeBeforeTheCommand() {
     assertEquals(shell.type("version"), shell.type("--color", "never", "version"));
   }
 
   @ParameterizedTest
   @MethodSource("commands")
-  void overviewListsEveryCommandWithItsSummary(String command) {
+  void helpAllListsEveryCommandWithItsSummary(String command) {
     String summary = shell.type(command, "--help").out().lines().findFirst().orElseThrow();
 
-    String line = shell.type("help").line("  " + command + " ");
+    String line = shell.type("help", "all").line("  " + command + " ");
 
     assertTrue(summary.endsWith(".") && line.endsWith(summary), line);
     assertTrue(line.length() <= WIDEST, line);
@@ -109,8 +130,8 @@ class HelpTest {
   void printedCommandsStartWithTheLauncherName() {
     var shell = new TestTerminal(new WorldSimulator()).calling("/opt/50%/swarmsim");
 
-    assertTrue(shell.type("help").out().contains("\n  /opt/50%/swarmsim demo quorum-loss  "));
-    assertTrue(shell.type("step", "--help").out().contains("| /opt/50%/swarmsim step scenarios/"));
+    assertTrue(shell.type("help").unpadded().contains("/opt/50%/swarmsim demo quorum-loss"));
+    assertTrue(shell.type("step", "--help").out().contains("| /opt/50%/swarmsim step"));
     assertEquals("  see: /opt/50%/swarmsim run --help\n", lastLine(shell.type("run").err()));
     assertTrue(
         shell

@@ -13,9 +13,9 @@ import picocli.CommandLine.ParentCommand;
  *
  * <p>A command is one subclass and one row in {@code CommandTable}. The subclass declares its
  * options as picocli fields, and its help in picocli's annotation: {@code header} is the one-line
- * summary, {@code description} has the details and {@code footer} the examples. {@link #call}
- * returns an {@link ExitCode}, or throws {@link UserErrorException} for a user error. {@code
- * ValidateCommand} is a short example.
+ * summary, {@code description} has the details and {@code footer} the examples, each with two
+ * spaces before its comment. {@link #call} returns an {@link ExitCode}, or throws {@link
+ * UserErrorException} for a user error. {@code ValidateCommand} is a short example.
  */
 public abstract class CliCommand implements Callable<Integer> {
   @ParentCommand private RootCommand root = new RootCommand();

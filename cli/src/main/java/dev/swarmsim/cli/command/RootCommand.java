@@ -15,22 +15,21 @@ import picocli.CommandLine.Spec;
     header = {
       "swarmsim - a Docker Swarm you can break on your laptop",
       "",
-      "Quick start:",
-      "  swarmsim demo quorum-loss                  watch three managers lose their quorum",
-      "  swarmsim run scenarios/quorum-loss.yaml    run the same failure as a scenario",
-      "  swarmsim serve                             start a swarm for the real docker command",
-      "  swarmsim quorum 5                          see how many of five managers can fail",
-      ""
-    },
-    footer = {
+      "Start here:",
+      "  swarmsim serve  a swarm for your browser and for docker",
+      "  swarmsim demo quorum-loss  a lesson: managers lose their quorum",
+      "  swarmsim run quorum-loss  the same failure as a scenario, with checks",
       "",
-      "Options:     --color auto|always|never, --help, --version",
-      "Exit codes:  0 held, 1 check failed, 2 usage error, 3 invalid scenario, 4 internal error,",
-      "             5 replay differed, 6 undecided, 7 changes, 8 blocked, 9 at risk, 130"
-          + " interrupted",
-      "More help:   swarmsim help COMMAND",
+      "Examine your own swarm:",
+      "  swarmsim import -o my.swarm  read it from your Docker host",
+      "  swarmsim survive my.swarm  see which failures would hurt",
       "",
-      "Every swarm is simulated: no command changes a real Docker daemon; import reads one."
+      "Find more:",
+      "  swarmsim list lessons  also: scenarios, faults, checks",
+      "  swarmsim help COMMAND  examples and options of a command",
+      "  swarmsim help all  all commands, and the exit codes",
+      "",
+      "Every swarm is simulated: no command changes a real Docker daemon."
     })
 public final class RootCommand implements Callable<Integer> {
   @Option(

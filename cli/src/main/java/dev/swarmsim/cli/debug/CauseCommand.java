@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
       "Exit code: 0 if the scenario does not fail, 1 if it does."
     },
     footer = {
-      "  swarmsim cause failing.yaml                  chart the failure rate over time",
+      "  swarmsim cause failing.yaml  chart the failure rate over time",
       "  swarmsim cause failing.yaml --html run.html  also write a report with the chart",
       "  swarmsim cause failing.yaml --seed 7 --rolls 100 --points 40 --wall 10m",
       "  swarmsim cause failing.yaml --format json"

@@ -35,11 +35,11 @@ import picocli.CommandLine.Option;
           + " to that time. To move through a run interactively, use swarmsim step."
     },
     footer = {
-      "  swarmsim inspect quorum-loss --at 75s                           all nodes",
-      "  swarmsim inspect quorum-loss --at 75s --node m2                 one node",
-      "  swarmsim inspect run1 --at 75s --format json                    a recorded run",
-      "  swarmsim inspect session1 --at 75s                              a recorded session",
-      "  swarmsim inspect default-campaign --seed 2096 --at 23s          a run found by fuzz"
+      "  swarmsim inspect quorum-loss --at 75s  all nodes",
+      "  swarmsim inspect quorum-loss --at 75s --node m2  one node",
+      "  swarmsim inspect run1 --at 75s --format json  a recorded run",
+      "  swarmsim inspect session1 --at 75s  a recorded session",
+      "  swarmsim inspect default-campaign --seed 2096 --at 23s  a run found by fuzz"
     })
 public final class InspectCommand extends CliCommand {
   /** Output format. */

@@ -33,11 +33,11 @@ import picocli.CommandLine.Parameters;
       "Exit code: 0 if the replay is identical, whatever its verdict; 5 if it differs."
     },
     footer = {
-      "  swarmsim run leader-crash --record run1                   record a run",
-      "  swarmsim replay run1                                      replay it",
-      "  swarmsim serve --record session1                          record a session",
-      "  swarmsim replay session1                                  replay it offline",
-      "  swarmsim replay failed.lock.yaml                          replay a lock file",
+      "  swarmsim run leader-crash --record run1  record a run",
+      "  swarmsim replay run1  replay it",
+      "  swarmsim serve --record session1  record a session",
+      "  swarmsim replay session1  replay it offline",
+      "  swarmsim replay failed.lock.yaml  replay a lock file",
       "  swarmsim replay my.yaml --seed 7 --hash 5d4c0a6ee2dfe2c1  verify a trace hash"
     })
 public final class ReplayCommand extends CliCommand {

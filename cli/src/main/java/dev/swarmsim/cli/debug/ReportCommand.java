@@ -39,19 +39,21 @@ import picocli.CommandLine.Option;
       "The report is one self-contained file that opens offline, from an email or from a CI server."
     },
     footer = {
-      "  swarmsim report quorum-loss -o run.html                            the whole run",
-      "  swarmsim report quorum-loss --seed 7 -o run.html                   another seed",
-      "  swarmsim report quorum-loss --frame 2m -o ring.svg                 the swarm at 2:00",
-      "  swarmsim report session1 -o session.html                           a recorded session"
+      "  swarmsim report quorum-loss  writes quorum-loss-report.html",
+      "  swarmsim report quorum-loss --seed 7 -o run.html  another seed",
+      "  swarmsim report quorum-loss --frame 2m -o ring.svg  the swarm at 2:00",
+      "  swarmsim report session1 -o session.html  a recorded session"
     })
 public final class ReportCommand extends CliCommand {
   @Mixin private RunSelection selection;
 
   @Option(
       names = {"-o", "--output"},
-      required = true,
       paramLabel = "FILE",
-      description = "File to write (required).")
+      description =
+          "File to write (default: NAME-report.html or NAME-frame.svg, after the scenario).")
+  private Optional<Path> named = Optional.empty();
+
   private Path output;
 
   @Option(
@@ -72,9 +74,13 @@ public final class ReportCommand extends CliCommand {
   @Override
   public Integer call() throws ScenarioException {
     Optional<Session> session = selection.session(simulator, frame);
-    return session.isPresent()
-        ? ofSession(session.get())
-        : ofRun(selection.scenario(simulator, this::printError));
+    Scenario scenario =
+        session.isPresent()
+            ? session.get().scenario()
+            : selection.scenario(simulator, this::printError);
+    String suffix = frame.isPresent() ? "-frame.svg" : "-report.html";
+    output = named.orElseGet(() -> Path.of(scenario.name().replaceAll("[^\\w-]", "_") + suffix));
+    return session.isPresent() ? ofSession(session.get()) : ofRun(scenario);
   }
 
   private int ofRun(Scenario scenario) {

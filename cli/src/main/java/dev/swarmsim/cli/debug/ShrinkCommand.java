@@ -25,9 +25,9 @@ import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Reduces a failing scenario to a smaller one with the same failure. */
+/** Reduces a failing scenario to a small one that fails alike. */
 @picocli.CommandLine.Command(
-    header = "Reduces a failing scenario to a smaller one with the same failure.",
+    header = "Reduces a failing scenario to a small one that fails alike.",
     description = {
       "Removes faults, commands and nodes and simplifies the rest, as long as the same failure"
           + " occurs. Ctrl-C prints the smallest scenario found so far.",
@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
       "Exit code: 0 if the scenario does not fail, 1 if it does, 5 if identical runs differ."
     },
     footer = {
-      "  swarmsim shrink failing.yaml                         search for up to a minute",
+      "  swarmsim shrink failing.yaml  search for up to a minute",
       "  swarmsim shrink failing.yaml --seed 7 -o small.yaml",
       "  swarmsim shrink failing.yaml --wall 10m --jobs 1"
     })

@@ -20,8 +20,8 @@ import picocli.CommandLine.Mixin;
     description = {"Reads one command per line from standard input:", StepShell.HELP},
     footer = {
       "  swarmsim step leader-crash",
-      "  swarmsim step run1                         a recorded run",
-      "  printf 'to 60s\\nfind election\\nshow m2\\n' | swarmsim step scenarios/leader-crash.yaml"
+      "  swarmsim step run1  a recorded run",
+      "  printf 'to 60s\\nfind election\\nshow m2\\n' | swarmsim step leader-crash"
     })
 public final class StepCommand extends CliCommand {
   @Mixin private RunSelection selection;

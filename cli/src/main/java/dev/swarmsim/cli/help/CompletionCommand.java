@@ -9,8 +9,7 @@ import picocli.CommandLine.Spec;
 /** Prints the shell completion script. */
 @picocli.CommandLine.Command(
     header = "Prints a completion script for bash and zsh.",
-    footer =
-        "  swarmsim completion > ~/.swarmsim-completion    then source it in ~/.bashrc or ~/.zshrc")
+    footer = "  swarmsim completion > ~/.swarmsim-completion  then source it in ~/.bashrc")
 public final class CompletionCommand extends CliCommand {
   @Spec private CommandSpec command;
 

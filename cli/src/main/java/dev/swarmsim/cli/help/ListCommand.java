@@ -5,6 +5,7 @@ import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.cli.input.BuiltInScenarios;
+import dev.swarmsim.cli.input.LessonLoader;
 import dev.swarmsim.cli.input.ScenarioLoader;
 import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.ScenarioCatalogue.Entry;
@@ -16,11 +17,11 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code swarmsim list}: lists scenarios and the vocabulary of scenario files. */
+/** {@code swarmsim list}: lists lessons, scenarios and the vocabulary of scenario files. */
 @picocli.CommandLine.Command(
-    header = "Lists scenarios, faults, targets, checks, marks or facts.",
+    header = "Lists lessons, scenarios, or the faults and checks they can use.",
     footer = {
-      "  swarmsim list",
+      "  swarmsim list lessons",
       "  swarmsim list faults",
       "  swarmsim list scenarios --in my-scenarios"
     })
@@ -28,7 +29,7 @@ public final class ListCommand extends CliCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "WHAT",
-      description = "scenarios, faults, targets, checks, marks or facts (default: all).")
+      description = "lessons, scenarios, faults, targets, checks, marks or facts (default: all).")
   private Optional<Topic> topic = Optional.empty();
 
   @Option(
@@ -40,15 +41,16 @@ public final class ListCommand extends CliCommand {
   private Optional<Path> directory = Optional.empty();
 
   private final Simulator simulator;
-  private final CliContext surroundings;
+  private final CliContext context;
 
-  public ListCommand(Simulator simulator, CliContext surroundings) {
+  public ListCommand(Simulator simulator, CliContext context) {
     this.simulator = simulator;
-    this.surroundings = surroundings;
+    this.context = context;
   }
 
   /** The topics that can be listed. */
   enum Topic {
+    LESSONS,
     SCENARIOS,
     FAULTS,
     TARGETS,
@@ -67,7 +69,7 @@ public final class ListCommand extends CliCommand {
     List<Topic> topics = topic.map(List::of).orElse(List.of(Topic.values()));
     for (int i = 0; i < topics.size(); i++) {
       if (topics.size() > 1) {
-        print((i == 0 ? "" : "\n") + paint(surroundings).strong(topics.get(i).toString()));
+        print((i == 0 ? "" : "\n") + paint(context).strong(topics.get(i).toString()));
       }
       print(entries(topics.get(i)), topics.size() > 1 ? "  " : "");
     }
@@ -76,8 +78,9 @@ public final class ListCommand extends CliCommand {
 
   private List<Entry> entries(Topic topic) {
     return switch (topic) {
+      case LESSONS -> LessonLoader.entries(simulator.reader());
       case SCENARIOS ->
-          new ScenarioLoader(simulator.reader()).entries(scenarios(), surroundings.command());
+          new ScenarioLoader(simulator.reader()).entries(scenarios(), context.command());
       case FAULTS ->
           ScenarioCatalogue.actions().stream()
               .map(action -> new Entry(action.name(), action.description()))

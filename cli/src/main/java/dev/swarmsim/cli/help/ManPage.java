@@ -23,8 +23,8 @@ final class ManPage {
     page.paragraph(".SH NAME", header[0]);
     page.paragraph(".SH SYNOPSIS", "swarmsim COMMAND [OPTIONS]");
     page.macro(".SH DESCRIPTION");
-    page.verbatim(Arrays.copyOfRange(header, 1, header.length));
-    page.verbatim(root.usageMessage().footer());
+    page.verbatim(Examples.layOut("swarmsim", Arrays.copyOfRange(header, 1, header.length)));
+    page.verbatim(HelpCommand.GENERAL);
     page.macro(".SH COMMANDS");
     root.subcommands().forEach((name, command) -> page.command(name, command.getCommandSpec()));
     page.macro(".SH ENVIRONMENT");
@@ -36,7 +36,7 @@ final class ManPage {
   private void command(String name, CommandSpec command) {
     paragraph(".SS swarmsim " + name, command.usageMessage().header());
     paragraph(".PP", command.usageMessage().description());
-    verbatim(command.usageMessage().footer());
+    verbatim(Examples.layOut("swarmsim", command.usageMessage().footer()));
     for (ArgSpec argument : command.args()) {
       if (!argument.hidden() && !argument.inherited()) {
         item(label(argument), argument.description());

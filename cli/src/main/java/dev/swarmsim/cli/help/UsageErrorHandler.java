@@ -37,16 +37,25 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
                     .map(word -> message(line, word))
                     .or(() -> choice.map(InvalidChoice::message))
                     .orElseGet(() -> message(error))));
-    unmatched
-        .flatMap(word -> Suggestions.nearest(word, candidates(line, word)))
+    intended(error)
+        .or(() -> unmatched.flatMap(word -> Suggestions.nearest(word, candidates(line, word))))
         .or(() -> choice.flatMap(InvalidChoice::suggestion))
         .ifPresent(meant -> err.println("  did you mean: " + meant));
-    err.println("  see: " + ShellQuoting.quote(command) + subcommand(line) + " --help");
+    err.println("  see: " + ShellQuoting.quote(command) + help(line));
     return ExitCode.USAGE;
   }
 
-  private static String subcommand(CommandLine line) {
-    return line.getParent() == null ? "" : " " + line.getCommandName();
+  private Optional<String> intended(ParameterException error) {
+    return error instanceof UnmatchedArgumentException words
+            && error.getCommandLine().getParent() == null
+            && !words.getUnmatched().isEmpty()
+        ? IntendedCommand.of(words.getUnmatched())
+            .map(meant -> ShellQuoting.quote(command) + " " + meant)
+        : Optional.empty();
+  }
+
+  private static String help(CommandLine line) {
+    return line.getParent() == null ? " help all" : " " + line.getCommandName() + " --help";
   }
 
   private static Optional<String> unmatched(ParameterException error) {

@@ -6,21 +6,26 @@ import dev.swarmsim.cli.text.IoErrorText;
 import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.LessonLibrary;
 import dev.swarmsim.simulator.lesson.LessonReader;
+import dev.swarmsim.simulator.scenario.ScenarioCatalogue.Entry;
 import dev.swarmsim.simulator.scenario.ScenarioDocument;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
-import dev.swarmsim.simulator.text.Suggestions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds a shipped lesson by its name, or reads a lesson file. */
+/** Finds a shipped lesson by its name or number, or reads a lesson file. */
 public final class LessonLoader {
+  private static final String LIST_HINT = "\n  see: swarmsim list lessons";
+
   private LessonLoader() {}
 
   /**
+   * Returns a lesson by its name, its number or its file.
+   *
    * @throws UserErrorException if there is no such lesson or file
    * @throws ScenarioException if the file is not a valid lesson
    */
@@ -31,6 +36,9 @@ public final class LessonLoader {
     }
     Path file = Path.of(nameOrFile);
     if (!Files.exists(file)) {
+      if (nameOrFile.matches("[0-9]{1,9}")) {
+        return load(numbered(Integer.parseInt(nameOrFile)), reader);
+      }
       throw nameOrFile.matches("[^./\\\\]*") ? unknown(nameOrFile) : ScenarioLoader.missing(file);
     }
     try {
@@ -41,18 +49,45 @@ public final class LessonLoader {
     }
   }
 
-  /** Returns a line with the name and title of each shipped lesson. */
+  /** Returns the name of each shipped lesson, with its number and title. */
+  public static List<Entry> entries(ScenarioReader reader) {
+    var entries = new ArrayList<Entry>();
+    for (Lesson lesson : LessonLibrary.all(reader)) {
+      entries.add(
+          new Entry(lesson.name(), "%2s  %s".formatted(entries.size() + 1, lesson.title())));
+    }
+    return entries;
+  }
+
+  /** Returns a line for each of the {@link #entries}. */
   public static List<String> listing(ScenarioReader reader) {
-    return LessonLibrary.all(reader).stream()
-        .map(lesson -> "%-23s %s".formatted(lesson.name(), lesson.title()))
+    return entries(reader).stream()
+        .map(entry -> "%-23s %s".formatted(entry.name(), entry.description()))
         .toList();
   }
 
+  private static String numbered(int number) {
+    List<String> names = LessonLibrary.names();
+    if (number < 1 || number > names.size()) {
+      throw new UserErrorException(
+          ExitCode.USAGE,
+          "there is no lesson %s; the numbers are 1 to %s%s"
+              .formatted(number, names.size(), LIST_HINT));
+    }
+    return names.get(number - 1);
+  }
+
   private static UserErrorException unknown(String name) {
-    String hint =
-        Suggestions.nearest(name, LessonLibrary.names())
-            .map(meant -> "did you mean: " + meant)
-            .orElse("available: " + String.join(", ", LessonLibrary.names()));
-    return new UserErrorException(ExitCode.USAGE, "unknown lesson \"" + name + "\"\n  " + hint);
+    if (BuiltInScenarios.text(name).isPresent()) {
+      return new UserErrorException(
+          ExitCode.USAGE,
+          "\"%1$s\" is a scenario, not a lesson\n  run it with: swarmsim run %1$s".formatted(name));
+    }
+    return new UserErrorException(
+        ExitCode.USAGE,
+        "unknown lesson \""
+            + name
+            + "\""
+            + SimilarNames.hint(name, LessonLibrary.names()).orElse(LIST_HINT));
   }
 }

@@ -4,6 +4,7 @@ import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.text.IoErrorText;
 import dev.swarmsim.cli.text.ShellQuoting;
+import dev.swarmsim.simulator.lesson.LessonLibrary;
 import dev.swarmsim.simulator.record.LockHeader;
 import dev.swarmsim.simulator.scenario.FileLimit;
 import dev.swarmsim.simulator.scenario.Scenario;
@@ -60,6 +61,11 @@ public final class ScenarioLoader {
 
   /** Returns the error for a missing path, with a suggestion if a similar one exists. */
   public static UserErrorException missing(Path path) {
+    if (LessonLibrary.names().contains(path.toString())) {
+      return error(
+          "\"%1$s\" is a lesson, not a scenario\n  play it with: swarmsim demo %1$s"
+              .formatted(path));
+    }
     var near = new ArrayList<>(BuiltInScenarios.names());
     Path directory = path.getParent() == null ? Path.of("") : path.getParent();
     try (var found = Files.list(directory)) {
@@ -73,7 +79,12 @@ public final class ScenarioLoader {
         Suggestions.nearest(path.toString(), near)
             .or(() -> BuiltInScenarios.text(stem).map(text -> stem))
             .map(meant -> "\n  did you mean: " + meant)
-            .orElse("");
+            .or(() -> SimilarNames.hint(path.toString(), BuiltInScenarios.names()))
+            .or(
+                () ->
+                    Suggestions.nearest(path.toString(), LessonLibrary.names())
+                        .map(lesson -> "\n  did you mean the lesson: swarmsim demo " + lesson))
+            .orElse(path.toString().matches("[\\w-]+") ? "\n  see: swarmsim list scenarios" : "");
     return error("no such file or directory \"" + path + "\"" + hint);
   }
 

@@ -29,9 +29,9 @@ import picocli.CommandLine.Option;
     header = "Shows what Kubernetes would do under the faults of a run.",
     description = KubernetesComparison.BASIS,
     footer = {
-      "  swarmsim compare worker-lost                  new pods after 353 s",
+      "  swarmsim compare worker-lost  new pods after 353 s",
       "  swarmsim compare quorum-loss --format json",
-      "  swarmsim compare session1 --at 5m             a recorded session"
+      "  swarmsim compare session1 --at 5m  a recorded session"
     })
 public final class CompareCommand extends CliCommand {
   @Mixin private RunSelection selection;

@@ -22,17 +22,18 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
     header = "Plays a step-by-step lesson on a simulated swarm.",
     footer = {
-      "  swarmsim demo                         list the lessons",
-      "  swarmsim demo quorum-loss             make three managers lose their quorum",
-      "  swarmsim demo quorum-loss --no-pause  print all steps without waiting for Enter",
-      "  swarmsim demo quorum-loss --seed 7    vary the timing and task placement",
-      "  swarmsim demo my-lesson.yaml          play your own lesson"
+      "  swarmsim demo  list the lessons",
+      "  swarmsim demo quorum-loss  three managers lose their quorum",
+      "  swarmsim demo 3  the same lesson, by its number",
+      "  swarmsim demo quorum-loss --no-pause  do not wait for Enter",
+      "  swarmsim demo quorum-loss --seed 7  vary the timing and task placement",
+      "  swarmsim demo my-lesson.yaml  play your own lesson"
     })
 public final class DemoCommand extends CliCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "LESSON",
-      description = "Name of a lesson, or a lesson file (default: list the lessons).")
+      description = "Name or number of a lesson, or a lesson file (default: list the lessons).")
   private Optional<String> name = Optional.empty();
 
   @Option(

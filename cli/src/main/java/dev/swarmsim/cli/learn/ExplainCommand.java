@@ -25,13 +25,13 @@ import picocli.CommandLine.Parameters;
 
 /** Runs a scenario and explains its elections, services or tasks. */
 @picocli.CommandLine.Command(
-    header = "Explains the elections of a run, or what happened to a service or task.",
+    header = "Explains the elections of a run, or the history of a service.",
     footer = {
-      "  swarmsim explain leader-crash elections                 candidates, votes, reasons",
-      "  swarmsim explain worker-lost web                        why its tasks moved",
-      "  swarmsim explain bad-update-pauses web                  why the update paused",
+      "  swarmsim explain leader-crash elections  candidates, votes, reasons",
+      "  swarmsim explain worker-lost web  why its tasks moved",
+      "  swarmsim explain bad-update-pauses web  why the update paused",
       "  swarmsim explain pending-for-memory db.1 --at 70s",
-      "  swarmsim explain session1 elections                     from a recorded session"
+      "  swarmsim explain session1 elections  from a recorded session"
     })
 public final class ExplainCommand extends CliCommand {
   @Mixin private RunSelection selection;

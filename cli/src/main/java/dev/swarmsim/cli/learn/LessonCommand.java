@@ -8,6 +8,7 @@ import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.input.LessonLoader;
 import dev.swarmsim.cli.output.ReportSink;
 import dev.swarmsim.cli.text.Seeds;
+import dev.swarmsim.cli.text.ShellQuoting;
 import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.LessonLibrary;
 import dev.swarmsim.simulator.lesson.page.LessonPage;
@@ -25,21 +26,21 @@ import picocli.CommandLine.Parameters;
 
 /** Checks a lesson against the simulation, and writes it as a page. */
 @picocli.CommandLine.Command(
-    header = "Checks a lesson, or writes it as a web page that needs no server.",
+    header = "Checks a lesson file, or writes a lesson as an offline web page.",
     description =
         "Plays every combination of the lesson's choices. Exits with code 1, and writes no page, if"
             + " the simulation contradicts the lesson.",
     footer = {
-      "  swarmsim lesson quorum-loss -o lesson.html        one self-contained page",
-      "  swarmsim lesson --all -o lessons                  all lessons, with an index",
+      "  swarmsim lesson quorum-loss -o lesson.html  one self-contained page",
+      "  swarmsim lesson --all -o lessons  all lessons, with an index",
       "  swarmsim lesson quorum-loss --source > mine.yaml  start your own lesson",
-      "  swarmsim lesson mine.yaml                         check it"
+      "  swarmsim lesson mine.yaml  check it"
     })
 public final class LessonCommand extends CliCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "LESSON",
-      description = "Name of a lesson, or a lesson file (default: list the lessons).")
+      description = "Name or number of a lesson, or a lesson file (default: list the lessons).")
   private Optional<String> name = Optional.empty();
 
   @Option(
@@ -87,7 +88,14 @@ public final class LessonCommand extends CliCommand {
       return ExitCode.SUCCESS;
     }
     reject(output.filter(this::isInput).isPresent(), "-o would overwrite the lesson's file");
-    return build(name.get(), lesson, output);
+    int exitCode = build(name.get(), lesson, output);
+    if (exitCode == ExitCode.SUCCESS && output.isEmpty()) {
+      printError(
+          "play it with: %s demo %s"
+              .formatted(ShellQuoting.quote(context.command()), ShellQuoting.quote(name.get())));
+      printError("or write it as a web page: add -o lesson.html");
+    }
+    return exitCode;
   }
 
   private int buildAll() {

@@ -23,8 +23,8 @@ import picocli.CommandLine.Parameters;
       "Exit code: 1 if the simulation and the formula disagree."
     },
     footer = {
-      "  swarmsim quorum               show the table for 1 to 9 managers",
-      "  swarmsim quorum 5             show five managers in detail",
+      "  swarmsim quorum  show the table for 1 to 9 managers",
+      "  swarmsim quorum 5  show five managers in detail",
       "  swarmsim quorum --simulate 7  simulate all sizes up to seven"
     })
 public final class QuorumCommand extends CliCommand {

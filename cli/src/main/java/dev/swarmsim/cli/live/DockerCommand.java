@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 
 /** Runs the in-process docker command on a served swarm. */
 @picocli.CommandLine.Command(
-    header = "Runs a docker command on the served swarm, without Docker installed.",
+    header = "Runs a docker command on the served swarm; needs no Docker.",
     description = {
       "Start the swarm with swarmsim serve first. The command runs inside the simulation on virtual"
           + " time, as it does in scenarios. Its output appears when it ends, after at most two"
@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  swarmsim docker node ls",
       "  swarmsim docker service create --name web --replicas 3 nginx",
-      "  swarmsim docker --on w1 ps                          run the command on node w1",
+      "  swarmsim docker --on w1 ps  run the command on node w1",
       "  swarmsim docker stack deploy -c - shop < shop.yaml  pass a file on standard input"
     })
 public final class DockerCommand extends CliCommand {

@@ -28,14 +28,15 @@ import picocli.CommandLine.Spec;
 @picocli.CommandLine.Command(
     header = "Injects or heals a fault in the swarm that swarmsim serve runs.",
     footer = {
-      "  swarmsim fault crash m2                    cut the machine's power",
-      "  swarmsim fault restart m2                  start it again",
-      "  swarmsim fault pause leader --for 20s      suspend the daemon for 20 s",
-      "  swarmsim fault partition m1,w1 m2,m3,w2    block traffic between the groups",
-      "  swarmsim fault delay m1 --by 300ms         delay the node's traffic",
-      "  swarmsim fault heal                        end all link faults and slowdowns",
-      "  swarmsim list faults                       describe every fault",
-      "Targets are the same as in scenarios: m1, leader, followers, workers, worker-of web.1, ..."
+      "  swarmsim fault crash m2  cut the machine's power",
+      "  swarmsim fault restart m2  start it again",
+      "  swarmsim fault pause leader --for 20s  suspend the daemon for 20 s",
+      "  swarmsim fault partition m1,w1 m2,m3,w2  block traffic between the groups",
+      "  swarmsim fault delay m1 --by 300ms  delay the node's traffic",
+      "  swarmsim fault heal  end all link faults and slowdowns",
+      "  swarmsim list faults  describe every fault",
+      "",
+      "Targets are as in scenarios: m1, leader, followers, workers, worker-of web.1."
     })
 public final class FaultCommand extends CliCommand {
   @Parameters(

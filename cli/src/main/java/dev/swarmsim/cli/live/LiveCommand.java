@@ -17,12 +17,12 @@ import picocli.CommandLine.Parameters;
           + " page on the control port offers the same controls."
     },
     footer = {
-      "  swarmsim live                show the state of each node",
-      "  swarmsim live pause          stop virtual time; clients wait",
-      "  swarmsim live step 500ms     advance by half a second",
-      "  swarmsim live step           advance to the next event",
-      "  swarmsim live resume         continue at the previous speed",
-      "  swarmsim live speed 10       run ten times faster than real time",
+      "  swarmsim live  show the state of each node",
+      "  swarmsim live pause  stop virtual time; clients wait",
+      "  swarmsim live step 500ms  advance by half a second",
+      "  swarmsim live step  advance to the next event",
+      "  swarmsim live resume  continue at the previous speed",
+      "  swarmsim live speed 10  run ten times faster than real time",
       "  swarmsim live explain web.1  explain the placement of a task"
     })
 public final class LiveCommand extends CliCommand {

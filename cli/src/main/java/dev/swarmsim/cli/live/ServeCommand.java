@@ -36,21 +36,21 @@ import picocli.CommandLine.Spec;
 
 /** Runs a swarm in real time behind the Docker Engine API. */
 @picocli.CommandLine.Command(
-    header = "Serves a simulated swarm that the real docker command can connect to.",
+    header = "Serves a simulated swarm to a browser and the docker command.",
     description = {
       "Each node serves the Docker Engine API on its own port. Only this machine can connect unless"
           + " you use --host with --expose. Clients are not authenticated unless you use"
           + " --tlsverify."
     },
     footer = {
-      "  swarmsim serve                            3 managers and 2 workers on ports 2375 to 2379",
+      "  swarmsim serve  3 managers, 2 workers, from port 2375",
       "  swarmsim serve --managers 5 --workers 20  a larger swarm",
-      "  swarmsim serve --nodes 3                  3 standalone Engines, for docker swarm init",
-      "  swarmsim serve --seats 30                 a class: one swarm for each student",
-      "  swarmsim serve --lesson quorum-loss       with a lesson in the page",
-      "  swarmsim serve --speed 10                 ten times faster than real time",
-      "  swarmsim serve --sockets /tmp/swarm       also on unix:///tmp/swarm/m1.sock, ...",
-      "  swarmsim serve --publish                  curl 127.0.1.1:8080 reaches the routing mesh",
+      "  swarmsim serve --nodes 3  3 Engines, for docker swarm init",
+      "  swarmsim serve --seats 30  a class: one swarm for each student",
+      "  swarmsim serve --lesson quorum-loss  with a lesson in the page",
+      "  swarmsim serve --speed 10  ten times faster than real time",
+      "  swarmsim serve --sockets /tmp/swarm  also on /tmp/swarm/m1.sock, ...",
+      "  swarmsim serve --publish  the routing mesh at 127.0.1.1:PORT",
       "  swarmsim serve leader-crash --steps",
       "  swarmsim serve --tlsverify --tlscacert ca.pem --tlscert cert.pem --tlskey key.pem",
       "",
@@ -60,9 +60,9 @@ import picocli.CommandLine.Spec;
       "  swarmsim live pause",
       "",
       "Afterwards, with the recording:",
-      "  swarmsim replay DIR                       replay the session offline",
-      "  swarmsim serve --resume DIR               continue where it ended",
-      "  swarmsim serve --resume DIR --at 5m       continue from an earlier time"
+      "  swarmsim replay DIR  replay the session offline",
+      "  swarmsim serve --resume DIR  continue where it ended",
+      "  swarmsim serve --resume DIR --at 5m  continue from an earlier time"
     })
 public final class ServeCommand extends CliCommand {
   private static final long POLL_MILLIS = 100;
@@ -199,6 +199,8 @@ public final class ServeCommand extends CliCommand {
   private void printAddresses(ClusterPlan cluster, EngineServer server) {
     Map<String, InetSocketAddress> addresses = server.addresses();
     int width = cluster.names().stream().mapToInt(String::length).reduce(5, Math::max);
+    print("page:    http://%s/".formatted(text(server.control())));
+    print("");
     cluster.nodes().forEach(node -> print(line(node, width, server)));
     print("");
     print("export DOCKER_HOST=tcp://" + text(addresses.get(cluster.names().getFirst())));
@@ -206,7 +208,7 @@ public final class ServeCommand extends CliCommand {
     if (server.control().getPort() != ListenerOptions.CONTROL_PORT) {
       print("         with --control %s".formatted(text(server.control())));
     }
-    print("page:    http://%s/".formatted(text(server.control())));
+
     print("metrics: http://%s/metrics".formatted(text(server.control())));
   }
 

@@ -74,7 +74,7 @@ final class WorldOptions {
   @Option(
       names = "--lesson",
       paramLabel = "LESSON",
-      description = "Start with a lesson in the page: its name, or a lesson file.")
+      description = "Start with a lesson in the page: its name or number, or a lesson file.")
   private Optional<String> lesson = Optional.empty();
 
   /** Reads the lesson of {@code --lesson}, if there is one. */

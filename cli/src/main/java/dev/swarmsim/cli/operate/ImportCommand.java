@@ -48,8 +48,8 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  swarmsim import -H ssh://ops@manager1 -o shop.swarm",
       "  swarmsim import --context production",
-      "  swarmsim import nodes.json services.json tasks.json   saved from docker inspect",
-      "  swarmsim import ticket.txt                            docker node ls and docker service ls"
+      "  swarmsim import nodes.json services.json tasks.json  saved from docker inspect",
+      "  swarmsim import ticket.txt  docker node ls and docker service ls"
     })
 public final class ImportCommand extends CliCommand {
   private static final int KEY_BYTES = 16;

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 
 /** Finds the steps that restore a lost quorum. */
 @picocli.CommandLine.Command(
-    header = "Finds the steps that restore a lost quorum, and what each way loses.",
+    header = "Finds the ways to restore a lost quorum, and what each loses.",
     description = {
       "Tries restarting managers and --force-new-cluster on simulated copies of the swarm. The run"
           + " behind the result is that of the last way.",

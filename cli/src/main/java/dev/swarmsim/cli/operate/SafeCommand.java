@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 
 /** Checks whether a node can be demoted, drained, rebooted or removed. */
 @picocli.CommandLine.Command(
-    header = "Checks whether it is safe to demote, drain, reboot or remove a node.",
+    header = "Checks if it is safe to demote, drain, reboot or remove a node.",
     description = {
       "Tries each operation on a simulated copy of the swarm.",
       "Exit codes: 0 safe, perhaps with caution, 9 unsafe."

@@ -24,9 +24,9 @@ import picocli.CommandLine.Parameters;
       "Exit codes: 0 no lasting harm, 9 a failure costs the quorum or tasks."
     },
     footer = {
-      "  swarmsim survive shop.swarm --lose 1,2             every node and every pair",
-      "  swarmsim survive shop.swarm --by rack              also whole racks",
-      "  swarmsim survive shop.swarm --only zone=b,worker-7 one failure"
+      "  swarmsim survive shop.swarm --lose 1,2  every node and every pair",
+      "  swarmsim survive shop.swarm --by rack  also whole racks",
+      "  swarmsim survive shop.swarm --only zone=b,worker-7  one failure"
     })
 public final class SurviveCommand extends AdviceCommand {
   private static final String ZONE = "zone";

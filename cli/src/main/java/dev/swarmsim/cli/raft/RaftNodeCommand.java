@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
 
 /** Runs one member of a real Raft group until it is interrupted. */
 @picocli.CommandLine.Command(
-    header = "Runs one node of a replicated key-value store on real sockets and files.",
+    header = "Runs one node of a key-value store on real sockets and files.",
     description = {
       "Uses the same Raft library as the simulation. Start one process per member, then connect"
           + " with swarmsim raft-client or nc. With TLS, members and clients must present a"

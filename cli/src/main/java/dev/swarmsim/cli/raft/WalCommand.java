@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 
 /** Dumps a Raft member's write-ahead log and checks whether it can be recovered. */
 @picocli.CommandLine.Command(
-    header = "Dumps a Raft member's write-ahead log and checks that it is recoverable.",
+    header = "Dumps and checks a Raft member's write-ahead log.",
     description = {
       "Prints one line per record and snapshot: file, offset, size, integrity and content. The last"
           + " line shows what recovery would do: accept the log, truncate a torn tail, or reject"
@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
       "Exit code: 1 if recovery would reject the log."
     },
     footer = {
-      "  swarmsim wal /var/lib/member1       the member's data directory",
+      "  swarmsim wal /var/lib/member1  the member's data directory",
       "  swarmsim wal /var/lib/member1/raft  or the log directory inside it"
     })
 public final class WalCommand extends CliCommand {

@@ -21,19 +21,19 @@ import picocli.CommandLine.Parameters;
 
 /** Runs scenarios and reports whether their checks passed. */
 @picocli.CommandLine.Command(
-    header = "Runs scenarios and reports whether their checks held.",
+    header = "Runs scenarios and reports whether their checks passed.",
     description = {
-      "Exit code: 0 held, 1 check failed, 3 invalid scenario, 5 replay differed, 6 undecided"
-          + " (nothing broke, but a check could not reach a result)."
+      "Exit code: 0 passed, 1 check failed, 3 invalid scenario, 5 replay differed, 6 undecided"
+          + " (nothing failed, but a check could not reach a result)."
     },
     footer = {
-      "  swarmsim run quorum-loss                              print the log and the checks",
-      "  swarmsim run quorum-loss --seed 7 -v                  another seed, with the full log",
-      "  swarmsim run scenarios/                               run all, one line each",
+      "  swarmsim run quorum-loss  print the log and the verdict",
+      "  swarmsim run quorum-loss --seed 7 -v  another seed, with the full log",
+      "  swarmsim run scenarios/  run all, one line each",
       "  swarmsim run scenarios/ --format junit -o report.xml  write a report for CI",
-      "  swarmsim run quorum-loss --record run1                record the run for replay",
-      "  swarmsim run quorum-loss --columns                    show each manager's role",
-      "  swarmsim run quorum-loss --html run.html              write an HTML report",
+      "  swarmsim run quorum-loss --record run1  record the run for replay",
+      "  swarmsim run quorum-loss --columns  show each manager's role",
+      "  swarmsim run quorum-loss --html run.html  write an HTML report",
       "  swarmsim run quorum-loss --check-determinism",
       "  swarmsim run stale-read-from-a-cut-off-leader --history seen.html"
     })
@@ -57,7 +57,7 @@ public final class RunCommand extends CliCommand {
 
   @Option(
       names = {"-v", "--verbose"},
-      description = "Print the full log and all command output.")
+      description = "Print the full log, all command output and every check.")
   private boolean verbose;
 
   @Option(

@@ -114,4 +114,17 @@ class ReportCommandTest {
     assertTrue(several.err().contains("need a single scenario file"), several.err());
     assertEquals(2, machine.exitCode());
   }
+
+  @Test
+  void reportWithoutAFileNameIsNamedAfterTheScenario() throws IOException {
+    Path page = Path.of("one-report.html");
+    try {
+      var result = new TestTerminal(new WorldSimulator()).type("report", TestTerminal.ONE);
+
+      assertTrue(result.out().startsWith(page + ": "), result.out() + result.err());
+      assertTrue(Files.readString(page).contains("</html>"));
+    } finally {
+      Files.deleteIfExists(page);
+    }
+  }
 }

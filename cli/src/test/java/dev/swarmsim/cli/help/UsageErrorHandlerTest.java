@@ -1,11 +1,13 @@
 package dev.swarmsim.cli.help;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.cli.FakeSimulator;
 import dev.swarmsim.cli.TestTerminal;
-import dev.swarmsim.simulator.lesson.LessonLibrary;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class UsageErrorHandlerTest {
   @Test
@@ -15,13 +17,34 @@ class UsageErrorHandlerTest {
         new TestTerminal(FakeSimulator.held()).type("quorum", "x").err());
   }
 
-  @Test
-  void unknownDemoListsTheLessons() {
-    assertEquals(
-        "error: unknown lesson \"x\"\n  available: "
-            + String.join(", ", LessonLibrary.names())
-            + "\n",
-        new TestTerminal(FakeSimulator.held()).type("demo", "x").err());
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          crash m2            | 2 | did you mean: ./swarmsim fault crash m2
+          crash               | 2 | did you mean: ./swarmsim help fault
+          start               | 2 | did you mean: ./swarmsim serve
+          service ls -q       | 2 | did you mean: ./swarmsim docker service ls -q
+          lessons             | 2 | did you mean: ./swarmsim list lessons
+          bad-update          | 2 | did you mean: ./swarmsim demo bad-update
+          mine.yaml           | 2 | did you mean: ./swarmsim run mine.yaml
+          demo x              | 2 | see: ./swarmsim list lessons
+          demo quorum         | 2 | did you mean: quorum-loss
+          demo qourum-loss    | 2 | did you mean: quorum-loss
+          demo 0              | 2 | the numbers are 1 to
+          demo worker-lost    | 2 | run it with: ./swarmsim run worker-lost
+          run leader-election | 3 | play it with: ./swarmsim demo leader-election
+          run leader-electon  | 3 | ./swarmsim demo leader-election
+          run quorum          | 3 | did you mean: quorum-loss
+          run nothing         | 3 | see: ./swarmsim list scenarios
+          """)
+  void whatANewcomerTriesNamesTheWay(String line, int exitCode, String hint) {
+    var result =
+        new TestTerminal(FakeSimulator.held()).calling("./swarmsim").type(line.split(" ", -1));
+
+    assertTrue(result.err().contains(hint), result.err());
+    assertEquals(exitCode, result.exitCode());
   }
 
   @Test
@@ -30,7 +53,7 @@ class UsageErrorHandlerTest {
         """
         error: unknown command "rnu"
           did you mean: run
-          see: swarmsim --help
+          see: swarmsim help all
         """,
         "rnu",
         TestTerminal.ONE);
@@ -66,7 +89,7 @@ class UsageErrorHandlerTest {
   void invalidChoiceListsTheValidValues() {
     assertRejected(
         """
-        error: invalid value "fault"; expected one of: scenarios, faults, targets, checks, marks, facts
+        error: invalid value "fault"; expected one of: lessons, scenarios, faults, targets, checks, marks, facts
           did you mean: faults
           see: swarmsim list --help
         """,
@@ -130,7 +153,7 @@ class UsageErrorHandlerTest {
         """
         error: unknown command "lits"
           did you mean: list
-          see: swarmsim --help
+          see: swarmsim help all
         """,
         "help",
         "lits");

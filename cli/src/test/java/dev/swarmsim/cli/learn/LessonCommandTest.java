@@ -70,4 +70,15 @@ class LessonCommandTest {
   private String file(String text) throws IOException {
     return Files.writeString(directory.resolve("mine.yaml"), text).toString();
   }
+
+  @Test
+  void lessonsAreListedAndFoundByTheirNumbers() {
+    var terminal = new TestTerminal(new WorldSimulator());
+
+    assertTrue(
+        terminal.type("list", "lessons").unpadded().contains("\nquorum-loss 3 Three managers"));
+    assertEquals(
+        terminal.type("lesson", "quorum-loss", "--source"),
+        terminal.type("lesson", "3", "--source"));
+  }
 }

@@ -25,7 +25,9 @@ class ServeAndFaultTest {
                 "serve", "--managers", "1", "--workers", "1", "--port", "0", "--control-port", "0");
 
     assertEquals(130, result.exitCode());
-    assertTrue(result.out().matches("(?s)m1 +manager +tcp://127\\.0\\.0\\.1:\\d+.*"), result.out());
+    assertTrue(result.unpadded().startsWith("page: http://127.0.0.1:"), result.out());
+    assertTrue(
+        result.out().matches("(?s).*m1 +manager +tcp://127\\.0\\.0\\.1:\\d+.*"), result.out());
     assertTrue(
         result.out().matches("(?s).*w1 +worker +tcp://127\\.0\\.0\\.1:\\d+.*"), result.out());
     assertTrue(result.out().contains("export DOCKER_HOST=tcp://127.0.0.1:"), result.out());

@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Draws the machines of a swarm as boxes, four in a row: managers with role and term, workers with
- * their tasks, and crossed out those that are down. At most 77 characters wide.
+ * their tasks, and dotted those that are down. At most 77 characters wide.
  */
 final class SwarmPicture {
   private static final int IN_A_ROW = 4;
@@ -52,15 +52,15 @@ final class SwarmPicture {
   }
 
   private List<String> box(NodeView node, int height) {
-    char fill = node.up() ? ' ' : 'x';
-    char edge = node.up() ? '-' : 'x';
+    char edge = node.up() ? '-' : '.';
+    String side = node.up() ? "|" : ":";
     UnaryOperator<String> ink = ink(node);
     List<String> content = content(node);
     var lines = new ArrayList<String>();
     lines.add(ink.apply("+" + padded(edge + " " + node.name() + " ", INNER, edge) + "+"));
     for (int i = 0; i < height; i++) {
-      String text = i < content.size() ? fill + content.get(i) : "";
-      lines.add(ink.apply("|" + padded(text, INNER, fill) + "|"));
+      String text = i < content.size() ? " " + content.get(i) : "";
+      lines.add(ink.apply(side + padded(text, INNER, ' ') + side));
     }
     lines.add(ink.apply("+" + padded("", INNER, edge) + "+"));
     return lines;
@@ -79,7 +79,7 @@ final class SwarmPicture {
 
   private static List<String> content(NodeView node) {
     if (!node.up()) {
-      return List.of("xx down ");
+      return List.of("DOWN");
     }
     var content = new ArrayList<String>();
     if (!node.role().isEmpty()) {

@@ -72,6 +72,10 @@ public final class TerminalLesson {
             play.stepNumber() + "/" + play.lesson().steps().size() + "  " + step.title(),
             play.stage().nowNanos()));
     pager.print(screen.prose(play.texts().say()));
+    if (play.stepNumber() == 1 && play.phase() == LessonPlay.Phase.GUESS) {
+      // The first question is about a swarm that nothing has shown yet.
+      pager.print(new SwarmPicture(paint).draw(play.stage().nodes()));
+    }
     if (play.phase() == LessonPlay.Phase.CHOOSE) {
       int index =
           pick(

@@ -27,24 +27,24 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Runs a campaign: scenarios with many seeds, with the failures grouped by kind. */
 @picocli.CommandLine.Command(
-    header = "Runs scenarios with many seeds in parallel and groups the failures.",
+    header = "Runs scenarios with many seeds and groups the failures.",
     description = {
       "Saved results from other swarmsim versions also count; the report shows how many there are.",
       "",
-      "Exit code: 0 held, 1 check failed, 4 internal error, 5 replay differed, 6 undecided (a run"
-          + " is counted as unknown, saved results are damaged, or a shard is missing or"
+      "Exit code: 0 passed, 1 check failed, 4 internal error, 5 replay differed, 6 undecided (a run"
+          + " is counted as undecided, saved results are damaged, or a shard is missing or"
           + " unfinished)."
     },
     footer = {
-      "  swarmsim fuzz --time 10m                             run the built-in campaign",
-      "  swarmsim fuzz my.yaml --seeds 0..99999               run one scenario with 100,000 seeds",
-      "  swarmsim fuzz campaigns/ --out results               save the result of every run",
-      "  swarmsim fuzz campaigns/ --out results --resume      continue after Ctrl-C or a crash",
+      "  swarmsim fuzz --time 10m  run the built-in campaign",
+      "  swarmsim fuzz my.yaml --seeds 0..99999  run one scenario with 100,000 seeds",
+      "  swarmsim fuzz campaigns/ --out results  save the result of every run",
+      "  swarmsim fuzz campaigns/ --out results --resume  continue after Ctrl-C or a crash",
       "  swarmsim fuzz my.yaml --seeds $GITHUB_SHA --time 5m  use new seeds for each commit",
-      "  swarmsim fuzz my.yaml --shard 0/4 --out part0        run the first of four shards",
-      "  swarmsim fuzz --merge part0 part1 part2 part3        combine the results of the shards",
-      "  swarmsim fuzz --shard 0/4 --shared night             run a shard on a shared file system",
-      "  swarmsim fuzz --status night                         show the progress of all shards"
+      "  swarmsim fuzz my.yaml --shard 0/4 --out part0  run the first of four shards",
+      "  swarmsim fuzz --merge part0 part1 part2 part3  combine the results of the shards",
+      "  swarmsim fuzz --shard 0/4 --shared night  run a shard on a shared file system",
+      "  swarmsim fuzz --status night  show the progress of all shards"
     })
 public final class FuzzCommand extends CliCommand {
   @Parameters(

@@ -1,8 +1,8 @@
 package dev.swarmsim.cli.learn.lesson;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.cli.Golden;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.simulator.run.NodeView;
 import java.util.List;
@@ -22,17 +22,7 @@ class SwarmPictureTest {
                 new NodeView("w1", false, true, "", 0, 0, List.of("web.1", "web.2", "web.3")),
                 new NodeView("w2", false, true, "", 0, 0, List.of())));
 
-    assertEquals(
-        List.of(
-            "          +- m1 ---------+ +x m2 xxxxxxxxx+",
-            "managers  | * LEADER     | |xxx down xxxxx|",
-            "          | term 2       | |xxxxxxxxxxxxxx|",
-            "          +--------------+ +xxxxxxxxxxxxxx+",
-            "          +- w1 ---------+ +- w2 ---------+",
-            "workers   | web.1 web.2  | | no task      |",
-            "          | web.3        | |              |",
-            "          +--------------+ +--------------+"),
-        lines);
+    Golden.check("swarm-picture.txt", String.join("\n", lines) + "\n");
   }
 
   @Test
