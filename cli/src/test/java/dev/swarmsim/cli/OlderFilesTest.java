@@ -143,6 +143,7 @@ class OlderFilesTest {
   }
 
   @Test
+  @Tag("slow")
   void sessionIsReplayedAndShown() {
     var replayed = shell.type("replay", at("session"));
     var report = shell.type("report", at("session"), "-o", at("page.html"));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,6 +29,7 @@ class PlantedBugTest {
 
   @ParameterizedTest
   @MethodSource("bugs")
+  @Tag("slow")
   void knownSeedExposesTheBug(String id) {
     PlantedBug bug = BugCatalogue.get(id);
     long seed = SEEDS.get(id);

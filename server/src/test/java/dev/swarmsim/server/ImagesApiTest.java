@@ -111,6 +111,7 @@ class ImagesApiTest {
   }
 
   @Test
+  @Tag("slow")
   void passwordsOfOutsideRegistriesAreNotRecorded() throws Exception {
     Path journal = directory.resolve("session.jsonl");
     try (ServedSwarm swarm = ServedSwarm.recorded(1, 0, SPEED, ListenOptions.free(), journal);

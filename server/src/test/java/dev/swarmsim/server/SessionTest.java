@@ -35,6 +35,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -100,6 +101,7 @@ class SessionTest {
   }
 
   @Test
+  @Tag("slow")
   void everyApiOperationReplaysToTheSameResponse() throws Exception {
     Path journal = directory.resolve("tour.jsonl");
     List<ApiTour.Exchange> exchanges =

@@ -1,6 +1,5 @@
 package dev.swarmsim.cli.testing;
 
-
 import dev.swarmsim.cli.FakeSimulator;
 import dev.swarmsim.cli.Golden;
 import dev.swarmsim.cli.TestTerminal;

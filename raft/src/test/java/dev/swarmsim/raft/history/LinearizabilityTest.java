@@ -15,6 +15,7 @@ import dev.swarmsim.raft.history.Register.Written;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LinearizabilityTest {
@@ -143,6 +144,7 @@ class LinearizabilityTest {
   }
 
   @Test
+  @Tag("slow")
   void hundredThousandOperationsOfOneKeyTakeSeconds() {
     var history = simulated(100_000, 8, 5, new SplittableRandom(1));
 

@@ -83,6 +83,7 @@ class KeyValueUnderFaultsTest {
 
   @ParameterizedTest
   @ValueSource(longs = 7)
+  @Tag("slow")
   void sameSeedGivesTheSameRun(long seed) {
     assertEquals(
         runWithClients(seed, Reads.QUORUM, Bug.NONE), runWithClients(seed, Reads.QUORUM, Bug.NONE));

@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -337,6 +338,7 @@ class CampaignTest {
   }
 
   @Test
+  @Tag("slow")
   void failuresOfAnEarlierCampaignDoNotEndThisOne() throws ScenarioException, InterruptedException {
     Scenario breaks = scenario(false);
     var stop = new StopRules(Long.MAX_VALUE, 2, () -> false);

@@ -16,6 +16,7 @@ import dev.swarmsim.simulator.scenario.Step;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ScenarioGeneratorTest {
@@ -131,6 +132,7 @@ class ScenarioGeneratorTest {
   }
 
   @Test
+  @Tag("slow")
   void generatedScenarioRoundTrips() throws ScenarioException {
     for (long seed = 0; seed < 20; seed++) {
       Scenario drawn = ScenarioGenerator.concrete(DefaultCampaign.scenario(), seed);

@@ -15,6 +15,7 @@ import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the clients of a swarm under faults, and the check of their history. */
@@ -93,6 +94,7 @@ class ClientsTest {
   }
 
   @Test
+  @Tag("slow")
   void everythingThatChangesTheSwarmIsLinearizable() {
     for (long seed = 1; seed <= 5; seed++) {
       RunResult result =

@@ -3,9 +3,11 @@ package dev.swarmsim.simulator.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs of the default campaign that broke a check once though no bug was planted. */
+@Tag("slow")
 class CampaignAlarmTest {
   private static final List<Long> ALARMED =
       List.of(

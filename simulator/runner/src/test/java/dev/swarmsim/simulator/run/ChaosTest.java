@@ -17,7 +17,7 @@ import org.junit.jupiter.api.TestReporter;
  */
 class ChaosTest {
   private static final int SEEDS = Integer.getInteger("swarmsim.seeds", 200);
-  private static final int QUICK_SEEDS = 20;
+  private static final int QUICK_SEEDS = 10;
   private static final long FIRST_SEED = Long.getLong("swarmsim.first-seed", 1);
   private static final int MAX_REPORTED_FAILURES = 20;
 

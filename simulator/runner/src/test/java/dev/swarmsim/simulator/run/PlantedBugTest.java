@@ -10,6 +10,7 @@ import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.world.MemberFactory;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,11 +21,13 @@ class PlantedBugTest {
   private static final long MAX_SEEDS = 200;
 
   @Test
+  @Tag("slow")
   void doubleVoteElectsTwoLeaders() {
     assertCaught(5, BrokenMembers.votingTwice(), "one-leader-per-term");
   }
 
   @Test
+  @Tag("slow")
   void voteForAStaleLogElectsAnIncompleteLeader() {
     assertCaught(5, BrokenMembers.votingForStaleLogs(), "leader-completeness");
   }
@@ -45,6 +48,7 @@ class PlantedBugTest {
 
   /** The check of acknowledged writes also detects what Raft's own checks detect. */
   @Test
+  @Tag("slow")
   void lossOfAcknowledgedWritesIsDetected() {
     assertLost(BrokenMembers.votingForStaleLogs());
   }

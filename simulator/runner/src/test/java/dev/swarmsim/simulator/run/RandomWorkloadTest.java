@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.TestReporter;
  * Random docker commands and faults on whole worlds. {@code -Dswarmsim.seeds=10000} runs more seeds
  * than the build, and {@code -Dswarmsim.first-seed=N} starts at another one.
  */
+@Tag("slow")
 class RandomWorkloadTest {
   private static final int SEEDS = Integer.getInteger("swarmsim.seeds", 30);
   private static final long FIRST_SEED = Long.getLong("swarmsim.first-seed", 1);

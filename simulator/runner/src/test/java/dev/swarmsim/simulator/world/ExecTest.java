@@ -9,6 +9,7 @@ import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@code docker exec}. */
@@ -61,6 +62,7 @@ class ExecTest {
   }
 
   @Test
+  @Tag("slow")
   void mainProcessSeesFilesWrittenByExec() {
     swarm.docker(
         "m1", "run -d --name job busybox sh -c 'until [ -f /go ]; do sleep 1; done; echo went'");

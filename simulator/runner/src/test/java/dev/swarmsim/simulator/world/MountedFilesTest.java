@@ -37,6 +37,7 @@ class MountedFilesTest extends SingleEngineFixture {
   }
 
   @Test
+  @Tag("slow")
   void runningContainersTakeTurnsThroughAVolume() {
     String player =
         "run -d --name %1$s -v table:/t busybox sh -c 'for i in 1 2; do"
