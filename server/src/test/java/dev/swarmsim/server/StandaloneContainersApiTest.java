@@ -13,30 +13,30 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the API for running containers, pulling images and creating volumes on one node. */
 class StandaloneContainersApiTest {
-  private static ServedSwarm swarm;
+  private ServedSwarm swarm;
 
-  @BeforeAll
-  static void serve() {
+  @BeforeEach
+  void serve() {
     swarm = ServedSwarm.swarm(1, 0, 1, 50);
     pull("alpine");
   }
 
-  @AfterAll
-  static void end() {
+  @AfterEach
+  void end() {
     swarm.close();
   }
 
-  private static HttpResponse<String> pull(String image) {
+  private HttpResponse<String> pull(String image) {
     return swarm.post("n1", "/images/create?fromImage=" + image + "&tag=latest", "");
   }
 
-  private static String create(String name, String rest) {
+  private String create(String name, String rest) {
     HttpResponse<String> made =
         swarm.post(
             "n1",
@@ -215,7 +215,7 @@ class StandaloneContainersApiTest {
             "Aliases"));
   }
 
-  private static Object userOf(String container, String exec) {
+  private Object userOf(String container, String exec) {
     Object id = object(swarm.post("n1", "/containers/" + container + "/exec", exec)).get("Id");
     return at(object(swarm.get("n1", "/exec/" + id + "/json")), "ProcessConfig", "user");
   }
@@ -411,7 +411,7 @@ class StandaloneContainersApiTest {
     assertEquals(0, found("{\"is-task\":[\"true\"]}"));
   }
 
-  private static int found(String filters) {
+  private int found(String filters) {
     String encoded = java.net.URLEncoder.encode(filters, StandardCharsets.UTF_8);
     return ((List<?>)
             Json.parse(swarm.get("n1", "/containers/json?all=1&filters=" + encoded).body()))
@@ -476,7 +476,7 @@ class StandaloneContainersApiTest {
   }
 
   /** One connection, byte for byte. */
-  private static final class Raw implements AutoCloseable {
+  private final class Raw implements AutoCloseable {
     private final Socket socket;
     private final InputStream in;
 
