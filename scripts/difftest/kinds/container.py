@@ -186,6 +186,7 @@ THEN = Field(
 LISTED = [
     Listed("shows the paths of its generated files and its sandbox after any attempt to start",
            r".*\.((ResolvConf|Hostname|Hosts|Log)Path|NetworkSettings\.Sandbox(ID|Key))", real=r'^(""|false)$'),
+    Listed("at the start of one container, another one may be reported first", "start.outcome", real="^\"500 Unable to find", served="(?i)^\"500 invalid link.local"),
     Listed("gets its own aliases on an overlay when it joins", r"then\..*Networks\.overlay\.Aliases", real="<short id>"),
     Listed("A failed `network connect` leaves nothing", r"then.*\.NetworkSettings\.Networks\.\w+", real='"NetworkID": ""', served="<absent>"),
     Listed("get the lowest free host port of a range", r".*Ports\..*HostPort", real="1808[123]", served="1808[12]"),

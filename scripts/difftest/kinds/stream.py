@@ -62,6 +62,7 @@ LISTED = [
     Listed("Input is read in lines, so the last one gets a line end", r"\w+\.\w+\.output\.\w+", real=r'(\\u0011|\\u0018x)(\\n)?"$'),
     Listed("A TTY ignores control characters other than", r"\w+\.\w+\.output\.\w+", real=r"\^[PQX]"),
     Listed("An attach or exec with standard input alone ends with its process", r".*\.ended without output", real="false"),
+    Listed("An exec with a TTY and standard error alone", r".*\.ended with a TTY and stderr alone", real="true"),
     Listed("There are no owners or modes", r".*output\.\w+", real="Permission denied"),
 ]
 
@@ -163,6 +164,8 @@ def run_exec(swarm, case):
             seen[attempt] = Hijacked(engine, path + "/start", case["start"]).converse(inputs, case.get("close"))
             if "ended" in seen[attempt] and not (case["create"].get("AttachStdout") or case["create"].get("AttachStderr")):
                 seen[attempt]["ended without output"] = seen[attempt].pop("ended")
+            elif "ended" in seen[attempt] and case["create"].get("Tty") and not case["create"].get("AttachStdout"):
+                seen[attempt]["ended with a TTY and stderr alone"] = seen[attempt].pop("ended")
             time.sleep(2 * PAUSE_SECONDS)  # The connection is closed now, which may end the process.
     if "before start" in case:
         return seen

@@ -75,7 +75,8 @@ public final class ContainerLifecycle {
     this.behaviour = behaviour;
     this.random = purpose -> host.randomStream(purpose, streamNames);
     this.timer = new OneShotTimer(host);
-    this.startup = new ContainerStartup(host, timer, this.task, standalone, behaviour, random);
+    this.startup =
+        new ContainerStartup(host, timer, task, this.task, standalone, behaviour, random);
 
     this.processes =
         new Processes(

@@ -27,12 +27,14 @@ import java.util.random.RandomGenerator;
  * takes time and may fail; failures are reported to the agent.
  *
  * @param timer schedules the next step
+ * @param assigned the task before its templates are expanded
  * @param standalone the request for a standalone container; empty for a task's container
  * @param random creates the container's random streams, by purpose
  */
 record ContainerStartup(
     ContainerHost host,
     OneShotTimer timer,
+    Task assigned,
     Task task,
     Optional<ContainerPlan> standalone,
     Behaviour behaviour,
@@ -60,6 +62,7 @@ record ContainerStartup(
         standalone.isPresent() ? Optional.empty() : Optional.of(CreateChecks.of(task, host.plan()));
     try {
       if (checks.isPresent()) {
+        CreateChecks.beforeTemplates(assigned);
         checks.get().beforeImage();
         host.checkNetworksAndVolumes(task);
       }

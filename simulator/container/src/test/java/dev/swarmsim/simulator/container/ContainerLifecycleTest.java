@@ -91,6 +91,27 @@ final class ContainerLifecycleTest {
   }
 
   @Test
+  void bindSourceMustBeAbsoluteBeforeItsTemplateIsExpanded() {
+    var mount =
+        Mount.newBuilder()
+            .setType(Mount.Type.BIND)
+            .setSource("{{print \"/tmp\"}}")
+            .setTarget("/data");
+    var spec =
+        TaskSpec.newBuilder()
+            .setContainer(ContainerSpec.newBuilder().setImage("nginx").addMounts(mount));
+
+    lifecycle("a", spec, Behaviours.plain()).prepare("");
+    host.runFor(SECOND);
+
+    assertEquals(
+        List.of(
+            new ContainerEvent.PrepareFailed(
+                "a", "invalid bind mount source, must be an absolute path: " + mount.getSource())),
+        host.events());
+  }
+
+  @Test
   void hostPortAboveTheMaximumIsRejectedAtCreate() {
     var task = Task.newBuilder().setId("a").setSpec(spec("nginx"));
     task.getEndpointBuilder()

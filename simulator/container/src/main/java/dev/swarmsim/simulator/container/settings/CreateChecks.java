@@ -66,13 +66,16 @@ public final class CreateChecks {
     return new CreateChecks(plan.task(), Optional.of(plan), machine);
   }
 
+  /** Runs the agent's checks, which see a task before its templates are expanded. */
+  public static void beforeTemplates(Task task) {
+    MountChecks.ofTask(task.getSpec().getContainer());
+  }
+
   /** Runs the checks that precede the lookup of the image. */
   public void beforeImage() {
     if (standalone) {
       networkMode();
       platform();
-    } else {
-      MountChecks.ofTask(spec);
     }
     process();
     healthCheck(spec.getHealthCheck());
