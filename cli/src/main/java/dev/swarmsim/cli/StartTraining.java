@@ -2,8 +2,7 @@ package dev.swarmsim.cli;
 
 /**
  * The run from which the launchers' AOT cache is written. The JVM archives the classes that it
- * uses, so it covers both ways into {@code run}: a file alone, and a name with an option, which
- * starts picocli.
+ * uses, so it covers both ways into {@code run}: a file, and a built-in name with an option.
  */
 final class StartTraining {
   private StartTraining() {}

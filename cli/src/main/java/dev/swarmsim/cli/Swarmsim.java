@@ -8,7 +8,6 @@ import dev.swarmsim.cli.help.HelpLayout;
 import dev.swarmsim.cli.help.UsageErrorHandler;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine;
 
 /** Parses a command line and executes the matching command from {@link CommandTable}. */
@@ -35,11 +34,7 @@ public final class Swarmsim {
   public int execute(PrintWriter out, PrintWriter err, String... arguments) {
     int exitCode;
     try {
-      Optional<CliCommand> plain = withOperandsOnly(out, err, arguments);
-      exitCode =
-          plain.isPresent()
-              ? plain.get().call()
-              : commandLine(out, err, arguments).execute(arguments);
+      exitCode = commandLine(out, err, arguments).execute(arguments);
     } catch (Exception | Error failure) {
       // picocli handles only exceptions. An uncaught Error would exit with 1, "check failed".
       exitCode =
@@ -50,30 +45,12 @@ public final class Swarmsim {
     return exitCode;
   }
 
-  /** Returns the command, ready to be called, if its line has no option and no {@code @FILE}. */
-  private Optional<CliCommand> withOperandsOnly(
-      PrintWriter out, PrintWriter err, String... arguments) {
-    List<CommandTable.Row> rows = CommandTable.neededFor(arguments);
-    List<String> words = List.of(arguments);
-    if (rows.size() > 1
-        || words.stream().anyMatch(word -> word.startsWith("-") || word.startsWith("@"))) {
-      return Optional.empty();
-    }
-    return Optional.of(create(rows.getFirst(), out, err))
-        .filter(command -> command.takeOperands(words.subList(1, words.size())));
-  }
-
-  private CliCommand create(CommandTable.Row row, PrintWriter out, PrintWriter err) {
-    CliCommand command = row.factory().apply(simulator, context);
-    command.printTo(out, err);
-    return command;
-  }
-
   /** Returns the parser for a command line; without arguments, it has all commands. */
   CommandLine commandLine(PrintWriter out, PrintWriter err, String... arguments) {
     var line = new CommandLine(new RootCommand());
     for (CommandTable.Row row : CommandTable.neededFor(arguments)) {
-      CliCommand command = create(row, out, err);
+      CliCommand command = row.factory().apply(simulator, context);
+      command.printTo(out, err);
       var parser = new CommandLine(command);
       command.configure(parser);
       line.addSubcommand(row.name(), parser);

@@ -3,7 +3,6 @@ package dev.swarmsim.cli.command;
 import dev.swarmsim.cli.text.InertText;
 import dev.swarmsim.cli.text.Paint;
 import java.io.PrintWriter;
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.ParentCommand;
@@ -27,16 +26,6 @@ public abstract class CliCommand implements Callable<Integer> {
 
   /** Adjusts parser settings that annotations cannot express; does nothing by default. */
   public void configure(CommandLine parser) {}
-
-  /**
-   * Takes the arguments of a line without options, so that picocli need not start. That saves a
-   * sixth of a short run's time.
-   *
-   * @return false if picocli must parse the line, which is the default
-   */
-  public boolean takeOperands(List<String> operands) {
-    return false;
-  }
 
   /** Sets the standard streams; called before {@link #call}. */
   public final void printTo(PrintWriter out, PrintWriter err) {

@@ -11,7 +11,6 @@ import dev.swarmsim.cli.report.Outcome;
 import dev.swarmsim.cli.report.ReportFormat;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.run.RunOptions;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -85,16 +84,6 @@ public final class RunCommand extends CliCommand {
   public RunCommand(Simulator simulator, CliContext context) {
     this.simulator = simulator;
     this.context = context;
-  }
-
-  @Override
-  public boolean takeOperands(List<String> operands) {
-    try {
-      named = operands.stream().map(Path::of).toList();
-      return !named.isEmpty();
-    } catch (InvalidPathException leftToPicocli) {
-      return false;
-    }
   }
 
   @Override

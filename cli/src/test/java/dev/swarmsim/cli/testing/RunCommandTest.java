@@ -16,8 +16,6 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class RunCommandTest {
   @Test
@@ -27,18 +25,6 @@ class RunCommandTest {
 
     assertEquals(0, result.exitCode());
     assertEquals("", result.err());
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {TestTerminal.ONE, "nowhere.yaml", "", "nul\0"})
-  void lineWithoutOptionsGetsPicocliDefaults(String operand) {
-    var plain = new TestTerminal(FakeSimulator.broken(FakeSimulator.BROKEN)).type("run", operand);
-    var parsed =
-        new TestTerminal(FakeSimulator.broken(FakeSimulator.BROKEN)).type("run", "--", operand);
-
-    assertEquals(parsed.exitCode(), plain.exitCode());
-    assertEquals(parsed.out(), plain.out());
-    assertEquals(parsed.err(), plain.err());
   }
 
   @Test
