@@ -39,7 +39,7 @@ class UsageErrorHandlerTest {
           run quorum          | 3 | did you mean: quorum-loss
           run nothing         | 3 | see: ./swarmsim list scenarios
           """)
-  void whatANewcomerTriesNamesTheWay(String line, int exitCode, String hint) {
+  void commonNewcomerErrorGetsAHint(String line, int exitCode, String hint) {
     var result =
         new TestTerminal(FakeSimulator.held()).calling("./swarmsim").type(line.split(" ", -1));
 

@@ -365,7 +365,7 @@ class ImageBuildTest {
   }
 
   @Test
-  void whatIsNotSimulatedGetsANote() {
+  void unsimulatedInstructionGetsANote() {
     prepare(
         """
         # syntax=example/frontend
