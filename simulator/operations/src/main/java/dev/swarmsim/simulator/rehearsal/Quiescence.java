@@ -139,6 +139,13 @@ final class Quiescence {
     // A task on a lost node is replaced only when its own restart delay has ended.
     boolean progresses =
         probe.isUp(task.getNodeId()) || task.getDesiredState() == TaskState.PREPARED;
-    return NodeUsage.isCharged(task) && progresses && !loops(task) && !probe.isRunning(task);
+    // A job that the step has started is finished when its tasks complete, not when they run.
+    boolean completes =
+        task.hasJobIteration()
+            && changedNanos.getOrDefault(task.getServiceId(), 0L) > disturbedNanos;
+    return NodeUsage.isCharged(task)
+        && progresses
+        && !loops(task)
+        && (completes || !probe.isRunning(task));
   }
 }

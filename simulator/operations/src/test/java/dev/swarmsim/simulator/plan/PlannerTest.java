@@ -71,6 +71,19 @@ class PlannerTest {
   }
 
   @Test
+  void slowJobIsFollowedToItsEnd() {
+    Rehearsal swarm = TestSwarms.after("managers: 1");
+
+    Rollout rollout =
+        plan(swarm, "service create -d --name backup --mode replicated-job alpine sleep 60")
+            .rollouts()
+            .getFirst();
+
+    assertEquals(0, rollout.impact().after());
+    assertTrue(rollout.impact().durationNanos() > TestSwarms.MINUTE_NANOS);
+  }
+
+  @Test
   void slowUpdateIsFollowedToItsEnd() {
     Rollout rollout =
         plan(web("--update-delay 20m nginx"), "service update --force web").rollouts().getFirst();
