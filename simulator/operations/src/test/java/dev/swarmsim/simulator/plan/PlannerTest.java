@@ -72,7 +72,7 @@ class PlannerTest {
 
   @Test
   void slowJobIsFollowedToItsEnd() {
-    Rehearsal swarm = TestSwarms.after("managers: 1");
+    Rehearsal swarm = web("nginx");
 
     Rollout rollout =
         plan(swarm, "service create -d --name backup --mode replicated-job alpine sleep 60")
