@@ -9,10 +9,9 @@ import java.util.function.Supplier;
 import picocli.CommandLine;
 
 /**
- * Pool of picocli's parsers with their command objects, for lines that {@link PlainFlags} cannot
- * read. It is shared by all worlds of the process. Building a parser takes many times longer than
- * parsing a line with it. Instances are interchangeable, so a command with state besides its flags
- * must reset it in {@code run}.
+ * Pool of picocli's parsers with their command objects. It is shared by all worlds of the process.
+ * Building a parser takes many times longer than parsing a line with it. Instances are
+ * interchangeable, so a command with state besides its flags must reset it in {@code run}.
  */
 final class CommandPool {
   private static final int KEPT = 16;

@@ -17,7 +17,6 @@ import dev.swarmsim.simulator.wording.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -78,13 +77,9 @@ final class Commands {
     int depth = depth(args);
     String name = String.join(" ", args.subList(0, depth));
     List<String> rest = args.subList(depth, args.size());
-    Subcommand plain = create(name);
-    Parsed parsed =
-        PlainFlags.parse(plain, rest)
-            ? new Parsed(name, plain, Optional.empty())
-            : Parsed.pooled(name);
+    Parsed parsed = Parsed.pooled(name);
     try {
-      parsed.line().ifPresent(line -> FlagParser.parse(line, parsed.command(), rest));
+      FlagParser.parse(parsed.line(), parsed.command(), rest);
       parsed.command().argumentCount().check(parsed.command().arguments().size(), parsed.command());
       parsed.command().check();
       return parsed;
@@ -131,23 +126,18 @@ final class Commands {
   /**
    * A command whose flags have been read and checked.
    *
-   * @param line its parser, if it is from the pool
+   * @param line its parser, from the pool
    */
-  record Parsed(String name, Subcommand command, Optional<CommandLine> line) {
+  record Parsed(String name, Subcommand command, CommandLine line) {
     static Parsed pooled(String name) {
       CommandLine line = CommandPool.take(name, TABLE.get(name));
-      return new Parsed(name, line.getCommand(), Optional.of(line));
+      return new Parsed(name, line.getCommand(), line);
     }
 
     /** Returns the command to the pool; it must not be used afterwards. */
     void release() {
-      line.ifPresent(pooled -> CommandPool.release(name, pooled));
+      CommandPool.release(name, line);
     }
-  }
-
-  /** Returns a new command without flags; the name must be one of {@link #names}. */
-  static Subcommand create(String name) {
-    return TABLE.get(name).get();
   }
 
   /**
