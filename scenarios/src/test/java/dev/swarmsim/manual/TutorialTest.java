@@ -20,14 +20,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Follows a page as its reader would, with a new process for each command: runs the {@code console}
  * blocks and compares their output, saves the {@code yaml} block, and applies the {@code diff}
- * block. The only change is that the live swarm gets free ports.
+ * block. The only changes are that searches get time for a busy machine, and that the live swarm
+ * gets free ports.
  */
 @Tag("slow")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -35,6 +37,7 @@ class TutorialTest {
   private static final Pattern BLOCK = Pattern.compile("(?s)```(console|yaml|diff)\n(.*?)```");
   private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
   private static final Pattern PAGE = Pattern.compile("http://(127\\.0\\.0\\.1:\\d+)/");
+  private static final Path EXAMPLES = Path.of("../docs/examples");
   private static final String GAP = "...";
 
   @TempDir private Path directory;
@@ -48,27 +51,31 @@ class TutorialTest {
     }
   }
 
-  @Test
-  void tutorialPrintsWhatItShows() throws IOException {
-    follow("docs/start/tutorial.md");
-  }
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "README.md",
+        "docs/start/tutorial.md",
+        "docs/guides/debugging.md",
+        "docs/guides/kubernetes.md",
+        "docs/guides/your-swarm.md"
+      })
+  void commandsPrintWhatThePageShows(String page) throws IOException {
+    Path examples = Files.createDirectories(directory.resolve("docs/examples"));
+    Files.copy(EXAMPLES.resolve("slow-failover.yaml"), examples.resolve("slow-failover.yaml"));
+    Files.copy(EXAMPLES.resolve("shop.swarm"), directory.resolve("shop.swarm"));
+    Path edited =
+        Files.copy(EXAMPLES.resolve("shop-stack.yml"), directory.resolve("shop-stack.yml"));
 
-  @Test
-  void readmePrintsWhatItShows() throws IOException {
-    follow("README.md");
-  }
-
-  private void follow(String page) throws IOException {
-    Path scenario = directory.resolve("first.yaml");
     for (MatchResult block :
         BLOCK.matcher(Files.readString(Path.of("..", page))).results().toList()) {
       List<String> lines = block.group(2).lines().toList();
       switch (block.group(1)) {
-        case "yaml" -> Files.write(scenario, lines);
+        case "yaml" -> edited = Files.write(directory.resolve("first.yaml"), lines);
         case "diff" ->
             Files.writeString(
-                scenario,
-                Files.readString(scenario)
+                edited,
+                Files.readString(edited)
                     .replace(lines.get(0).substring(1), lines.get(1).substring(1)));
         default -> {
           for (String transcript : block.group(2).split("(?m)^(?=\\$ )", -1)) {
@@ -91,7 +98,10 @@ class TutorialTest {
     BufferedReader reader = start(words).inputReader(StandardCharsets.UTF_8);
     var output = new StringBuilder();
     for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-      output.append(line.stripTrailing()).append('\n');
+      // Such warnings come from the tests' class path, not from the program.
+      if (!line.startsWith("SLF4J")) {
+        output.append(line.stripTrailing()).append('\n');
+      }
       if (serves && line.contains("Ctrl-C")) {
         break;
       }
@@ -143,6 +153,7 @@ class TutorialTest {
     switch (words.getFirst()) {
       case "serve" -> command.addAll(List.of("--port", "0", "--control-port", "0"));
       case "docker", "fault", "live" -> command.addAll(List.of("--control", controlPort));
+      case "shrink", "cause" -> command.addAll(List.of("--wall", "10m"));
       default -> {}
     }
     command.addAll(words.subList(1, words.size()));
