@@ -126,6 +126,35 @@ class ManualTest {
     assertAllIn("docs/reference/differences.md", quotes);
   }
 
+  @Test
+  void everyCommandHasAnExampleWhoseOptionsExist() throws IOException {
+    String reference = read("docs/generated/commands.md");
+    var withoutExample = new TreeSet<>(matches("(?m)^## (\\S+)", reference));
+    var unknown = new ArrayList<String>();
+
+    for (Path page : SourceTree.pages()) {
+      // What follows "--" or the command "docker" belongs to docker, and "fault" has each fault's
+      // keys.
+      for (String line :
+          matches(
+              "(?:\\./|`)swarmsim ([a-z][^`#|\\n]*)",
+              page.getParent().endsWith("generated") ? "" : Files.readString(page))) {
+        String command = line.split(" ", -1)[0];
+        withoutExample.remove(command);
+        int start = reference.indexOf("\n## " + command + "\n");
+        if (start >= 0 && !Set.of("docker", "fault").contains(command)) {
+          String section = reference.substring(start + 1).split("\n## ", -1)[0];
+          matches(" (--[a-z][a-z-]*)", line.split(" -- ", -1)[0]).stream()
+              .filter(option -> !section.contains(option))
+              .forEach(option -> unknown.add(page.getFileName() + ": " + command + " " + option));
+        }
+      }
+    }
+
+    assertEquals(Set.of(), withoutExample);
+    assertEquals(List.of(), unknown);
+  }
+
   private static void assertAllIn(String page, List<String> texts) throws IOException {
     String whole = read(page).replaceAll("\\s+", " ");
     assertFalse(texts.isEmpty());
