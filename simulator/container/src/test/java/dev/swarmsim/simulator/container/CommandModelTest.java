@@ -34,6 +34,16 @@ final class CommandModelTest {
   }
 
   @Test
+  void envRunsAProgramWithMoreVariables() {
+    var script =
+        CommandModel.of(List.of("sh", "-c", "env X=1 printenv X; env X=2 sleep 1; exit 3$X"));
+
+    assertEquals(end(0, 0), CommandModel.of(List.of("env", "X=1", "true")).end());
+    assertEquals(end(SECOND, 3), script.end());
+    assertEquals(1, script.prints(SECOND).size());
+  }
+
+  @Test
   void scriptRunsItsCommandsInTurn() {
     assertEquals(end(3 * SECOND, 2), CommandModel.of(List.of("sh", "-c", "sleep 3; exit 2")).end());
     assertEquals(end(0, 1), CommandModel.of(List.of("/bin/sh", "-c", "exit 1")).end());

@@ -6,8 +6,10 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -98,7 +100,8 @@ final class Builtins {
       case "cp", "mv" -> files.copy(name, rest);
       case "date" -> rest.isEmpty() ? print(date() + "\n") : ControlFlow.UNKNOWN;
       case "echo" -> echo(rest);
-      case "env", "printenv" -> rest.isEmpty() ? print(environment()) : env(rest);
+      case "env" -> env(rest);
+      case "printenv" -> rest.isEmpty() ? print(environment()) : printenv(rest);
       case "exec" -> exec(rest.stream().dropWhile("exec"::equals).toList());
       case "exit" -> exit(rest);
       case "export" -> export(rest);
@@ -166,8 +169,29 @@ final class Builtins {
         .collect(Collectors.joining());
   }
 
-  /** Prints one variable. Running a command with a modified environment is unsupported. */
+  /** Runs a program with more variables, or prints them all. Options are not supported. */
   private ControlFlow env(List<String> rest) {
+    List<String> command = rest.stream().dropWhile(word -> word.indexOf('=') > 0).toList();
+    if (!command.isEmpty() && !isProgram(command.getFirst())) {
+      return ControlFlow.UNKNOWN;
+    }
+    Map<String, String> variables = shell.scope().variables();
+    Map<String, String> before = new TreeMap<>(variables);
+    for (String word : rest.subList(0, rest.size() - command.size())) {
+      variables.put(word.substring(0, word.indexOf('=')), word.substring(word.indexOf('=') + 1));
+    }
+    return shell
+        .continuation()
+        .then(
+            command.isEmpty() ? print(environment()) : run(command),
+            flow -> {
+              variables.clear();
+              variables.putAll(before);
+              return flow;
+            });
+  }
+
+  private ControlFlow printenv(List<String> rest) {
     String value = shell.scope().variables().get(rest.getFirst());
     if (rest.size() > 1 || value == null) {
       return ControlFlow.UNKNOWN;
