@@ -98,14 +98,14 @@ public final class SimulationControlApi implements HttpHandler {
 
   private CompletableFuture<HttpResponse> skip(HttpRequest request) {
     if (request.parameter("to").filter("next"::equals).isPresent()) {
-      return world.skipToNext().thenApply(now -> text(200, "one moment on"));
+      return world.skipToNext().thenApply(now -> text(200, "time has advanced to the next event"));
     }
     if (request.parameter("to").filter("change"::equals).isPresent()) {
       return world
           .skipToChange()
           .thenApply(
               changed ->
-                  text(200, changed ? "advanced to the next change" : "nothing happened for 60 s"));
+                  text(200, changed ? "advanced to the next event" : "nothing happened for 60 s"));
     }
     Optional<String> time = request.parameter("for");
     long nanos =
@@ -113,7 +113,9 @@ public final class SimulationControlApi implements HttpHandler {
     if (nanos < 0 || nanos > MAX_SKIP_NANOS) {
       throw new IllegalArgumentException("the time to skip must be between 0s and 24h");
     }
-    return world.skip(nanos).thenApply(done -> text(200, Durations.format(nanos) + " on"));
+    return world
+        .skip(nanos)
+        .thenApply(done -> text(200, "time has advanced by " + Durations.format(nanos)));
   }
 
   private CompletableFuture<HttpResponse> step(String body) {
