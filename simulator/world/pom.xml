@@ -12,7 +12,7 @@
 
   <artifactId>swarmsim-world</artifactId>
   <name>swarmsim-world</name>
-  <description>Machines, networks, disks, clocks, faults and checks on virtual time.</description>
+  <description>Docker Swarm on simulated machines: daemons, managers and their checks.</description>
 
   <properties>
     <swarmsim.module.name>dev.swarmsim.simulator.world</swarmsim.module.name>

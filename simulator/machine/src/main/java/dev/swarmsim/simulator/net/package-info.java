@@ -5,7 +5,7 @@
  * {@link Link} as blocked. {@link TcpFlow} then stalls the data of each {@link SimConnection} on
  * that link until it heals.
  *
- * <p>Nodes open transports through {@link Wires} and run on a {@link NodeGate}:
+ * <p>Each process runs on a {@link NodeGate}, and opens transports through {@link ProcessWires}:
  *
  * <ul>
  *   <li>{@link NettyWires} runs the production pipelines on {@link SimChannel} and {@link
