@@ -77,7 +77,7 @@ class WorldSimulatorTest {
         """
         scenario: 1
         name: typo
-        about: Nobody knows this command.
+        about: Runs an unknown command.
         cluster: {managers: 1}
         steps:
           - {at: 5s, on: m1, docker: servcie ls}

@@ -226,7 +226,7 @@ class FuzzCommandTest {
   void knownFailureThatIsGoneIsReportedAsPassed() throws IOException {
     Path fixed =
         Files.writeString(
-            directory.resolve("mended.yaml"),
+            directory.resolve("fixed.yaml"),
             """
             scenario: 1
             name: mended
