@@ -1,7 +1,5 @@
 package dev.swarmsim.simulator.template;
 
-import dev.swarmsim.simulator.template.Functions.Function;
-import dev.swarmsim.simulator.template.TemplateExecution.Arguments;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.Objects;
@@ -11,7 +9,7 @@ import java.util.function.IntPredicate;
 final class Comparisons {
   private Comparisons() {}
 
-  static void addTo(Map<String, Function> functions) {
+  static void addTo(Map<String, TemplateFunction> functions) {
     functions.put("eq", Comparisons::equalsAny);
     functions.put("ne", arguments -> compare(arguments, 1, order -> order != 0));
     functions.put("lt", arguments -> compare(arguments, 1, order -> order < 0));

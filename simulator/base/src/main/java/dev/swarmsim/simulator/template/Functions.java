@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.template;
 
-import dev.swarmsim.simulator.template.TemplateExecution.Arguments;
 import dev.swarmsim.simulator.text.json.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,17 +14,11 @@ import java.util.stream.IntStream;
 final class Functions {
   private static final Pattern WORD_START = Pattern.compile("(?<![\\p{L}\\d_'])\\p{L}");
 
-  /** A template function. Its arguments are evaluated lazily. */
-  @FunctionalInterface
-  interface Function {
-    Object call(Arguments arguments);
-  }
-
-  static final Map<String, Function> OF_VALUES = new TreeMap<>();
-  static final Map<String, Function> OF_HEADINGS = new TreeMap<>();
+  static final Map<String, TemplateFunction> OF_VALUES = new TreeMap<>();
+  static final Map<String, TemplateFunction> OF_HEADINGS = new TreeMap<>();
 
   /** For the templates in a service spec: Go's own functions, and a different {@code join}. */
-  static final Map<String, Function> OF_SWARMKIT = new TreeMap<>();
+  static final Map<String, TemplateFunction> OF_SWARMKIT = new TreeMap<>();
 
   static {
     OF_VALUES.put("and", arguments -> firstThat(arguments, false));

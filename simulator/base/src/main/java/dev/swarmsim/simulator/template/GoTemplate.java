@@ -13,10 +13,10 @@ import java.util.Map;
  */
 public final class GoTemplate {
   private final List<TemplateNode> pieces;
-  private final Map<String, Functions.Function> functions;
+  private final Map<String, TemplateFunction> functions;
   private final TemplateBudget budget = new TemplateBudget();
 
-  private GoTemplate(String source, Map<String, Functions.Function> functions) {
+  private GoTemplate(String source, Map<String, TemplateFunction> functions) {
     this.pieces = TemplateParser.read(source, functions.keySet());
     this.functions = functions;
   }

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.template;
 
-import dev.swarmsim.simulator.template.TemplateNode.Call;
-import dev.swarmsim.simulator.template.TemplateNode.Pipeline;
+import dev.swarmsim.simulator.template.TemplateOperand.Call;
+import dev.swarmsim.simulator.template.TemplateOperand.Pipeline;
 import dev.swarmsim.simulator.template.TemplateOperand.Place;
 import dev.swarmsim.simulator.template.TemplateToken.Kind;
 import java.util.ArrayList;

@@ -1,8 +1,7 @@
 package dev.swarmsim.simulator.template;
 
-import dev.swarmsim.simulator.template.Functions.Function;
-import dev.swarmsim.simulator.template.TemplateNode.Call;
-import dev.swarmsim.simulator.template.TemplateNode.Pipeline;
+import dev.swarmsim.simulator.template.TemplateOperand.Call;
+import dev.swarmsim.simulator.template.TemplateOperand.Pipeline;
 import dev.swarmsim.simulator.template.TemplateOperand.Place;
 import java.util.AbstractMap;
 import java.util.ArrayDeque;
@@ -13,6 +12,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
@@ -38,13 +38,13 @@ final class TemplateExecution {
     }
   }
 
-  private final Map<String, Function> functions;
+  private final Map<String, TemplateFunction> functions;
   private final StringBuilder text = new StringBuilder();
   private final Deque<Variable> variables = new ArrayDeque<>();
   private final Object data;
   private final TemplateBudget budget;
 
-  TemplateExecution(Object data, Map<String, Function> functions, TemplateBudget budget) {
+  TemplateExecution(Object data, Map<String, TemplateFunction> functions, TemplateBudget budget) {
     this.data = data;
     this.budget = budget;
     this.functions = functions;
@@ -179,7 +179,11 @@ final class TemplateExecution {
     TemplateOperand head = call.terms().getFirst();
     List<TemplateOperand> rest = call.terms().subList(1, call.terms().size());
     if (head instanceof TemplateOperand.Named(String name, Place place)) {
-      return functions.get(name).call(new Arguments(place, name, rest, last, dot));
+      IntFunction<Object> values =
+          i -> i < rest.size() ? present(term(rest.get(i), dot)) : last.get(i - rest.size());
+      return functions
+          .get(name)
+          .call(new Arguments(place, name, rest.size() + last.size(), values, budget));
     }
     Object value =
         head instanceof TemplateOperand.Path path
@@ -197,58 +201,6 @@ final class TemplateExecution {
       throw TemplateException.of("1: can't give argument to non-function " + written);
     }
     return value;
-  }
-
-  /** The arguments of a function, evaluated on demand. */
-  final class Arguments {
-    private final Place place;
-    private final String function;
-    private final List<TemplateOperand> terms;
-    private final List<Object> last;
-    private final Object dot;
-
-    private Arguments(
-        Place place, String function, List<TemplateOperand> terms, List<Object> last, Object dot) {
-      this.place = place;
-      this.function = function;
-      this.terms = terms;
-      this.last = last;
-      this.dot = dot;
-    }
-
-    int count() {
-      return terms.size() + last.size();
-    }
-
-    Object get(int index) {
-      Object value =
-          index < terms.size()
-              ? present(term(terms.get(index), dot))
-              : last.get(index - terms.size());
-      return value instanceof String string ? budget.counted(string) : value;
-    }
-
-    TemplateBudget budget() {
-      return budget;
-    }
-
-    /** Formats a value like {@code %v}, within the budget. */
-    String format(Object value) {
-      return budget.counted(GoText.of(value));
-    }
-
-    /** Checks the number of arguments. */
-    void expect(int count) {
-      if (count() != count) {
-        throw TemplateException.of(
-            "%swrong number of args for %s: want %s got %s"
-                .formatted(place.during(), function, count, count()));
-      }
-    }
-
-    TemplateException fail(String message) {
-      return TemplateException.of(place.during() + "error calling " + function + ": " + message);
-    }
   }
 
   private Object term(TemplateOperand term, Object dot) {

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.template;
 
+import dev.swarmsim.simulator.template.TemplateOperand.Pipeline;
 import java.util.List;
 
 /** A node in the syntax tree of a template. */
@@ -21,19 +22,4 @@ sealed interface TemplateNode {
 
   /** {@code break} and {@code continue}. */
   record Jump(boolean leaves) implements TemplateNode {}
-
-  /**
-   * A sequence of calls, each of which receives the previous result as its last argument.
-   *
-   * @param variables the assigned variables: none, one, or two in a {@code range}
-   * @param declares whether the variables are new
-   */
-  record Pipeline(List<String> variables, boolean declares, List<Call> calls) {}
-
-  /**
-   * A function or a value with arguments.
-   *
-   * @param terms the function or value, then the arguments; never empty
-   */
-  record Call(List<TemplateOperand> terms) {}
 }

@@ -21,10 +21,25 @@ sealed interface TemplateOperand {
   record Named(String name, Place place) implements TemplateOperand {}
 
   /** A pipeline in parentheses. */
-  record Nested(TemplateNode.Pipeline pipeline) implements TemplateOperand {}
+  record Nested(Pipeline pipeline) implements TemplateOperand {}
 
   /** A chain of field selections. */
   record Path(TemplateOperand base, List<String> names, Place place) implements TemplateOperand {}
+
+  /**
+   * A sequence of calls, each of which receives the previous result as its last argument.
+   *
+   * @param variables the assigned variables: none, one, or two in a {@code range}
+   * @param declares whether the variables are new
+   */
+  record Pipeline(List<String> variables, boolean declares, List<Call> calls) {}
+
+  /**
+   * A function or a value with arguments.
+   *
+   * @param terms the function or value, then the arguments; never empty
+   */
+  record Call(List<TemplateOperand> terms) {}
 
   /**
    * A source position, for error messages.

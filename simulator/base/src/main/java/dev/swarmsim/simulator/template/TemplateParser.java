@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.template;
 
-import dev.swarmsim.simulator.template.TemplateNode.Pipeline;
+import dev.swarmsim.simulator.template.TemplateOperand.Pipeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
