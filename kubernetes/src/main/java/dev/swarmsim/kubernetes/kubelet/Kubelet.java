@@ -6,13 +6,13 @@ import dev.swarmsim.kubernetes.api.Timers;
 import dev.swarmsim.kubernetes.control.CacheChange;
 import dev.swarmsim.kubernetes.control.CachingWatcher;
 import dev.swarmsim.kubernetes.control.EventRecorder;
+import dev.swarmsim.kubernetes.object.HostPort;
 import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Quantity;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.proxy.ServiceRoutes;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -143,13 +143,13 @@ public final class Kubelet {
     }
     // A binding that timed out may be committed after the scheduler has given its port to another
     // pod.
-    List<String> ports = Pods.hostPorts(pod);
+    List<HostPort> ports = HostPort.of(pod);
     if (!ports.isEmpty()
         && workers.values().stream()
             .anyMatch(
                 other ->
                     other.requested("pods") > 0
-                        && !Collections.disjoint(ports, Pods.hostPorts(other.pod())))) {
+                        && ports.stream().anyMatch(port -> port.isTakenBy(other.pod())))) {
       worker.fail(
           "NodePorts",
           "Pod was rejected: Predicate NodePorts failed: node(s) didn't have free ports for the"

@@ -120,15 +120,4 @@ public final class Pods {
   public static Tree disrupted(Tree pod, String reason, String message, long nowNanos) {
     return withCondition(pod, Conditions.of("DisruptionTarget", true, reason, message), nowNanos);
   }
-
-  /** Returns the ports that a pod takes on its node, each as address, number and protocol. */
-  public static List<String> hostPorts(Tree pod) {
-    return pod.trees("spec.containers").stream()
-        .flatMap(container -> container.trees("ports").stream())
-        .filter(port -> port.number("hostPort") > 0)
-        .map(
-            port ->
-                port.text("hostIP") + ":" + port.number("hostPort") + "/" + port.text("protocol"))
-        .toList();
-  }
 }

@@ -1,5 +1,6 @@
 package dev.swarmsim.kubernetes.scheduling;
 
+import dev.swarmsim.kubernetes.object.HostPort;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Quantity;
 import dev.swarmsim.kubernetes.object.Tree;
@@ -27,15 +28,7 @@ record PodDemand(
     var others = new TreeMap<String, Long>();
     requests.forEach((name, amount) -> others.put(name, amount.units()));
     return new PodDemand(
-        pod,
-        cpu,
-        memory,
-        others,
-        pod.trees("spec.containers").stream()
-            .flatMap(container -> container.trees("ports").stream())
-            .filter(port -> port.has("hostPort"))
-            .map(port -> port.number("hostPort") + "/" + port.text("protocol"))
-            .toList());
+        pod, cpu, memory, others, HostPort.of(pod).stream().map(HostPort::withoutAddress).toList());
   }
 
   long priority() {

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.kube.check;
 
+import dev.swarmsim.kubernetes.object.HostPort;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.kube.node.PodHost;
@@ -22,27 +23,18 @@ final class UniqueKubePorts implements PlaneListener {
   @Override
   public void committed(CommittedChange change) {
     if (change.kind() == ApiKind.SERVICE) {
-      claims.changed(
-          change,
-          "a node port",
-          service -> ports(service.trees("spec.ports").stream(), "nodePort"));
+      claims.changed(change, "a node port", UniqueKubePorts::nodePorts);
     }
   }
 
-  private static Stream<String> ports(Stream<Tree> ports, String field) {
-    return ports
-        .filter(port -> port.number(field) > 0)
-        .map(port -> port.text("hostIP") + ":" + port.number(field) + "/" + port.text("protocol"));
-  }
-
-  private static Stream<String> hostPorts(Tree pod) {
-    return ports(
-        pod.trees("spec.containers").stream().flatMap(one -> one.trees("ports").stream()),
-        "hostPort");
+  private static Stream<String> nodePorts(Tree service) {
+    return service.trees("spec.ports").stream()
+        .filter(port -> port.number("nodePort") > 0)
+        .map(port -> ":" + port.number("nodePort") + "/" + port.text("protocol"));
   }
 
   private void connected(PodHost.Sandbox sandbox) {
-    hostPorts(sandbox.pod())
+    HostPort.of(sandbox.pod())
         .forEach(
             port ->
                 sandbox.host().sandboxes().stream()
@@ -51,7 +43,7 @@ final class UniqueKubePorts implements PlaneListener {
                         other ->
                             !other.uid().equals(sandbox.pod().uid())
                                 && isStored(other)
-                                && hostPorts(other).anyMatch(port::equals))
+                                && port.isTakenBy(other))
                     .findFirst()
                     .ifPresent(
                         other ->
@@ -62,7 +54,7 @@ final class UniqueKubePorts implements PlaneListener {
                                         other.key(),
                                         sandbox.pod().key(),
                                         sandbox.host().name(),
-                                        port))));
+                                        port.socket()))));
   }
 
   /** The scheduler cannot know of a pod that was deleted by force and still runs. */

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.kube.node;
 
+import dev.swarmsim.kubernetes.object.HostPort;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.simulator.container.MachineNetwork;
 import dev.swarmsim.simulator.container.RegistryDirectory;
@@ -212,10 +213,9 @@ public final class PodNetwork {
                 sandbox ->
                     sandbox.pod().flag("spec.hostNetwork")
                         ? Stream.of(toPod(sandbox, port))
-                        : sandbox.pod().trees("spec.containers").stream()
-                            .flatMap(one -> one.trees("ports").stream())
-                            .filter(one -> one.number("hostPort") == port)
-                            .map(one -> toPod(sandbox, one.count("containerPort"))));
+                        : HostPort.of(sandbox.pod()).stream()
+                            .filter(one -> one.number() == port)
+                            .map(one -> toPod(sandbox, one.containerPort())));
     Stream<Route> published =
         host.containers().standalone().all().stream()
             .filter(one -> one.container().state().alive())

@@ -1,0 +1,41 @@
+package dev.swarmsim.kubernetes.object;
+
+import java.util.List;
+
+/**
+ * A port that a pod takes on its node.
+ *
+ * @param address its {@code hostIP}; empty for all addresses
+ * @param containerPort the port in the pod to which it leads
+ */
+public record HostPort(String address, int number, String protocol, int containerPort) {
+  /** Returns the host ports of a pod's containers. */
+  public static List<HostPort> of(Tree pod) {
+    return pod.trees("spec.containers").stream()
+        .flatMap(container -> container.trees("ports").stream())
+        .filter(port -> port.number("hostPort") > 0)
+        .map(
+            port ->
+                new HostPort(
+                    port.text("hostIP"),
+                    port.count("hostPort"),
+                    port.text("protocol"),
+                    port.count("containerPort")))
+        .toList();
+  }
+
+  /** Returns whether a pod has a host port with the same address, number and protocol. */
+  public boolean isTakenBy(Tree pod) {
+    return of(pod).stream().anyMatch(other -> other.socket().equals(socket()));
+  }
+
+  /** Returns the number and the protocol, such as {@code 8080/TCP}. */
+  public String withoutAddress() {
+    return number + "/" + protocol;
+  }
+
+  /** Returns the address, the number and the protocol, such as {@code 10.0.0.1:8080/TCP}. */
+  public String socket() {
+    return address + ":" + withoutAddress();
+  }
+}
