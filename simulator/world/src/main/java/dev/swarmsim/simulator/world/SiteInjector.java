@@ -131,7 +131,7 @@ final class SiteInjector {
     boolean smaller =
         machines.all().stream()
             .flatMap(machine -> SwarmSoftware.overlaysInUse(machine).stream())
-            .anyMatch(overlay -> Underlay.mtuOf(overlay) > rule.value());
+            .anyMatch(overlay -> rule.isExceededBy(overlay, Integer.MAX_VALUE));
     return Optional.of("large packets")
         .filter(packets -> smaller && infrastructure.installed().connectsContainers(links(rule)));
   }

@@ -58,6 +58,11 @@ public final class Underlay {
           && peers.map(some -> some.contains(from)).orElse(true);
     }
 
+    /** Returns whether an overlay sends a container's IP packet in a size above this limit. */
+    public boolean isExceededBy(Network overlay, int packetBytes) {
+      return value < Math.min((long) packetBytes + VXLAN_BYTES, mtuOf(overlay));
+    }
+
     public List<String> targets() {
       return List.copyOf(targets);
     }
@@ -222,9 +227,8 @@ public final class Underlay {
     if (mtus.isEmpty() || onSecondNetwork(one, other)) {
       return Optional.empty();
     }
-    long sentBytes = Math.min((long) packetBytes + VXLAN_BYTES, mtuOf(overlay));
     return mtus.stream()
-        .filter(rule -> rule.value < sentBytes)
+        .filter(rule -> rule.isExceededBy(overlay, packetBytes))
         .filter(
             rule ->
                 rule.covers(one.hostname(), other.hostname())

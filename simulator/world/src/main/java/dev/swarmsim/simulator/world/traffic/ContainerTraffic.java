@@ -98,20 +98,7 @@ record ContainerTraffic(MachineTraffic traffic, Neighbours neighbours, String ho
                                             .underlay()
                                             .linked(neighbours.machine(), machine, true)));
     return target.stream()
-        .filter(
-            owner ->
-                neighbours
-                    .networkOf(address)
-                    .map(
-                        network ->
-                            traffic
-                                .router()
-                                .carries(
-                                    neighbours.machine(),
-                                    owner,
-                                    network,
-                                    dataBytes + PING_HEADER_BYTES))
-                    .orElse(true))
+        .filter(owner -> fitsThrough(address, owner, dataBytes + PING_HEADER_BYTES))
         .mapToLong(machine -> traffic.roundTripNanos(machine.hostname()))
         .findFirst();
   }
@@ -152,18 +139,17 @@ record ContainerTraffic(MachineTraffic traffic, Neighbours neighbours, String ho
         isSelf(address) ? Optional.of(neighbours.machine()) : neighbours.machineAt(address);
     return entry.isPresent()
         ? traffic.router().forwards(entry.get(), owner, open, dataBytes)
-        : neighbours
-            .networkOf(address)
-            .map(
-                network ->
-                    traffic
-                        .router()
-                        .carries(
-                            neighbours.machine(),
-                            owner,
-                            network,
-                            IngressRouter.packetBytes(dataBytes)))
-            .orElse(true);
+        : fitsThrough(address, owner, IngressRouter.packetBytes(dataBytes));
+  }
+
+  /**
+   * Sends an IP packet to an address on a machine, and returns whether the path's MTU admits it.
+   */
+  private boolean fitsThrough(String address, Machine owner, int packetBytes) {
+    return neighbours
+        .networkOf(address)
+        .map(network -> traffic.router().carries(neighbours.machine(), owner, network, packetBytes))
+        .orElse(true);
   }
 
   ContainerNetwork.Attempt attempt(String address, Route route) {
