@@ -6,13 +6,8 @@ import dev.swarmsim.simulator.report.DiagramRecorder;
 import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Scenario;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -20,7 +15,8 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Event loop that advances a world with the real clock, at an adjustable speed.
+ * A world that advances with the real clock at an adjustable speed, with its log, recording, lesson
+ * and twin. {@code WorldLoop} runs it, and {@code Pacer} decides which time is due.
  *
  * <p>Before {@link #start}, the creating thread owns the world and advances its time itself, for
  * example to replay a session.
@@ -37,40 +33,18 @@ public final class LiveWorld implements AutoCloseable {
   /** The start of a session in lockstep. It leaves a cluster the time to form. */
   public static final long LOCKSTEP_BEGINS_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  /** Maximum virtual time to advance before posted tasks run. */
-  private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-
-  /** Maximum sleep, so that the thread ends soon after {@link #close}. */
-  private static final long MAX_SLEEP_NANOS = TimeUnit.SECONDS.toNanos(1);
-
   /** Maximum virtual time that {@link #skipToChange} advances. */
   private static final long MAX_QUIET_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-  private record Waiter(BooleanSupplier condition, CompletableFuture<Void> met) {}
-
-  /** Work of a client for which time passes in lockstep, up to a virtual time. */
-  private record Demand(BooleanSupplier satisfied, long untilNanos) {}
-
   private final ClusterStage stage;
-  private final LinkedBlockingQueue<Runnable> posted = new LinkedBlockingQueue<>();
+  private final Pacer pacer;
+  private final WorldLoop loop;
   private final ViolationLog violations = new ViolationLog();
   private final LiveLog log;
   private final DiagramRecorder recorder;
-
-  private final List<Waiter> waiters = new ArrayList<>();
-  private final Deque<Demand> demands = new ArrayDeque<>();
-  private final CompletableFuture<Void> closing = new CompletableFuture<>();
-  private volatile Thread owner = Thread.currentThread();
-  private volatile LongSupplier realClock = () -> 0;
-  private volatile Pace pace;
-  private volatile double speedBeforePause;
   private Optional<LessonPlay> lesson = Optional.empty();
   private volatile Optional<LiveTwin> twin = Optional.empty();
   private long latestRequest;
-  private volatile boolean lockstep;
-  private volatile boolean closed;
-  private volatile Throwable failure;
-  private volatile Consumer<ClusterStage> watcher = stage -> {};
 
   /**
    * Creates a world that is not started yet.
@@ -79,8 +53,8 @@ public final class LiveWorld implements AutoCloseable {
    */
   public LiveWorld(ClusterStage stage, double speed) {
     this.stage = stage;
-    this.pace = new Pace(speed, 0, stage.nowNanos());
-    this.speedBeforePause = speed > 0 ? speed : 1;
+    this.pacer = new Pacer(stage::nowNanos, speed);
+    this.loop = new WorldLoop(stage, pacer);
     this.log = new LiveLog(stage.beganNanos());
     stage.watchedBy(log);
 
@@ -100,7 +74,7 @@ public final class LiveWorld implements AutoCloseable {
    * enters. The same requests then give the same world, however slow the machine is.
    */
   public void runInLockstep() {
-    lockstep = true;
+    loop.runInLockstep();
   }
 
   /**
@@ -108,23 +82,7 @@ public final class LiveWorld implements AutoCloseable {
    * world's thread.
    */
   public void demand(BooleanSupplier satisfied, long maxNanos) {
-    if (lockstep && pace.speed() == 0) {
-      demands.add(new Demand(satisfied, stage.nowNanos() + maxNanos));
-    }
-  }
-
-  private void runTask(Runnable task) {
-    task.run();
-    while (!demands.isEmpty()) {
-      Demand demand = demands.remove();
-      while (!demand.satisfied().getAsBoolean()
-          && stage.nextNanos() <= demand.untilNanos()
-          && failure == null
-          && !closed) {
-        runEvents(stage.nextNanos());
-      }
-      pace = pace.from(stage.nowNanos(), realClock.getAsLong());
-    }
+    loop.demand(satisfied, maxNanos);
   }
 
   /**
@@ -133,12 +91,8 @@ public final class LiveWorld implements AutoCloseable {
    * @param clock real clock in nanoseconds, usually {@code System::nanoTime}
    */
   public void start(LongSupplier clock) {
-    realClock = clock;
-    pace = pace.from(stage.nowNanos(), clock.getAsLong());
-    var thread = new Thread(this::eventLoop, "swarmsim-world");
-    thread.setDaemon(true);
-    owner = thread;
-    thread.start();
+    pacer.follow(clock);
+    loop.start();
   }
 
   /**
@@ -148,15 +102,15 @@ public final class LiveWorld implements AutoCloseable {
    * @param sinceRealNanos value of the real clock when the start time was chosen
    */
   public void start(LongSupplier clock, long sinceRealNanos) {
-    if (pace.speed() > 0) {
-      runEvents(stage.nowNanos() + Math.max(0, clock.getAsLong() - sinceRealNanos));
+    if (!pacer.isPaused()) {
+      loop.runEvents(stage.nowNanos() + Math.max(0, clock.getAsLong() - sinceRealNanos));
     }
     start(clock);
   }
 
   /** Returns virtual seconds per real second; 0 while paused. */
   public double speed() {
-    return pace.speed();
+    return pacer.speed();
   }
 
   /** Returns the current virtual time in nanoseconds. */
@@ -166,7 +120,7 @@ public final class LiveWorld implements AutoCloseable {
 
   /** Returns how far the world lags behind the requested speed, in virtual nanoseconds. */
   public long behindNanos() {
-    return Math.max(0, pace.virtualAt(realClock.getAsLong()) - stage.nowNanos());
+    return Math.max(0, pacer.dueNanos() - stage.nowNanos());
   }
 
   /** Returns the recent log lines. Read them on the world's thread. */
@@ -202,7 +156,7 @@ public final class LiveWorld implements AutoCloseable {
 
   /** Returns the value of the real clock in nanoseconds. */
   public long realNanos() {
-    return realClock.getAsLong();
+    return pacer.realNanos();
   }
 
   /** Returns the lesson that is played on this world. Use it on the world's thread. */
@@ -240,12 +194,7 @@ public final class LiveWorld implements AutoCloseable {
   public CompletableFuture<Void> speed(double speed) {
     return enter(
         world -> {
-          double before = pace.speed();
-          long real = realClock.getAsLong();
-          Pace other = pace.changed(speed, real);
-          // Drop the lag on pause, or the paused world would keep catching up.
-          pace = speed == 0 ? other.from(world.nowNanos(), real) : other;
-          speedBeforePause = before > 0 ? before : speedBeforePause;
+          pacer.change(speed);
           return null;
         });
   }
@@ -257,14 +206,16 @@ public final class LiveWorld implements AutoCloseable {
 
   /** Resumes at the speed before the pause. */
   public CompletableFuture<Void> resume() {
-    return pace.speed() > 0 ? CompletableFuture.completedFuture(null) : speed(speedBeforePause);
+    return pacer.isPaused()
+        ? speed(pacer.speedBeforePause())
+        : CompletableFuture.completedFuture(null);
   }
 
   /** Advances virtual time immediately, even while paused. */
   public CompletableFuture<Void> skip(long nanos) {
     return enter(
         world -> {
-          runTo(world.nowNanos() + nanos);
+          loop.jumpTo(world.nowNanos() + nanos);
           return null;
         });
   }
@@ -278,7 +229,7 @@ public final class LiveWorld implements AutoCloseable {
     return enter(
         world -> {
           if (world.nextNanos() != Long.MAX_VALUE) {
-            runTo(world.nextNanos());
+            loop.jumpTo(world.nextNanos());
           }
           return world.nowNanos();
         });
@@ -294,13 +245,10 @@ public final class LiveWorld implements AutoCloseable {
         world -> {
           long lines = recorder.lines();
           long limit = world.nowNanos() + MAX_QUIET_NANOS;
-          while (recorder.lines() == lines
-              && world.nowNanos() < limit
-              && failure == null
-              && !closed) {
-            runEvents(Math.min(limit, world.nextNanos()));
+          while (recorder.lines() == lines && world.nowNanos() < limit && loop.isRunning()) {
+            loop.runEvents(Math.min(limit, world.nextNanos()));
           }
-          runTo(world.nowNanos());
+          loop.jumpTo(world.nowNanos());
           return recorder.lines() > lines;
         });
   }
@@ -311,9 +259,7 @@ public final class LiveWorld implements AutoCloseable {
    * @param condition tested on the world's thread whenever the world may have changed
    */
   public CompletableFuture<Void> await(BooleanSupplier condition, long timeoutMillis) {
-    var met = new CompletableFuture<Void>();
-    posted.add(() -> waiters.add(new Waiter(condition, met)));
-    return met.completeOnTimeout(null, timeoutMillis, TimeUnit.MILLISECONDS);
+    return loop.await(condition, timeoutMillis);
   }
 
   /**
@@ -329,16 +275,7 @@ public final class LiveWorld implements AutoCloseable {
 
   /** Adds a callback that runs when the world is closed. */
   public void onClose(Runnable callback) {
-    CompletableFuture<?> unused = closing.thenRun(callback);
-  }
-
-  private void runTo(long nanos) {
-    runEvents(nanos);
-    pace = pace.from(stage.nowNanos(), realClock.getAsLong());
-    notifyWatcher();
-    if (failure != null) {
-      throw new IllegalStateException("the simulation has stopped", failure);
-    }
+    loop.onClose(callback);
   }
 
   /**
@@ -366,49 +303,7 @@ public final class LiveWorld implements AutoCloseable {
 
   /** Like {@link #submitAsync}, for a task that works under any orchestrator. */
   public <T> CompletableFuture<T> enterAsync(Function<ClusterStage, CompletableFuture<T>> task) {
-    if (Thread.currentThread().equals(owner)) {
-      return execute(task);
-    }
-    var future = new CompletableFuture<T>();
-    if (closed) {
-      future.completeExceptionally(new IllegalStateException("the session has ended"));
-      return future;
-    }
-    posted.add(
-        () -> {
-          // Run due events first, so that a replay can insert the task at the same position.
-          // The clock rests while the thread sleeps, so it is moved up to the next event.
-          runEvents(
-              Math.max(
-                  stage.nowNanos(),
-                  Math.min(pace.virtualAt(realClock.getAsLong()), stage.nextNanos())));
-          CompletableFuture<?> unused =
-              execute(task)
-                  .whenComplete(
-                      (result, error) -> {
-                        if (error == null) {
-                          future.complete(result);
-                        } else {
-                          future.completeExceptionally(error);
-                        }
-                      });
-        });
-    return future;
-  }
-
-  private <T> CompletableFuture<T> execute(Function<ClusterStage, CompletableFuture<T>> task) {
-    if (failure != null) {
-      return CompletableFuture.failedFuture(failure);
-    }
-    try {
-      return task.apply(stage);
-    } catch (RuntimeException | StackOverflowError error) {
-      // A stack overflow, for example on deeply nested input, fails only this task.
-      return CompletableFuture.failedFuture(error);
-    } catch (Error fatal) {
-      failure = fatal;
-      return CompletableFuture.failedFuture(fatal);
-    }
+    return loop.submit(task);
   }
 
   /**
@@ -416,96 +311,17 @@ public final class LiveWorld implements AutoCloseable {
    * exception in it stops the world.
    */
   public void watch(Consumer<ClusterStage> callback) {
-    watcher = callback;
+    loop.watch(callback);
   }
 
   /** Returns the error that stopped the world, or null. */
   public Throwable failure() {
-    return failure;
-  }
-
-  private void eventLoop() {
-    while (!closed) {
-      try {
-        runPosted();
-        catchUp();
-        notifyWatcher();
-        notifyWaiters();
-        awaitWork();
-      } catch (InterruptedException ended) {
-        return;
-      }
-    }
-  }
-
-  /** Runs only the tasks that are already queued, so that busy clients cannot stop the clock. */
-  private void runPosted() {
-    for (int left = posted.size(); left > 0 && !closed; left--) {
-      runTask(posted.remove());
-    }
-  }
-
-  private void notifyWaiters() {
-    for (Waiter waiter : waiters) {
-      if (failure != null || waiter.condition().getAsBoolean()) {
-        waiter.met().complete(null);
-      }
-    }
-    waiters.removeIf(waiter -> waiter.met().isDone());
-  }
-
-  /** Runs due events, at most one time slice per call. */
-  private void catchUp() {
-    long due = pace.virtualAt(realClock.getAsLong());
-    long now = stage.nowNanos();
-    if (due > now) {
-      // Time without events costs nothing, so the slice starts at the next event.
-      runEvents(Math.min(due, Math.min(due, stage.nextNanos()) + SLICE_NANOS));
-    }
-  }
-
-  private void runEvents(long untilNanos) {
-    runGuarded(() -> stage.runTo(untilNanos));
-  }
-
-  private void notifyWatcher() {
-    runGuarded(() -> watcher.accept(stage));
-  }
-
-  /**
-   * Runs an action unless the world has failed or is closed. An exception stops the world but not
-   * its thread, which must still fail the posted tasks.
-   */
-  private void runGuarded(Runnable action) {
-    if (failure != null || closed) {
-      return;
-    }
-    try {
-      action.run();
-    } catch (RuntimeException | Error fatal) {
-      failure = fatal;
-    }
-  }
-
-  /** Waits for the next event or posted task, whichever comes first. */
-  private void awaitWork() throws InterruptedException {
-    long next = failure == null ? stage.nextNanos() : Long.MAX_VALUE;
-    long wait = Math.min(pace.realUntil(next, realClock.getAsLong()), MAX_SLEEP_NANOS);
-    if (wait > 0) {
-      Runnable task = posted.poll(wait, TimeUnit.NANOSECONDS);
-      if (task != null && !closed) {
-        runTask(task);
-      }
-    }
+    return loop.failure();
   }
 
   /** Stops the world and drops pending tasks. */
   @Override
   public void close() {
-    closed = true;
-    closing.complete(null);
-    if (!Thread.currentThread().equals(owner)) {
-      owner.interrupt();
-    }
+    loop.close();
   }
 }
