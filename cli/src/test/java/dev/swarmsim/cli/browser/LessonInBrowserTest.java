@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.lesson.Course;
 import dev.swarmsim.simulator.lesson.Pointer;
 import dev.swarmsim.simulator.lesson.ScriptStep;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
+import dev.swarmsim.simulator.lesson.play.StepResult;
 import dev.swarmsim.simulator.scenario.TypedStep;
 import java.util.List;
 import java.util.Map;
@@ -157,7 +158,7 @@ class LessonInBrowserTest {
       doTask();
     }
     assertEquals("result", learner.read());
-    LessonPlay.Result result = read(play -> play.result().orElseThrow());
+    StepResult result = read(play -> play.result().orElseThrow());
     assertEquals(List.of(), result.problems());
     int stops =
         step.stops().size()

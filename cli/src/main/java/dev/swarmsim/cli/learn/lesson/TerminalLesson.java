@@ -9,6 +9,7 @@ import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.lesson.play.LessonRemark;
 import dev.swarmsim.simulator.lesson.play.Mistake;
 import dev.swarmsim.simulator.lesson.play.Rewind;
+import dev.swarmsim.simulator.lesson.play.StepResult;
 import dev.swarmsim.simulator.report.DiagramLayer;
 import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.scenario.Action;
@@ -322,7 +323,7 @@ public final class TerminalLesson {
     return news ? picture : new Evidence.Picture(picture.nodes(), List.of(), List.of());
   }
 
-  private void result(LessonPlay.Result result) {
+  private void result(StepResult result) {
     var lines = new ArrayList<String>();
     if (!result.problems().isEmpty()) {
       lines.addAll(
@@ -342,7 +343,7 @@ public final class TerminalLesson {
     pager.print(Screen.joined(lines, screen.prose(LessonRemark.joined(result.why()))));
   }
 
-  private List<String> verdict(LessonPlay.Result result, int right) {
+  private List<String> verdict(StepResult result, int right) {
     List<ScriptStep.Option> options = play().step().options();
     String text = options.get(right).text();
     if (play().guessed().isEmpty()) {

@@ -14,6 +14,7 @@ import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.lesson.play.LessonProblem;
 import dev.swarmsim.simulator.lesson.play.LessonRemark;
 import dev.swarmsim.simulator.lesson.play.Mistake;
+import dev.swarmsim.simulator.lesson.play.StepResult;
 import dev.swarmsim.simulator.report.DiagramLayer;
 import dev.swarmsim.simulator.scenario.TypedStep;
 import dev.swarmsim.simulator.scenario.expression.Condition;
@@ -82,7 +83,7 @@ public final class LessonJson {
     return json;
   }
 
-  private void addResult(JsonObject json, LessonPlay.Result result) {
+  private void addResult(JsonObject json, StepResult result) {
     List<ScriptStep.Criterion> criteria = play.step().score();
     json.put("right", result.right().orElse(-1))
         .put("decided", micros(result.atNanos()))

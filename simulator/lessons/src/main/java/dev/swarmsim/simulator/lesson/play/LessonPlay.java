@@ -13,11 +13,9 @@ import dev.swarmsim.simulator.lesson.experiment.ExperimentCache;
 import dev.swarmsim.simulator.report.DiagramRecorder;
 import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.scenario.Action;
-import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -60,53 +58,24 @@ public final class LessonPlay {
     }
   }
 
-  /**
-   * The result of a step.
-   *
-   * @param right the index of the option that came true, if exactly one did
-   * @param replies for each option, the reply to that guess; none if it is right
-   * @param met for each criterion of the step's score, whether the run has met it
-   * @param problems how the swarm differed from what the explanation assumes
-   */
-  public record Result(
-      long atNanos,
-      OptionalInt right,
-      List<List<LessonRemark>> replies,
-      List<LessonRemark> why,
-      List<Boolean> met,
-      List<LessonProblem> problems) {
-    public Result {
-      replies = List.copyOf(replies);
-      why = List.copyOf(why);
-      met = List.copyOf(met);
-      problems = List.copyOf(problems);
-    }
-  }
-
   private final LessonScript lesson;
   private final ClusterStage stage;
   private final LessonStages stages;
   private final LessonActionRunner actions;
   private final Narrator narrator;
   private final StopFinder stops;
-  private final Scorecard scorecard;
-  private final MistakeLog mistakes;
+  private final StepGrader grader;
+  private final LearnerInput learner;
   private final List<LessonProblem> problems = new ArrayList<>();
-  private final List<Rewind> stepStarts = new ArrayList<>();
-  private final LongSupplier inputs;
-  private TaskJudge judge;
   private List<Evidence> files = List.of();
   private Optional<Stop> missedStop = Optional.empty();
   private long actedNanos;
-  private int points;
   private Phase phase = Phase.RUNNING;
   private int stepNumber;
   private Texts texts = new Texts(List.of(), "", "");
   private OptionalInt chosen = OptionalInt.empty();
   private OptionalInt guessed = OptionalInt.empty();
-  private Optional<Result> result = Optional.empty();
-  private int guesses;
-  private int rightGuesses;
+  private Optional<StepResult> result = Optional.empty();
 
   /**
    * Starts the lesson's setup.
@@ -129,7 +98,6 @@ public final class LessonPlay {
       long seed,
       ExperimentCache cache,
       LongSupplier inputs) {
-    this.inputs = inputs;
     this.lesson = lesson;
     this.stage = stage;
     this.stages = new LessonStages(lesson, stage, seed);
@@ -141,13 +109,11 @@ public final class LessonPlay {
             problems::add);
     this.narrator = new Narrator(stages, actions::waitedNanos, problems::add);
     this.stops = new StopFinder(stages, narrator);
-    this.scorecard = new Scorecard(stage);
-    this.mistakes = new MistakeLog(stage);
-    this.judge = new TaskJudge(stage, Optional.empty());
+    this.grader = new StepGrader(stage, stages, narrator, problems);
     stage.watchedBy(stops);
-    stage.watchedBy(mistakes);
+    this.learner = new LearnerInput(stage, inputs);
     stage.afterEachEvent(stops::check);
-    stage.afterEachEvent(scorecard::check);
+    stage.afterEachEvent(grader::check);
     actions.run(lesson.setup(), this::enterNextStep);
   }
 
@@ -213,7 +179,7 @@ public final class LessonPlay {
     require(Phase.TASK);
     phase = Phase.RUNNING;
     actedNanos = stage.nowNanos();
-    mistakes.taskEnded(false);
+    learner.taskEnded(false);
     LessonStep.Task task = step().task().orElseThrow();
     var solution = new ArrayList<>(task.solution());
     task.goal().ifPresent(goal -> solution.add(new LessonAction.Until(step().line(), goal)));
@@ -225,20 +191,13 @@ public final class LessonPlay {
     require(Phase.TASK);
     phase = Phase.RUNNING;
     int known = problems.size();
-    Rewind before = beforeThisInput();
-    IntConsumer exited =
-        typed.action() instanceof Action.Command command
-            ? mistakes.typed(command.toString(), judge, () -> true, before)
-            : exitCode -> {};
+    IntConsumer exited = learner.attempted(typed.action());
     actions.run(
         List.of(new LessonAction.Run(typed)),
         () -> {
           boolean failed = problems.size() > known;
           problems.subList(known, problems.size()).clear();
           exited.accept(failed ? 1 : 0);
-          if (!failed && typed.action() instanceof Fault) {
-            mistakes.applied(judge, true, before);
-          }
           awaitGoal();
         });
   }
@@ -264,7 +223,8 @@ public final class LessonPlay {
   /** Judges a step that the learner has just applied to the stage. */
   public void noticeStep() {
     if (phase != Phase.END) {
-      mistakes.applied(judge, phase == Phase.TASK, beforeThisInput());
+      noteTimeOfAction();
+      learner.applied(phase == Phase.TASK);
     }
   }
 
@@ -276,24 +236,19 @@ public final class LessonPlay {
   public IntConsumer noticeCommand(String line) {
     int during = stepNumber;
     BooleanSupplier open = () -> phase == Phase.TASK && stepNumber == during;
-    return phase == Phase.END
-        ? exitCode -> {}
-        : mistakes.typed(line, judge, open, beforeThisInput());
+    noteTimeOfAction();
+    return phase == Phase.END ? exitCode -> {} : learner.typed(line, open);
   }
 
-  private Rewind beforeThisInput() {
+  private void noteTimeOfAction() {
     if (phase == Phase.TASK) {
       actedNanos = stage.nowNanos();
     }
-    return new Rewind(inputs.getAsLong() - 1, stage.nowNanos());
   }
 
   /** Returns the point that a move back leads to; empty if there is none. */
   public Optional<Rewind> rewind(Rewind.To to) {
-    int step = to == Rewind.To.BACK && phase != Phase.END ? stepNumber - 1 : stepNumber;
-    return to == Rewind.To.UNDO
-        ? mistake().map(Mistake::before)
-        : step < 1 ? Optional.empty() : Optional.of(stepStarts.get(step - 1));
+    return learner.rewind(to, phase == Phase.END);
   }
 
   /** Continues with the next step, or ends the lesson. */
@@ -313,8 +268,7 @@ public final class LessonPlay {
     chosen = OptionalInt.empty();
     guessed = OptionalInt.empty();
     result = Optional.empty();
-    stepStarts.add(new Rewind(inputs.getAsLong(), stage.nowNanos()));
-    judge = new TaskJudge(stage, step().task());
+    learner.stepBegan(step());
     files = step().files().stream().flatMap(file -> actions.read(file).stream()).toList();
     stops.watch(List.of());
     narrator.begin(step());
@@ -350,7 +304,7 @@ public final class LessonPlay {
     stops.watch(
         Stream.concat(choice.stream().flatMap(one -> one.stops().stream()), step().stops().stream())
             .toList());
-    scorecard.watch(step().score());
+    grader.watch(step());
     actions.run(
         choice.map(ScriptStep.Choice::actions).orElse(List.of()),
         step().task().isPresent() ? this::awaitGoal : this::showConsequences);
@@ -368,7 +322,7 @@ public final class LessonPlay {
                     () -> !open.getAsBoolean() || goal.holds(stage.facts()),
                     () -> {
                       if (open.getAsBoolean()) {
-                        mistakes.taskEnded(true);
+                        learner.taskEnded(true);
                         showConsequences();
                       }
                     }));
@@ -395,53 +349,8 @@ public final class LessonPlay {
 
   private void decide(String output) {
     missedStop = stops.finish();
-    List<ScriptStep.Option> options = step().options();
-    List<ScriptStep.Option> right =
-        options.stream()
-            .filter(option -> option.isRight(stages.of(option.beside()).facts(), output))
-            .toList();
-    var why = new ArrayList<LessonRemark>();
-    var replies = new ArrayList<List<LessonRemark>>(Collections.nCopies(options.size(), List.of()));
-    OptionalInt index = OptionalInt.empty();
-    if (right.size() == 1) {
-      ScriptStep.Option cameTrue = right.getFirst();
-      index = OptionalInt.of(options.indexOf(cameTrue));
-      // The verdict is a claim about the swarm too, so the drawing must agree with it.
-      narrator.say(cameTrue.line(), LessonText.NONE, cameTrue.condition(), cameTrue.beside());
-      for (int i = 0; i < options.size(); i++) {
-        if (i != index.getAsInt()) {
-          replies.set(i, narrator.say(options.get(i).reply()));
-        }
-      }
-      why.addAll(narrator.say(cameTrue.why()));
-      guesses += guessed.isPresent() ? 1 : 0;
-      rightGuesses += guessed.equals(index) ? 1 : 0;
-    } else if (!options.isEmpty()) {
-      problems.add(
-          new LessonProblem(
-              step().line(),
-              (right.isEmpty() ? "no option came true: " : "several options came true: ")
-                  + (right.isEmpty() ? options : right)
-                      .stream()
-                          .filter(ScriptStep.Option::hasTest)
-                          .map(this::describeTest)
-                          .collect(Collectors.joining("; "))));
-    }
-    why.addAll(narrator.say(step().why()));
-    List<Boolean> met = scorecard.finish();
-    points += Collections.frequency(met, true);
-    result = Optional.of(new Result(stage.nowNanos(), index, replies, why, met, problems));
+    result = Optional.of(grader.grade(step(), guessed, output));
     phase = Phase.RESULT;
-  }
-
-  private String describeTest(ScriptStep.Option option) {
-    return Stream.concat(
-            option
-                .condition()
-                .map(test -> test.explain(stages.of(option.beside()).facts()))
-                .stream(),
-            option.shows().stream().map(text -> "\"" + text + "\" in the output"))
-        .collect(Collectors.joining(" and ", "\"" + option.text() + "\" needs ", ""));
   }
 
   private void require(Phase expected) {
@@ -523,27 +432,27 @@ public final class LessonPlay {
 
   /** Returns the machines and tasks that this step's task is about. */
   public List<Pointer> taskTargets() {
-    return judge.targets();
+    return learner.judge().targets();
   }
 
   /** Returns the commands and faults that solve this step's task. */
   public List<Step> solution() {
-    return judge.solution();
+    return learner.judge().solution();
   }
 
   /** Says in words what the task still lacks, such as "m2 is still running."; may be empty. */
   public String remainder() {
-    return judge.remainder();
+    return learner.judge().remainder();
   }
 
   /** Returns the learner's first action that the lesson has not asked for. */
   public Optional<Mistake> mistake() {
-    return mistakes.first();
+    return learner.firstMistake();
   }
 
   /** Returns how many criteria of all steps so far were met. */
   public int points() {
-    return points;
+    return grader.points();
   }
 
   /** Returns the first stop of the decided step whose moment never came. */
@@ -557,7 +466,7 @@ public final class LessonPlay {
   }
 
   /** Returns this step's result, once its actions have ended. */
-  public Optional<Result> result() {
+  public Optional<StepResult> result() {
     return result;
   }
 
@@ -568,11 +477,11 @@ public final class LessonPlay {
 
   /** Returns how many guesses have been decided. */
   public int guesses() {
-    return guesses;
+    return grader.guesses();
   }
 
   /** Returns how many guesses were right. */
   public int rightGuesses() {
-    return rightGuesses;
+    return grader.rightGuesses();
   }
 }

@@ -5,9 +5,9 @@
  * the live page and the offline page. It runs as events of the world, so replaying a session also
  * restores the learner's progress. Its {@code LessonActionRunner} produces {@link
  * dev.swarmsim.simulator.lesson.play.Evidence}, which the front ends display. {@code StopFinder},
- * {@code MistakeLog} and {@code Scorecard} only observe, so they never change a run. {@link
- * dev.swarmsim.simulator.lesson.play.LessonRehearsal} plays every combination of choices, and its
- * {@code DrawingCheck} compares each {@link dev.swarmsim.simulator.lesson.play.LessonRemark} with
- * the drawing. Internal: not a supported API.
+ * {@code LearnerInput} (mistakes and going back) and {@code StepGrader} (results and score) only
+ * observe, so they never change a run. {@link dev.swarmsim.simulator.lesson.play.LessonRehearsal}
+ * plays every combination of choices, and its {@code DrawingCheck} compares each {@link
+ * dev.swarmsim.simulator.lesson.play.LessonRemark} with the drawing. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.lesson.play;

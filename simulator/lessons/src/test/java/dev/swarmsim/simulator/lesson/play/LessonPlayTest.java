@@ -48,7 +48,7 @@ class LessonPlayTest {
     stage.crash(List.of("m2"));
     stage.runFor(SECOND);
 
-    LessonPlay.Result result = play.result().orElseThrow();
+    StepResult result = play.result().orElseThrow();
     assertEquals(OptionalInt.of(1), result.right());
     assertEquals("1 ${up}", LessonRemark.joined(result.why()));
     assertEquals(List.of(), result.problems());
@@ -187,7 +187,7 @@ class LessonPlayTest {
     play.guess(OptionalInt.of(0));
     var rehearsal = new LessonRehearsal(lesson(options), seed, () -> false);
 
-    LessonPlay.Result result = play.result().orElseThrow();
+    StepResult result = play.result().orElseThrow();
     assertEquals(
         List.of("not a", "not b", ""),
         result.replies().stream().map(LessonRemark::joined).toList());
