@@ -17,7 +17,7 @@ runs:
       shell: bash
       run: |
         cd "$GITHUB_ACTION_PATH"
-        hash=$(find pom.xml raft scheduler simulator server cli scenarios -name target -prune -o -type f -print0 |
+        hash=$(find pom.xml raft scheduler kubernetes simulator server cli scenarios -name target -prune -o -type f -print0 |
           sort -z | xargs -0 sha256sum | sha256sum)
         echo "hash=${hash%% *}" >>"$GITHUB_OUTPUT"
     - uses: actions/cache@v5

@@ -126,6 +126,11 @@
       </dependency>
       <dependency>
         <groupId>dev.swarmsim</groupId>
+        <artifactId>swarmsim-kubectl</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.swarmsim</groupId>
         <artifactId>swarmsim-kube</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -23,6 +23,7 @@
     <module>container</module>
     <module>docker</module>
     <module>world</module>
+    <module>kubectl</module>
     <module>kube</module>
     <module>runner</module>
     <module>report</module>

@@ -31,5 +31,9 @@
       <groupId>dev.swarmsim</groupId>
       <artifactId>swarmsim-container</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.swarmsim</groupId>
+      <artifactId>swarmsim-kubectl</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -104,6 +104,20 @@ class DependencyRulesTest {
   }
 
   @Test
+  void kubectlImportsNeitherTheClusterNorDocker() {
+    noClasses()
+        .that()
+        .resideInAPackage("dev.swarmsim.simulator.kubectl..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            "dev.swarmsim.simulator.kube..",
+            "dev.swarmsim.simulator.engine..",
+            "dev.swarmsim.scheduler..")
+        .check(classes);
+  }
+
+  @Test
   void raftDoesNotImportSwarm() {
     noClasses()
         .that()
@@ -223,6 +237,13 @@ class DependencyRulesTest {
   @Test
   void packagesHaveNoCycles() {
     slices().assignedFrom(BY_PACKAGE).should().beFreeOfCycles().check(classes);
+  }
+
+  @Test
+  void templateEngineHasNoClassCycle() {
+    var cycle = ClassCycles.largest(classes, "dev.swarmsim.simulator.template");
+
+    assertTrue(cycle.size() <= 1, cycle.toString());
   }
 
   @Test

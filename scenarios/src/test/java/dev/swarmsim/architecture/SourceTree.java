@@ -21,6 +21,7 @@ final class SourceTree {
           "simulator/docker",
           "simulator/machine",
           "simulator/world",
+          "simulator/kubectl",
           "simulator/kube",
           "simulator/runner",
           "simulator/report",

@@ -35,6 +35,7 @@ final class ChangedBuild {
           "simulator/docker",
           "simulator/machine",
           "simulator/world",
+          "simulator/kubectl",
           "simulator/kube",
           "simulator/runner",
           "simulator/report",

@@ -3,7 +3,7 @@ package dev.swarmsim.cli.live;
 import dev.swarmsim.cli.command.CliCommand;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.text.ShellQuoting;
-import dev.swarmsim.simulator.kube.kubectl.KubectlClient;
+import dev.swarmsim.simulator.kubectl.KubectlCli;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.nio.file.Path;
@@ -69,7 +69,7 @@ public final class KubectlCommand extends CliCommand {
         && words.stream().takeWhile(word -> !word.equals("--")).anyMatch(READING::contains)) {
       line += " <<< " + ShellQuoting.quote(DockerCommand.input(context));
     }
-    SortedMap<String, String> files = KubectlClient.filesOf(words, Path.of("").toAbsolutePath());
+    SortedMap<String, String> files = KubectlCli.filesOf(words, Path.of("").toAbsolutePath());
     Map<?, ?> printed =
         (Map<?, ?>)
             Json.parse(

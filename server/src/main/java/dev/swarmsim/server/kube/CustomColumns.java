@@ -3,7 +3,7 @@ package dev.swarmsim.server.kube;
 import dev.swarmsim.kubernetes.custom.CustomType;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
-import dev.swarmsim.simulator.kube.kubectl.text.JsonPath;
+import dev.swarmsim.simulator.kubectl.text.JsonPath;
 import java.time.DateTimeException;
 import java.util.List;
 import java.util.stream.Stream;

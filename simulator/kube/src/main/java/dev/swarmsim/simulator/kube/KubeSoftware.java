@@ -13,7 +13,9 @@ import dev.swarmsim.simulator.kube.kubectl.KubectlClient;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.kube.node.PodNetwork;
 import dev.swarmsim.simulator.kube.plane.EtcdGroup;
+import dev.swarmsim.simulator.kube.plane.KubectlEndpoint;
 import dev.swarmsim.simulator.kube.plane.PlaneEvents;
+import dev.swarmsim.simulator.kubectl.KubectlCli;
 import dev.swarmsim.simulator.machine.Bootstrap;
 import dev.swarmsim.simulator.machine.ClusterSoftware;
 import dev.swarmsim.simulator.machine.FaultHolds;
@@ -282,7 +284,22 @@ public final class KubeSoftware implements ClusterSoftware, GroupLinks {
     onChange.forEach(Runnable::run);
   }
 
+  /**
+   * Returns the kubectl command of one user.
+   *
+   * @param onRead receives the path and the content of each file that is read
+   */
+  public KubectlCli kubectl(ScenarioFiles files, BiConsumer<String, String> onRead) {
+    return new KubectlCli(
+        infrastructure,
+        controlPlanes,
+        name -> node(name).apiServer().map(KubectlEndpoint::new),
+        files,
+        onRead);
+  }
+
   @Override
+  @SuppressWarnings("deprecation") // The return type is released.
   public KubectlClient client(ScenarioFiles files, BiConsumer<String, String> onRead) {
     return new KubectlClient(
         infrastructure, controlPlanes, name -> node(name).apiServer(), files, onRead);

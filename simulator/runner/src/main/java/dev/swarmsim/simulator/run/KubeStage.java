@@ -8,8 +8,8 @@ import dev.swarmsim.simulator.explain.Explanations;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.check.KubeRule;
-import dev.swarmsim.simulator.kube.kubectl.KubectlClient;
 import dev.swarmsim.simulator.kube.plane.EtcdMember;
+import dev.swarmsim.simulator.kubectl.KubectlCli;
 import dev.swarmsim.simulator.machine.Bootstrap;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.Infrastructure;
@@ -61,7 +61,7 @@ public final class KubeStage implements Stage, ClusterStage {
   private final StepContext steps;
   private final BreachDesk breaches = new BreachDesk();
   private final KubeObservers observers;
-  private final KubectlClient kubectl;
+  private final KubectlCli kubectl;
   private final EngineClient docker;
   private final ExplainRecorder explainRecorder;
   private final List<Runnable> eventListeners = new ArrayList<>();
@@ -100,7 +100,7 @@ public final class KubeStage implements Stage, ClusterStage {
     infrastructure.install(software);
     var faults = new Injectors(infrastructure);
     this.observers = new KubeObservers(software, faults);
-    this.kubectl = software.client(scenario.files(), observers::fileRead);
+    this.kubectl = software.kubectl(scenario.files(), observers::fileRead);
     this.docker =
         new EngineClient(
             this::engine,
@@ -143,7 +143,7 @@ public final class KubeStage implements Stage, ClusterStage {
 
   /** Returns the checks and commands that a scenario may name. */
   static Dialect dialect() {
-    return new Dialect(KubeRule.names(), KubectlClient::validate);
+    return new Dialect(KubeRule.names(), KubectlCli::validate);
   }
 
   /**
@@ -275,9 +275,9 @@ public final class KubeStage implements Stage, ClusterStage {
    */
   public CompletableFuture<Printed> typeKubectl(
       String node, String line, Optional<ScenarioFiles> files, long timeoutNanos) {
-    KubectlClient.Command command =
+    KubectlCli.Command command =
         files
-            .map(own -> software.client(own, (path, text) -> {}))
+            .map(own -> software.kubectl(own, (path, text) -> {}))
             .orElse(kubectl)
             .start(node, DockerCommandLine.parse(line));
     return limited(command.result(), command.interrupt(), timeoutNanos);

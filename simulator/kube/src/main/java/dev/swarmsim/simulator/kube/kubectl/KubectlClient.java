@@ -1,117 +1,69 @@
 package dev.swarmsim.simulator.kube.kubectl;
 
 import dev.swarmsim.simulator.kube.plane.ApiServerProcess;
+import dev.swarmsim.simulator.kube.plane.KubectlEndpoint;
+import dev.swarmsim.simulator.kubectl.KubectlCli;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.Infrastructure;
-import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** The kubectl command of one user, against the API servers of a cluster. */
+/**
+ * The kubectl command of one user.
+ *
+ * @deprecated use {@link KubectlCli}, to which it delegates
+ */
+@Deprecated
 public final class KubectlClient implements CommandClient {
-  private static final int INTERRUPTED = 130;
+  private final KubectlCli cli;
 
-  private final Infrastructure infrastructure;
-  private final List<String> controlPlanes;
-  private final Function<String, Optional<ApiServerProcess>> servers;
-  private final ManifestFiles files;
-
-  /**
-   * Creates a client.
-   *
-   * @param servers returns the API server that runs on a control-plane node
-   * @param onRead receives the path and the content of each file that is read
-   */
   public KubectlClient(
       Infrastructure infrastructure,
       List<String> controlPlanes,
       Function<String, Optional<ApiServerProcess>> servers,
       ScenarioFiles files,
       BiConsumer<String, String> onRead) {
-    this.infrastructure = infrastructure;
-    this.controlPlanes = controlPlanes;
-    this.servers = servers;
-    this.files = new ManifestFiles(files, onRead);
+    this.cli =
+        new KubectlCli(
+            infrastructure,
+            controlPlanes,
+            node -> servers.apply(node).map(KubectlEndpoint::new),
+            files,
+            onRead);
   }
 
-  /**
-   * A started command.
-   *
-   * @param interrupt sends Ctrl-C; requests that were sent remain
-   */
+  /** See {@link KubectlCli.Command}. */
   public record Command(CompletableFuture<Result> result, Runnable interrupt) {}
 
-  /** Returns what is wrong with the command, flags or quotes of a line, without running it. */
+  /** See {@link KubectlCli#validate}. */
   public static Optional<String> validate(String line) {
-    try {
-      KubectlLine.parse(DockerCommandLine.parse(line));
-      return Optional.empty();
-    } catch (KubectlException | IllegalArgumentException rejected) {
-      return rejected.getMessage().lines().findFirst();
-    }
+    return KubectlCli.validate(line);
+  }
+
+  /** See {@link KubectlCli#filesOf}. */
+  public static SortedMap<String, String> filesOf(List<String> args, Path directory) {
+    return KubectlCli.filesOf(args, directory);
   }
 
   @Override
   public String name() {
-    return "kubectl";
+    return cli.name();
   }
 
   @Override
   public CompletableFuture<Result> run(String machine, String line) {
-    return start(machine, DockerCommandLine.parse(line)).result();
+    return cli.run(machine, line);
   }
 
-  /**
-   * Starts a command against the API server of a machine, or against the one that {@code --context}
-   * names.
-   *
-   * @param args the words after {@code kubectl}; the last two may be {@code <<<} and a text for
-   *     standard input
-   */
+  /** See {@link KubectlCli#start}. */
   public Command start(String machine, List<String> args) {
-    KubectlRun run;
-    try {
-      KubectlLine line = KubectlLine.parse(args);
-      String node = line.text("context", machine);
-      if (line.has("context") && !controlPlanes.contains(node)) {
-        throw new KubectlException("context \"" + node + "\" does not exist");
-      } else if (!controlPlanes.contains(node)) {
-        // kubeadm leaves no kubeconfig on a worker, so kubectl tries its default address.
-        throw ApiConnection.refused("localhost:8080");
-      }
-      run =
-          new KubectlRun(
-              line,
-              files,
-              new ApiConnection(
-                  infrastructure, node, () -> servers.apply(node), line.nanos("request-timeout")));
-    } catch (KubectlException rejected) {
-      return new Command(
-          CompletableFuture.completedFuture(new Result(rejected.exitCode(), "", rejected.alone())),
-          () -> {});
-    }
-    return new Command(run.start(), () -> run.end(INTERRUPTED));
-  }
-
-  /** Returns the files that a line names, from a directory, by their paths. */
-  public static SortedMap<String, String> filesOf(List<String> args, Path directory) {
-    var found = new TreeMap<String, String>();
-    var files =
-        new ManifestFiles(
-            new ScenarioFiles(new TreeMap<>(), Optional.of(directory)),
-            (path, text) -> found.put(path.replaceFirst("^\\./", ""), text));
-    try {
-      files.readAll(KubectlLine.parse(args));
-    } catch (KubectlException unusable) {
-      // The command reports it when it runs.
-    }
-    return found;
+    KubectlCli.Command started = cli.start(machine, args);
+    return new Command(started.result(), started.interrupt());
   }
 }

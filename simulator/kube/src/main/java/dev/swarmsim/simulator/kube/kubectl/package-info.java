@@ -1,9 +1,5 @@
 /**
- * The kubectl command in-process, on virtual time, with the texts and exit codes of kubectl 1.34.
- *
- * <p>{@code KubectlClient} runs a line. {@code KubectlTable} has a row for each command, with its
- * flags; any other command or flag is rejected. A command gets a {@code KubectlRun}, finds its
- * objects through {@code ObjectSelection}, and reaches one API server through {@code
- * ApiConnection}. Internal: not a supported API.
+ * The former name of the in-process kubectl, which is now in {@code simulator.kubectl}. Internal:
+ * not a supported API.
  */
 package dev.swarmsim.simulator.kube.kubectl;

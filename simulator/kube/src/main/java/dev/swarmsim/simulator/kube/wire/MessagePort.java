@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.kube.wire;
 
 import dev.swarmsim.raft.transport.RaftCodec;
 import dev.swarmsim.raft.transport.Transport;
+import dev.swarmsim.simulator.kubectl.ApiEndpoint;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.SimProcess;
 import dev.swarmsim.simulator.net.ObjectCodec;
@@ -16,7 +17,7 @@ import java.util.Map;
  */
 public final class MessagePort implements Transport.Listener<List<KubeMessage>> {
   public static final int ETCD = 2379;
-  public static final int API_SERVER = 6443;
+  public static final int API_SERVER = ApiEndpoint.PORT;
   public static final int KUBELET = 10_250;
   public static final int CONTROLLER_MANAGER = 10_257;
   public static final int SCHEDULER = 10_259;

@@ -1,7 +1,0 @@
-/**
- * The texts of {@code kubectl describe}, after kubectl's {@code pkg/describe}. They send no
- * requests.
- *
- * <p>Start at {@code Describers}, the table of kinds. Internal: not a supported API.
- */
-package dev.swarmsim.simulator.kube.kubectl.describe;

@@ -1,7 +1,0 @@
-/**
- * The notations that kubectl reads and writes, as its Go libraries treat them: YAML, JSON, JSONPath
- * and aligned columns.
- *
- * <p>Start at {@code ManifestYaml}. Internal: not a supported API.
- */
-package dev.swarmsim.simulator.kube.kubectl.text;

@@ -1,0 +1,258 @@
+package dev.swarmsim.simulator.kubectl;
+
+import dev.swarmsim.kubernetes.api.ApiError;
+import dev.swarmsim.kubernetes.api.ApiRequest;
+import dev.swarmsim.kubernetes.api.ApiResult;
+import dev.swarmsim.kubernetes.api.ObjectFilter;
+import dev.swarmsim.kubernetes.api.WatchEvent;
+import dev.swarmsim.kubernetes.apiserver.ApiServer;
+import dev.swarmsim.kubernetes.apiserver.WatchCache;
+import dev.swarmsim.kubernetes.object.Times;
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.machine.Infrastructure;
+import dev.swarmsim.simulator.time.EventQueue;
+import dev.swarmsim.simulator.time.VirtualClock;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * One command's connection to an API server. Like the user's own computer, it is outside the
+ * simulated network.
+ */
+final class ApiConnection {
+  private static final long LATENCY_NANOS = Times.MILLISECOND / 5;
+  private static final long HANDSHAKE_NANOS = 10 * Times.SECOND;
+  private static final String UNABLE = "Unable to connect to the server: ";
+
+  /** The server's side of a request. */
+  interface Exchange<T> {
+    void serve(ApiEndpoint process, ApiServer server, CompletableFuture<T> response);
+  }
+
+  private final Infrastructure infrastructure;
+  private final String address;
+  private final Supplier<Optional<ApiEndpoint>> servers;
+  private final long timeoutNanos;
+  private final Set<Runnable> cancellations = new LinkedHashSet<>();
+  private boolean closed;
+
+  /** Creates a connection whose requests have a timeout, or none for 0. */
+  ApiConnection(
+      Infrastructure infrastructure,
+      String node,
+      Supplier<Optional<ApiEndpoint>> servers,
+      long timeoutNanos) {
+    this.infrastructure = infrastructure;
+    this.address = node + ":" + ApiEndpoint.PORT;
+    this.servers = servers;
+    this.timeoutNanos = timeoutNanos;
+  }
+
+  static KubectlException refused(String address) {
+    return KubectlException.fatal(
+        "The connection to the server "
+            + address
+            + " was refused - did you specify the right host or port?",
+        1);
+  }
+
+  /** Returns the date on the user's clock, which is never skewed. */
+  long dateNanos() {
+    return VirtualClock.EPOCH.getEpochSecond() * Times.SECOND + infrastructure.nowNanos();
+  }
+
+  /** Ends all requests and watches. Their results never complete. */
+  void close() {
+    closed = true;
+    List.copyOf(cancellations).forEach(Runnable::run);
+  }
+
+  CompletableFuture<Void> sleep(long nanos) {
+    var slept = new CompletableFuture<Void>();
+    infrastructure
+        .queue()
+        .after(
+            nanos,
+            () -> {
+              if (!closed) {
+                slept.complete(null);
+              }
+            });
+    return slept;
+  }
+
+  /** Fails a future after a time; never for 0. */
+  <T> CompletableFuture<T> within(long nanos, CompletableFuture<T> future, KubectlException error) {
+    if (nanos > 0) {
+      EventQueue.Scheduled timer =
+          infrastructure.queue().after(nanos, () -> future.completeExceptionally(error));
+      atEnd(future, timer::cancel);
+    }
+    return future;
+  }
+
+  static void atEnd(CompletableFuture<?> future, Runnable action) {
+    CompletableFuture<?> unused = future.whenComplete((result, failure) -> action.run());
+  }
+
+  CompletableFuture<ApiResult> send(ApiRequest request) {
+    return call((process, server, response) -> server.handle(request, response::complete));
+  }
+
+  /** Runs an exchange on the server, and delivers its result as an event of its own. */
+  <T> CompletableFuture<T> call(Exchange<T> exchange) {
+    var response = new CompletableFuture<T>();
+    var delivered = new CompletableFuture<T>();
+    Runnable cancel = () -> response.cancel(false);
+    cancellations.add(cancel);
+    atEnd(
+        response,
+        () -> {
+          cancellations.remove(cancel);
+          atEnd(
+              sleep(LATENCY_NANOS),
+              () -> {
+                CompletableFuture<?> unused =
+                    response.handle(
+                        (result, failure) ->
+                            failure == null
+                                ? delivered.complete(result)
+                                : delivered.completeExceptionally(failure));
+              });
+        });
+    atEnd(delivered, cancel);
+    servers
+        .get()
+        .ifPresentOrElse(
+            process -> connect(process, exchange, response),
+            () -> response.completeExceptionally(refused(address)));
+    return delivered;
+  }
+
+  private <T> void connect(
+      ApiEndpoint process, Exchange<T> exchange, CompletableFuture<T> response) {
+    atEnd(
+        within(
+            timeoutNanos,
+            response,
+            KubectlException.fatal(
+                UNABLE
+                    + "net/http: request canceled (Client.Timeout exceeded while awaiting headers)",
+                1)),
+        process.onExit(
+            () ->
+                response.completeExceptionally(
+                    KubectlException.fatal(UNABLE + "unexpected EOF", 1))));
+    // A paused process accepts no connection.
+    EventQueue.Scheduled handshake =
+        infrastructure
+            .queue()
+            .after(
+                HANDSHAKE_NANOS,
+                () ->
+                    response.completeExceptionally(
+                        KubectlException.fatal(UNABLE + "net/http: TLS handshake timeout", 1)));
+    process.serve(
+        server -> {
+          handshake.cancel();
+          try {
+            if (!response.isDone()) {
+              exchange.serve(process, server, response);
+            }
+          } catch (ApiError rejected) {
+            response.completeExceptionally(new KubectlException(rejected.result()));
+          }
+        });
+  }
+
+  /**
+   * Watches one object in the server's cache until a test passes. A broken watch is opened again
+   * each second.
+   *
+   * @param test receives each version, and an empty tree if the object is gone; it may throw
+   * @return a future that the caller may also fail, to end the watch
+   */
+  CompletableFuture<Void> watch(ApiKind kind, Tree object, Predicate<Tree> test) {
+    var passed = new CompletableFuture<Void>();
+    watch(
+        ApiRequest.get(kind, object.namespace(), object.name()).with("resourceVersion", "0"),
+        test,
+        passed);
+    return passed;
+  }
+
+  private void watch(ApiRequest request, Predicate<Tree> test, CompletableFuture<Void> passed) {
+    CompletableFuture<Boolean> attempt =
+        call(
+            (process, server, response) ->
+                server.whenRecent(
+                    request,
+                    failed -> response.complete(false),
+                    () -> subscribe(server.cache(), request, test, response)));
+    atEnd(passed, () -> attempt.cancel(false));
+    CompletableFuture<?> unused =
+        attempt.whenComplete(
+            (met, failure) -> {
+              if (failure != null
+                  && !(failure instanceof KubectlException error && error.isFatal())) {
+                passed.completeExceptionally(failure);
+              } else if (failure == null && met) {
+                passed.complete(null);
+              } else {
+                atEnd(
+                    sleep(Times.SECOND),
+                    () -> {
+                      if (!passed.isDone()) {
+                        watch(request, test, passed);
+                      }
+                    });
+              }
+            });
+  }
+
+  private void subscribe(
+      WatchCache cache,
+      ApiRequest request,
+      Predicate<Tree> test,
+      CompletableFuture<Boolean> response) {
+    Consumer<Tree> check =
+        version -> {
+          try {
+            if (!response.isDone() && test.test(version)) {
+              response.complete(true);
+            }
+          } catch (KubectlException failed) {
+            response.completeExceptionally(failed);
+          }
+        };
+    check.accept(
+        cache
+            .objects()
+            .find(request.kind(), request.namespace(), request.name())
+            .orElse(Tree.EMPTY));
+    Runnable end =
+        cache.watch(
+            ObjectFilter.of(request),
+            cache.revision(),
+            new WatchCache.Subscriber() {
+              @Override
+              public void event(WatchEvent event) {
+                check.accept(event.type() == WatchEvent.Type.DELETED ? Tree.EMPTY : event.object());
+              }
+
+              @Override
+              public void expired() {
+                response.complete(false);
+              }
+            });
+    // The cache may be iterating over its watches when the response completes.
+    atEnd(response, () -> infrastructure.queue().after(0, end));
+  }
+}

@@ -1,0 +1,48 @@
+package dev.swarmsim.simulator.kubectl;
+
+import dev.swarmsim.kubernetes.apiserver.ApiServer;
+import dev.swarmsim.kubernetes.object.Tree;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** A running API server, as kubectl reaches it. The cluster implements it. */
+public interface ApiEndpoint {
+  /** The port of every API server. */
+  int PORT = 6443;
+
+  /** Receives the output of a stream. */
+  interface StreamReader {
+    /** Receives text for channel 1 or 2. The first call says that the stream is open. */
+    void output(int channel, String text);
+
+    /** Called at the end; the error is empty unless the stream failed. */
+    void ended(int exitCode, String error);
+  }
+
+  /**
+   * The client's end of an open stream.
+   *
+   * @param input receives standard input; empty for its end
+   * @param close ends the stream; call it within {@link #serve}
+   */
+  record OpenStream(Consumer<Optional<String>> input, Runnable close) {}
+
+  /** Runs a request, as soon as the server's process is not paused. */
+  void serve(Consumer<ApiServer> request);
+
+  /**
+   * Registers an action for the end of the server's process.
+   *
+   * @return an action that cancels it
+   */
+  Runnable onExit(Runnable action);
+
+  /**
+   * Opens a stream to a container, through the kubelet of a node. Call it within {@link #serve}.
+   *
+   * @param kind log, exec or attach
+   * @param options the parameters of the request; {@code command} is a list
+   */
+  OpenStream openStream(
+      String node, String kind, String containerId, Tree options, StreamReader reader);
+}

@@ -1,0 +1,166 @@
+package dev.swarmsim.simulator.kubectl;
+
+import dev.swarmsim.kubernetes.object.Selector;
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.patch.MergePatch;
+import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.kubernetes.table.KindColumns;
+import dev.swarmsim.simulator.kubectl.text.JsonPath;
+import dev.swarmsim.simulator.kubectl.text.TabbedText;
+import dev.swarmsim.simulator.text.NaturalOrder;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** {@code kubectl get}. */
+final class KubectlGet {
+  private final KubectlRun run;
+  private final KubectlLine line;
+  private final String format;
+
+  KubectlGet(KubectlRun run) {
+    this.run = run;
+    this.line = run.line();
+    this.format = line.text("output");
+  }
+
+  CompletableFuture<Void> start() {
+    if (line.arguments().isEmpty() && !line.has("filename")) {
+      run.printError(
+          "You must specify the type of resource to get. Use \"kubectl api-resources\" for a"
+              + " complete list of supported resources.\n");
+      throw KubectlException.usage(
+          "Required resource not specified.\n"
+              + "Use \"kubectl explain <resource>\" for a detailed description of that resource"
+              + " (e.g. kubectl explain pods).",
+          "get");
+    }
+    var selection = new ObjectSelection(run, line.arguments(), true);
+    return selection.fetch().thenAccept(found -> print(selection, sorted(found)));
+  }
+
+  private List<Tree> sorted(List<Tree> objects) {
+    String path = line.text("sort-by");
+    Function<Tree, Object> key =
+        object -> ObjectPrinter.find(object, path).stream().findFirst().orElse("");
+    return path.isEmpty()
+        ? objects
+        : objects.stream()
+            .map(object -> Map.entry(JsonPath.text(key.apply(object)), object))
+            .sorted(Map.Entry.comparingByKey(NaturalOrder.INSTANCE))
+            .map(Map.Entry::getValue)
+            .toList();
+  }
+
+  private void print(ObjectSelection selection, List<Tree> objects) {
+    if (format.isEmpty() || format.equals("wide")) {
+      boolean withKind =
+          line.flag("show-kind")
+              || selection.parts().stream().map(ObjectSelection.Part::kind).distinct().count() > 1;
+      var tables = new ArrayList<List<Tree>>();
+      for (Tree object : objects) {
+        if (tables.isEmpty()
+            || !tables.getLast().getFirst().text("kind").equals(object.text("kind"))) {
+          tables.add(new ArrayList<>());
+        }
+        tables.getLast().add(object);
+      }
+      run.write(
+          1,
+          tables.stream()
+              .map(rows -> table(rows, withKind))
+              .collect(Collectors.joining(line.flag("no-headers") ? "" : "\n")));
+      if (objects.isEmpty()) {
+        selection.reportNone();
+      }
+    } else if (format.startsWith("custom-columns=")) {
+      run.write(1, customTable(objects));
+    } else if (format.equals("name") || selection.isSingle()) {
+      objects.forEach(object -> run.write(1, ObjectPrinter.print(line, object)));
+    } else {
+      run.write(1, ObjectPrinter.print(line, ObjectPrinter.list(objects)));
+    }
+  }
+
+  private String table(List<Tree> objects, boolean withKind) {
+    ApiKind kind = KubectlRun.kindOf(objects.getFirst());
+    var columns = new LinkedHashMap<String, Function<Tree, Object>>();
+    if (line.flag("all-namespaces") && kind.isNamespaced()) {
+      columns.put("NAMESPACE", Tree::namespace);
+    }
+    var cells = new IdentityHashMap<Tree, List<Object>>();
+    objects.forEach(
+        object -> cells.put(object, KindColumns.cells(kind, object, run.connection().dateNanos())));
+    List<Tree> definitions = KindColumns.columns(kind);
+    for (int i = 0; i < definitions.size(); i++) {
+      int index = i;
+      String prefix =
+          withKind && definitions.get(i).text("format").equals("name")
+              ? ObjectPrinter.kind(kind) + "/"
+              : "";
+      if (format.equals("wide") || definitions.get(i).number("priority") == 0) {
+        columns.put(
+            definitions.get(i).text("name").toUpperCase(Locale.ROOT),
+            object -> prefix + cells.get(object).get(index));
+      }
+    }
+    var all = new ArrayList<>(columns.entrySet());
+    for (String label : line.items("label-columns")) {
+      all.add(
+          Map.entry(
+              label.substring(label.lastIndexOf('/') + 1).toUpperCase(Locale.ROOT),
+              object -> object.labels().value(label)));
+    }
+    if (line.flag("show-labels")) {
+      all.add(
+          Map.entry(
+              "LABELS",
+              object -> object.labels().isEmpty() ? "<none>" : Selector.ofLabels(object.labels())));
+    }
+    return rows(all, objects);
+  }
+
+  private String customTable(List<Tree> objects) {
+    var columns = new ArrayList<Map.Entry<String, Function<Tree, Object>>>();
+    for (String column : format.substring("custom-columns=".length()).split(",", -1)) {
+      String[] pair = column.split(":", 2);
+      if (pair.length != 2) {
+        throw new KubectlException(
+            "unexpected custom-columns spec: " + column + ", expected <header>:<json-path-expr>");
+      }
+      columns.add(
+          Map.entry(
+              pair[0],
+              object -> {
+                List<Object> values = ObjectPrinter.find(object, pair[1]);
+                return values.isEmpty()
+                    ? "<none>"
+                    : values.stream().map(MergePatch::inGo).collect(Collectors.joining(","));
+              }));
+    }
+    return rows(columns, objects);
+  }
+
+  private String rows(List<Map.Entry<String, Function<Tree, Object>>> columns, List<Tree> objects) {
+    var text = new TabbedText();
+    if (!line.flag("no-headers")) {
+      text.line(0, columns.stream().map(Map.Entry::getKey).collect(Collectors.joining("\t")));
+    }
+    for (Tree object : objects) {
+      text.line(
+          0,
+          columns.stream()
+              .map(
+                  column ->
+                      column.getValue().apply(object).toString().replaceFirst("(?s)\n.*", "..."))
+              .collect(Collectors.joining("\t")));
+    }
+    return text.asTable();
+  }
+}

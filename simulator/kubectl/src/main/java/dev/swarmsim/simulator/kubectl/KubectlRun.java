@@ -1,0 +1,262 @@
+package dev.swarmsim.simulator.kubectl;
+
+import dev.swarmsim.kubernetes.api.ApiRequest;
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.patch.MergePatch;
+import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.machine.CommandClient;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** One run of a command: its line, output, requests and errors. */
+final class KubectlRun {
+  private final KubectlLine line;
+  private final ManifestFiles files;
+  private final ApiConnection connection;
+  private final StringBuilder stdout = new StringBuilder();
+  private final StringBuilder stderr = new StringBuilder();
+  private final List<KubectlException> errors = new ArrayList<>();
+  private final Set<String> warnings = new LinkedHashSet<>();
+  private final List<Tree> printed = new ArrayList<>();
+  private final CompletableFuture<CommandClient.Result> result = new CompletableFuture<>();
+
+  KubectlRun(KubectlLine line, ManifestFiles files, ApiConnection connection) {
+    this.line = line;
+    this.files = files;
+    this.connection = connection;
+  }
+
+  static CompletableFuture<Void> done() {
+    return CompletableFuture.completedFuture(null);
+  }
+
+  CompletableFuture<CommandClient.Result> start() {
+    CompletableFuture<?> unused =
+        done()
+            .thenCompose(
+                none -> {
+                  ObjectPrinter.validate(line);
+                  return line.flag("help")
+                      ? KubectlTable.help(this)
+                      : line.command().action().apply(this);
+                })
+            .thenRun(() -> printed.forEach(object -> write(1, ObjectPrinter.print(line, object))))
+            .exceptionally(
+                failure -> {
+                  errors.add(KubectlException.of(failure));
+                  return null;
+                })
+            .thenRun(
+                () -> {
+                  errors.forEach(
+                      error ->
+                          stderr.append(errors.size() == 1 ? error.alone() : error.amongOthers()));
+                  end(errors.isEmpty() ? 0 : errors.getLast().exitCode());
+                })
+            .exceptionally(
+                bug -> {
+                  result.completeExceptionally(bug);
+                  return null;
+                });
+    ApiConnection.atEnd(result, connection::close);
+    return result;
+  }
+
+  /** Ends the command with the output that it has so far. */
+  void end(int exitCode) {
+    result.complete(new CommandClient.Result(exitCode, stdout.toString(), stderr.toString()));
+  }
+
+  KubectlLine line() {
+    return line;
+  }
+
+  ManifestFiles files() {
+    return files;
+  }
+
+  ApiConnection connection() {
+    return connection;
+  }
+
+  String namespace() {
+    return line.text("namespace").isEmpty() ? "default" : line.text("namespace");
+  }
+
+  // ---- Output
+
+  /** Writes to standard output for channel 1, and to standard error for 2. */
+  void write(int channel, String text) {
+    (channel == 1 ? stdout : stderr).append(text);
+  }
+
+  void print(String text) {
+    write(1, text + "\n");
+  }
+
+  void printError(String text) {
+    write(2, text + "\n");
+  }
+
+  /** Prints a warning once. */
+  void warn(String text) {
+    if (warnings.add(text)) {
+      printError("Warning: " + text);
+    }
+  }
+
+  /** Prints what was done to an object, or the object itself if {@code --output} asks for it. */
+  void report(Tree object, String operation) {
+    if (line.has("output")) {
+      printed.add(object);
+    } else {
+      print(
+          ObjectPrinter.name(object)
+              + " "
+              + operation
+              + (isDryRun("client")
+                  ? " (dry run)"
+                  : isDryRun("server") ? " (server dry run)" : ""));
+    }
+  }
+
+  /** Records an error, which is printed at the end. */
+  void fail(KubectlException error) {
+    errors.add(error);
+  }
+
+  /** Removes the recorded errors, and returns their messages. */
+  String takeErrors() {
+    List<String> messages = errors.stream().map(Throwable::getMessage).toList();
+    errors.clear();
+    return messages.size() > 1 ? messages.toString() : String.join("", messages);
+  }
+
+  boolean hasFailed() {
+    return !errors.isEmpty();
+  }
+
+  /** Works on one item after the other. An item that fails does not stop the others. */
+  <T> CompletableFuture<Void> each(List<T> items, Function<T, CompletableFuture<?>> work) {
+    CompletableFuture<Void> all = done();
+    for (T item : items) {
+      all =
+          all.thenCompose(
+              none ->
+                  done()
+                      .thenCompose(ready -> work.apply(item))
+                      .handle(
+                          (value, failure) -> {
+                            if (failure != null) {
+                              KubectlException error = KubectlException.of(failure);
+                              if (error.isFatal()) {
+                                throw error;
+                              }
+                              fail(error);
+                            }
+                            return null;
+                          }));
+    }
+    return all;
+  }
+
+  // ---- Requests
+
+  /** Returns whether {@code --dry-run} has a value: {@code client} or {@code server}. */
+  boolean isDryRun(String where) {
+    String value = line.text("dry-run", "none").replace("true", "client");
+    if (!value.matches("none|client|server")) {
+      throw new KubectlException(
+          "Invalid dry-run value (%s). Must be \"none\", \"server\", or \"client\"."
+              .formatted(value));
+    }
+    return value.equals(where);
+  }
+
+  /** Sends a request. The future fails with a {@link KubectlException} unless it succeeds. */
+  CompletableFuture<Tree> send(ApiRequest request) {
+    String command = line.command().name().split(" ", 2)[0];
+    ApiRequest sent =
+        request.isRead()
+            ? request
+            : request
+                .with(
+                    "fieldManager",
+                    switch (command) {
+                      case "apply" -> "kubectl-client-side-apply";
+                      case "scale", "cordon", "uncordon", "drain" -> "kubectl";
+                      default -> "kubectl-" + command;
+                    })
+                .with("dryRun", isDryRun("server") ? "All" : null);
+    return connection
+        .send(sent)
+        .thenApply(
+            response -> {
+              if (request.kind() == ApiKind.ENDPOINTS) {
+                warn("v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice");
+              }
+              response.warnings().forEach(this::warn);
+              if (!response.succeeded()) {
+                throw new KubectlException(response);
+              }
+              return response.body();
+            });
+  }
+
+  CompletableFuture<List<Tree>> list(ApiKind kind, String namespace, String labels, String fields) {
+    return send(ApiRequest.list(kind, kind.isNamespaced() ? namespace : "")
+            .with("labelSelector", labels)
+            .with("fieldSelector", fields))
+        .thenApply(list -> list.trees("items"));
+  }
+
+  /** Returns a request for a patch of the type json, merge or strategic. */
+  static ApiRequest patch(Tree object, String type, Object patch) {
+    return new ApiRequest(
+        ApiRequest.Verb.PATCH,
+        kindOf(object),
+        object.namespace(),
+        object.name(),
+        "",
+        patch,
+        Tree.of("patchType", type));
+  }
+
+  /** Sends a strategic patch, and reports it. */
+  CompletableFuture<Void> change(Tree object, Tree patch, String operation) {
+    return (isDryRun("client")
+            ? CompletableFuture.completedFuture(
+                MergePatch.strategic(kindOf(object).type(), object, patch))
+            : send(patch(object, "strategic", patch)))
+        .thenAccept(changed -> report(changed, operation));
+  }
+
+  static ApiKind kindOf(Tree object) {
+    return ApiKind.of(object).orElseThrow();
+  }
+
+  /** Returns a handler for {@code exceptionally} that replaces the error of a request. */
+  static <T> Function<Throwable, T> rethrow(UnaryOperator<KubectlException> change) {
+    return failure -> {
+      KubectlException error = KubectlException.of(failure);
+      throw error.isFatal() ? error : change.apply(error);
+    };
+  }
+
+  /** Returns a request's result, or an empty tree if its object is not found. */
+  static CompletableFuture<Tree> orEmpty(CompletableFuture<Tree> request) {
+    return request.exceptionally(
+        failure -> {
+          KubectlException error = KubectlException.of(failure);
+          if (error.code() != 404) {
+            throw error;
+          }
+          return Tree.EMPTY;
+        });
+  }
+}

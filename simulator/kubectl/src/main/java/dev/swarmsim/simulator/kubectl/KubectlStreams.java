@@ -1,0 +1,229 @@
+package dev.swarmsim.simulator.kubectl;
+
+import dev.swarmsim.kubernetes.api.ApiError;
+import dev.swarmsim.kubernetes.apiserver.StreamTargets;
+import dev.swarmsim.kubernetes.object.Conditions;
+import dev.swarmsim.kubernetes.object.Pods;
+import dev.swarmsim.kubernetes.object.Selector;
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.schema.ApiKind;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** {@code kubectl logs} and {@code exec}, which the API server passes to a kubelet. */
+final class KubectlStreams {
+  private static final long LINES_WITH_SELECTOR = 10;
+
+  private KubectlStreams() {}
+
+  static CompletableFuture<Void> logs(KubectlRun run) {
+    KubectlLine line = run.line();
+    List<String> words = line.arguments();
+    if (words.isEmpty() != line.has("selector") || words.size() > 2) {
+      throw KubectlException.usage(
+          line.has("selector")
+              ? "only a selector (-l) or a POD name is allowed"
+              : "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\n"
+                  + "POD or TYPE/NAME is a required argument for the logs command",
+          "logs");
+    }
+    long tail = line.number("tail").orElse(words.isEmpty() ? LINES_WITH_SELECTOR : -1);
+    Tree options =
+        Tree.of(
+            "timestamps",
+            line.flag("timestamps"),
+            "tailLines",
+            tail < 0 ? null : tail,
+            "sinceNanos",
+            line.has("since") ? run.connection().dateNanos() - line.nanos("since") : 0L);
+    String container = words.size() == 2 ? words.getLast() : line.text("container");
+    Function<Tree, CompletableFuture<?>> log =
+        pod ->
+            Pods.node(pod).isEmpty()
+                ? KubectlRun.done()
+                : stream(run, pod, container, "log", options);
+    if (!words.isEmpty()) {
+      return pod(run, words.getFirst(), true).thenCompose(pod -> run.each(List.of(pod), log));
+    }
+    var selection = new ObjectSelection(run, List.of("pods"), true);
+    return selection
+        .fetch()
+        .thenCompose(
+            pods -> {
+              if (pods.isEmpty()) {
+                selection.reportNone();
+              }
+              return run.each(pods, log);
+            });
+  }
+
+  static CompletableFuture<Void> exec(KubectlRun run) {
+    KubectlLine line = run.line();
+    if (line.arguments().size() > 1) {
+      throw KubectlException.usage(
+          "exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead",
+          "exec");
+    } else if (line.arguments().isEmpty()) {
+      throw new KubectlException("pod, type/name or --filename must be specified");
+    } else if (line.trailing().isEmpty()) {
+      throw new KubectlException("you must specify at least one command for the container");
+    }
+    return pod(run, line.arguments().getFirst(), false)
+        .thenCompose(
+            pod -> {
+              if (Pods.isFinished(pod)) {
+                throw new KubectlException(
+                    "cannot exec into a container in a completed pod; current phase is "
+                        + Pods.phase(pod));
+              } else if (Pods.node(pod).isEmpty()) {
+                throw new KubectlException(
+                    ApiError.badRequest("pod " + pod.name() + " does not have a host assigned")
+                        .result());
+              } else if (line.flag("tty") && line.flag("stdin")) {
+                run.printError(
+                    "Unable to use a TTY - input is not a terminal or the right kind of file");
+              }
+              return stream(
+                  run,
+                  pod,
+                  line.text("container"),
+                  "exec",
+                  Tree.of("command", line.trailing(), "stdin", line.flag("stdin")));
+            });
+  }
+
+  /**
+   * Returns the pod that a word names, or the one that has been ready longest among those that it
+   * selects.
+   */
+  private static CompletableFuture<Tree> pod(KubectlRun run, String word, boolean forLogs) {
+    var selection =
+        new ObjectSelection(run, List.of(word.contains("/") ? word : "pod/" + word), false);
+    return selection
+        .fetch(selection.parts().getFirst())
+        .exceptionally(
+            KubectlRun.rethrow(
+                error ->
+                    forLogs && error.code() == 404
+                        ? new KubectlException(
+                            "error from server (NotFound): %s in namespace \"%s\""
+                                .formatted(error.getMessage(), run.namespace()))
+                        : error))
+        .thenCompose(
+            found -> {
+              Tree object = found.getFirst();
+              ApiKind kind = KubectlRun.kindOf(object);
+              if (kind == ApiKind.POD) {
+                return CompletableFuture.completedFuture(object);
+              } else if (!object.has("spec.selector")) {
+                throw new KubectlException(ObjectPrinter.name(object) + " selects no pods");
+              }
+              Selector selector =
+                  kind == ApiKind.SERVICE
+                      ? Selector.ofLabels(object.tree("spec.selector"))
+                      : Selector.at(object, "spec.selector");
+              return run.list(ApiKind.POD, object.namespace(), selector.toString(), "")
+                  .thenApply(
+                      pods -> {
+                        Tree first =
+                            pods.stream()
+                                .min(
+                                    Comparator.<Tree, Boolean>comparing(pod -> !Pods.isReady(pod))
+                                        .thenComparing(pod -> !Pods.phase(pod).equals("Running"))
+                                        .thenComparing(
+                                            pod ->
+                                                Conditions.find(pod, "Ready")
+                                                    .text("lastTransitionTime")))
+                                .orElseThrow(
+                                    () ->
+                                        new KubectlException(
+                                            "timed out waiting for the condition"));
+                        if (forLogs && pods.size() > 1) {
+                          run.printError(
+                              "Found %d pods, using pod/%s".formatted(pods.size(), first.name()));
+                        }
+                        return first;
+                      });
+            });
+  }
+
+  private static String container(KubectlRun run, Tree pod, String named) {
+    String annotated = pod.annotations().value("kubectl.kubernetes.io/default-container");
+    if (!named.isEmpty() || !annotated.isEmpty()) {
+      return named.isEmpty() ? annotated : named;
+    }
+    List<String> names =
+        Stream.concat(
+                pod.trees("spec.containers").stream().map(one -> one.text("name")),
+                pod.trees("spec.initContainers").stream().map(one -> one.text("name") + " (init)"))
+            .toList();
+    if (names.size() > 1) {
+      run.printError(
+          "Defaulted container \"%s\" out of: %s"
+              .formatted(names.getFirst(), String.join(", ", names)));
+    }
+    return names.getFirst();
+  }
+
+  private static CompletableFuture<Void> stream(
+      KubectlRun run, Tree pod, String named, String kind, Tree options) {
+    String container = container(run, pod, named);
+    boolean log = kind.equals("log");
+    boolean previous = run.line().flag("previous");
+    if (log
+        && Pods.allContainers(pod).stream().noneMatch(one -> one.text("name").equals(container))) {
+      throw new KubectlException(
+          "container %s is not valid for pod %s".formatted(container, pod.name()));
+    }
+    return run.connection()
+        .<Void>call(
+            (process, server, response) -> {
+              ApiEndpoint.OpenStream stream =
+                  process.openStream(
+                      Pods.node(pod),
+                      kind,
+                      StreamTargets.containerId(pod, container, log, previous),
+                      options,
+                      new ApiEndpoint.StreamReader() {
+                        @Override
+                        public void output(int channel, String text) {
+                          run.write(log ? 1 : channel, text);
+                        }
+
+                        @Override
+                        public void ended(int exitCode, String error) {
+                          if (!error.isEmpty()) {
+                            response.completeExceptionally(
+                                new KubectlException(
+                                    new ApiError(
+                                            500,
+                                            "InternalError",
+                                            "Internal error occurred: " + error)
+                                        .result()));
+                          } else if (exitCode != 0) {
+                            response.completeExceptionally(
+                                KubectlException.fatal(
+                                    "command terminated with exit code " + exitCode, exitCode));
+                          } else {
+                            response.complete(null);
+                          }
+                        }
+                      });
+              if (options.flag("stdin")) {
+                stream.input().accept(Optional.of(run.line().stdin()));
+                stream.input().accept(Optional.empty());
+              }
+              ApiConnection.atEnd(response, () -> process.serve(same -> stream.close().run()));
+            })
+        .exceptionally(
+            KubectlRun.rethrow(
+                error ->
+                    !log && error.code() == 500
+                        ? new KubectlException(error.getMessage())
+                        : error));
+  }
+}

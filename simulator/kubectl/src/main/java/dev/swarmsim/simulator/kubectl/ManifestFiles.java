@@ -1,0 +1,199 @@
+package dev.swarmsim.simulator.kubectl;
+
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.kubernetes.schema.ResourceName;
+import dev.swarmsim.simulator.kubectl.text.ManifestYaml;
+import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Reads the objects that {@code --filename} names, from a scenario's files or from standard input.
+ */
+final class ManifestFiles {
+  private static final String NO_VALIDATION =
+      "; if you choose to ignore these errors, turn validation off with --validate=false";
+
+  /** An object as a file has it, with its namespace. The source is the file's name. */
+  record KubeManifest(String source, ApiKind kind, Tree object) {}
+
+  private final ScenarioFiles files;
+  private final BiConsumer<String, String> onRead;
+
+  ManifestFiles(ScenarioFiles files, BiConsumer<String, String> onRead) {
+    this.files = files;
+    this.onRead = onRead;
+  }
+
+  Optional<String> read(String path) {
+    try {
+      Optional<String> content = files.open(path);
+      content.ifPresent(text -> onRead.accept(path, text));
+      return content;
+    } catch (UncheckedIOException tooLarge) {
+      throw new KubectlException(tooLarge.getMessage());
+    }
+  }
+
+  /** Reads all files that a line names. */
+  void readAll(KubectlLine line) {
+    line.items("from-file").forEach(source -> read(source.substring(source.indexOf('=') + 1)));
+    line.items("filename").stream()
+        .filter(path -> !path.equals("-") && read(path).isEmpty())
+        .forEach(path -> list(path, line.flag("recursive")).forEach(this::read));
+  }
+
+  /** Returns the objects of all files. Each document that cannot be used is an error of the run. */
+  List<KubeManifest> manifests(KubectlRun run) {
+    var found = new ArrayList<KubeManifest>();
+    for (String path : run.line().items("filename")) {
+      if (path.matches("https?://.*")) {
+        throw new KubectlException(
+            "the simulation has no internet; download " + path + " and name the file");
+      }
+      Optional<String> content = path.equals("-") ? Optional.of(run.line().stdin()) : read(path);
+      if (content.isPresent()) {
+        parse(run, path.equals("-") ? "STDIN" : path, content.get(), found);
+      } else {
+        list(path, run.line().flag("recursive"))
+            .forEach(file -> parse(run, file, read(file).orElse(""), found));
+      }
+    }
+    return found;
+  }
+
+  /** A directory with inline manifests is independent of the files beside the scenario. */
+  private List<String> list(String directory, boolean recursive) {
+    String prefix = (directory + "/").replaceAll("/+", "/").replaceFirst("^(\\./)+", "");
+    Predicate<String> wanted =
+        path ->
+            path.startsWith(prefix)
+                && path.matches(".*\\.(json|ya?ml)")
+                && (recursive || path.indexOf('/', prefix.length()) < 0);
+    List<String> inline = files.inline().keySet().stream().filter(wanted).toList();
+    if (!inline.isEmpty()) {
+      return inline;
+    }
+    var missing = new KubectlException("the path \"" + directory + "\" does not exist");
+    try {
+      Path root = files.directory().orElseThrow(() -> missing).resolve(prefix);
+      try (Stream<Path> tree = Files.walk(root, recursive ? Integer.MAX_VALUE : 1)) {
+        List<String> paths =
+            tree.filter(Files::isRegularFile)
+                .map(
+                    file ->
+                        prefix
+                            + root.relativize(file)
+                                .toString()
+                                .replace(root.getFileSystem().getSeparator(), "/"))
+                .filter(wanted)
+                .sorted()
+                .toList();
+        if (paths.isEmpty()) {
+          throw new KubectlException(
+              "error reading ["
+                  + directory
+                  + "]: recognized file extensions are [.json .yaml .yml]");
+        }
+        return paths;
+      }
+    } catch (IOException | UncheckedIOException | InvalidPathException unreadable) {
+      throw missing;
+    }
+  }
+
+  private static void parse(
+      KubectlRun run, String source, String content, List<KubeManifest> found) {
+    for (String document : content.split("(?m)^---[ \t]*(#.*)?\\R", -1)) {
+      Object value;
+      try {
+        value = ManifestYaml.read(document);
+      } catch (IllegalArgumentException malformed) {
+        run.fail(
+            new KubectlException(
+                "error parsing %s: error converting YAML to JSON: %s"
+                    .formatted(source, malformed.getMessage())));
+        return;
+      }
+      for (Object item :
+          value instanceof Tree list
+                  && list.text("kind").endsWith("List")
+                  && list.get("items") instanceof List<?> items
+              ? items
+              : List.of(value)) {
+        try {
+          if (item != Tree.Null.NULL) {
+            found.add(manifest(run, source, item));
+          }
+        } catch (KubectlException unusable) {
+          run.fail(unusable);
+        }
+      }
+    }
+  }
+
+  private static KubeManifest manifest(KubectlRun run, String source, Object value) {
+    String invalid = "error validating \"" + source + "\": error validating data: ";
+    if (!(value instanceof Tree object)) {
+      throw new KubectlException(invalid + "invalid object to validate" + NO_VALIDATION);
+    }
+    List<String> unset =
+        Stream.of("apiVersion", "kind")
+            .filter(key -> object.text(key).isEmpty())
+            .map(key -> key + " not set")
+            .toList();
+    if (!unset.isEmpty()) {
+      throw new KubectlException(
+          invalid + (unset.size() == 1 ? unset.getFirst() : unset) + NO_VALIDATION);
+    }
+    for (String map : List.of("labels", "annotations")) {
+      object
+          .tree("metadata." + map)
+          .forEach(
+              (key, text) -> {
+                if (text instanceof Number || text instanceof Boolean) {
+                  throw new KubectlException(
+                      "unable to decode \"%s\": json: cannot unmarshal %s into Go struct field ObjectMeta.metadata.%s of type string"
+                          .formatted(source, text instanceof Number ? "number" : "bool", map));
+                }
+              });
+    }
+    // kubectl also maps a kind in lower case, which the server then rejects.
+    Predicate<ResourceName> matches =
+        resource ->
+            resource.apiVersion().equals(object.text("apiVersion"))
+                && List.of(resource.kind(), resource.kind().toLowerCase(Locale.ROOT))
+                    .contains(object.text("kind"));
+    ApiKind kind =
+        ObjectSelection.kind(matches)
+            .orElseThrow(
+                () ->
+                    new KubectlException(
+                        "resource mapping not found for name: \"%s\" namespace: \"%s\" from \"%s\": no matches for kind \"%s\" in version \"%s\"\nensure CRDs are installed first"
+                            .formatted(
+                                object.name(),
+                                object.namespace(),
+                                source,
+                                object.text("kind"),
+                                object.text("apiVersion"))));
+    String namespace = object.namespace().isEmpty() ? run.namespace() : object.namespace();
+    if (kind.isNamespaced() && run.line().has("namespace") && !namespace.equals(run.namespace())) {
+      throw new KubectlException(
+          "the namespace from the provided object \"%s\" does not match the namespace \"%s\". You must pass '--namespace=%s' to perform this operation."
+              .formatted(namespace, run.namespace(), namespace));
+    }
+    return new KubeManifest(
+        source, kind, object.with("metadata.namespace", kind.isNamespaced() ? namespace : null));
+  }
+}

@@ -1,0 +1,97 @@
+package dev.swarmsim.simulator.kubectl;
+
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.object.TreeJson;
+import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.kubernetes.schema.TreeEncoder;
+import dev.swarmsim.simulator.kubectl.text.GoJson;
+import dev.swarmsim.simulator.kubectl.text.GoYaml;
+import dev.swarmsim.simulator.kubectl.text.JsonPath;
+import java.util.List;
+import java.util.Locale;
+
+/** Prints objects in the formats of {@code --output}, other than the server's tables. */
+final class ObjectPrinter {
+  private ObjectPrinter() {}
+
+  /** Rejects an unknown format before the command changes anything. */
+  static void validate(KubectlLine line) {
+    String format = line.text("output", "name");
+    if (!format.matches("(?s)name|yaml|json|jsonpath=.+")
+        && !(line.command().name().equals("get") && format.matches("(?s)wide|custom-columns=.+"))) {
+      throw KubectlException.needsServe("the output format \"" + format + "\"");
+    }
+  }
+
+  /** Returns a kind as in {@code deployment.apps}. */
+  static String kind(ApiKind kind) {
+    return kind.resource().qualified(kind.kind().toLowerCase(Locale.ROOT));
+  }
+
+  /** Returns a name as in {@code deployment.apps/web}. */
+  static String name(Tree object) {
+    return ApiKind.of(object).map(ObjectPrinter::kind).orElse(object.text("kind"))
+        + "/"
+        + object.name();
+  }
+
+  /** Returns a stored object as a client sees it. One that was never sent stays as it is. */
+  static Tree visible(Tree object) {
+    return object.uid().isEmpty()
+        ? object
+        : ApiKind.of(object)
+            .map(
+                kind -> TreeEncoder.expanded(kind.type(), object.without("metadata.managedFields")))
+            .orElse(object);
+  }
+
+  static Tree list(List<Tree> objects) {
+    return Tree.of(
+        "apiVersion",
+        "v1",
+        "kind",
+        "List",
+        "metadata",
+        Tree.of("resourceVersion", ""),
+        "items",
+        objects.stream().map(ObjectPrinter::visible).toList());
+  }
+
+  static String print(KubectlLine line, Tree object) {
+    String format = line.text("output");
+    return switch (format) {
+      case "name" -> name(object) + "\n";
+      case "yaml" -> GoYaml.of(visible(object));
+      case "json" -> GoJson.indented(visible(object));
+      default -> {
+        String template = format.substring("jsonpath=".length());
+        try {
+          yield JsonPath.fill(template, visible(object));
+        } catch (IllegalArgumentException unknown) {
+          throw KubectlException.needsServe(unknown.getMessage());
+        } catch (IndexOutOfBoundsException missing) {
+          throw new KubectlException(
+              "error executing jsonpath %s: Error executing template: %s."
+                  .formatted(TreeJson.of(template), missing.getMessage()));
+        }
+      }
+    };
+  }
+
+  /** Returns the values at a path of a column or of {@code --sort-by}. */
+  static List<Object> find(Tree object, String path) {
+    try {
+      return JsonPath.find(visible(object), path);
+    } catch (IllegalArgumentException unknown) {
+      throw KubectlException.needsServe(unknown.getMessage());
+    } catch (IndexOutOfBoundsException missing) {
+      throw new KubectlException(missing.getMessage());
+    }
+  }
+
+  /** Returns a resource as in {@code apps/v1, Resource=deployments}. */
+  static String resource(ApiKind kind) {
+    return "%s/%s, Resource=%s"
+        .formatted(kind.resource().group(), kind.resource().version(), kind.plural());
+  }
+}
