@@ -6,8 +6,8 @@ import dev.swarmsim.kubernetes.api.Timers;
 import dev.swarmsim.kubernetes.control.CacheChange;
 import dev.swarmsim.kubernetes.control.CachingWatcher;
 import dev.swarmsim.kubernetes.control.EventRecorder;
-import dev.swarmsim.kubernetes.object.HostPort;
 import dev.swarmsim.kubernetes.object.Nodes;
+import dev.swarmsim.kubernetes.object.PodHostPort;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Quantity;
 import dev.swarmsim.kubernetes.object.Tree;
@@ -143,7 +143,7 @@ public final class Kubelet {
     }
     // A binding that timed out may be committed after the scheduler has given its port to another
     // pod.
-    List<HostPort> ports = HostPort.of(pod);
+    List<PodHostPort> ports = PodHostPort.of(pod);
     if (!ports.isEmpty()
         && workers.values().stream()
             .anyMatch(

@@ -1,6 +1,6 @@
 package dev.swarmsim.kubernetes.scheduling;
 
-import dev.swarmsim.kubernetes.object.HostPort;
+import dev.swarmsim.kubernetes.object.PodHostPort;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Quantity;
 import dev.swarmsim.kubernetes.object.Tree;
@@ -28,7 +28,11 @@ record PodDemand(
     var others = new TreeMap<String, Long>();
     requests.forEach((name, amount) -> others.put(name, amount.units()));
     return new PodDemand(
-        pod, cpu, memory, others, HostPort.of(pod).stream().map(HostPort::withoutAddress).toList());
+        pod,
+        cpu,
+        memory,
+        others,
+        PodHostPort.of(pod).stream().map(PodHostPort::withoutAddress).toList());
   }
 
   long priority() {

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.kube.check;
 
-import dev.swarmsim.kubernetes.object.HostPort;
+import dev.swarmsim.kubernetes.object.PodHostPort;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.kube.node.PodHost;
@@ -34,7 +34,7 @@ final class UniqueKubePorts implements PlaneListener {
   }
 
   private void connected(PodHost.Sandbox sandbox) {
-    HostPort.of(sandbox.pod())
+    PodHostPort.of(sandbox.pod())
         .forEach(
             port ->
                 sandbox.host().sandboxes().stream()

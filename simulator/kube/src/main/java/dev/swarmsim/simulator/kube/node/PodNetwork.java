@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.kube.node;
 
-import dev.swarmsim.kubernetes.object.HostPort;
+import dev.swarmsim.kubernetes.object.PodHostPort;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.simulator.container.MachineNetwork;
 import dev.swarmsim.simulator.container.RegistryDirectory;
@@ -213,7 +213,7 @@ public final class PodNetwork {
                 sandbox ->
                     sandbox.pod().flag("spec.hostNetwork")
                         ? Stream.of(toPod(sandbox, port))
-                        : HostPort.of(sandbox.pod()).stream()
+                        : PodHostPort.of(sandbox.pod()).stream()
                             .filter(one -> one.number() == port)
                             .map(one -> toPod(sandbox, one.containerPort())));
     Stream<Route> published =

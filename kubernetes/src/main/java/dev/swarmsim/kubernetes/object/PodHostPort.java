@@ -8,15 +8,15 @@ import java.util.List;
  * @param address its {@code hostIP}; empty for all addresses
  * @param containerPort the port in the pod to which it leads
  */
-public record HostPort(String address, int number, String protocol, int containerPort) {
+public record PodHostPort(String address, int number, String protocol, int containerPort) {
   /** Returns the host ports of a pod's containers. */
-  public static List<HostPort> of(Tree pod) {
+  public static List<PodHostPort> of(Tree pod) {
     return pod.trees("spec.containers").stream()
         .flatMap(container -> container.trees("ports").stream())
         .filter(port -> port.number("hostPort") > 0)
         .map(
             port ->
-                new HostPort(
+                new PodHostPort(
                     port.text("hostIP"),
                     port.count("hostPort"),
                     port.text("protocol"),
