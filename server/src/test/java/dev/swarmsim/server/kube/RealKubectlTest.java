@@ -175,7 +175,8 @@ class RealKubectlTest {
     CommandClient.Result result =
         world
             .enterAsync(
-                same -> finish(stage.software().client(files, (path, text) -> {}).run("cp1", line)))
+                same ->
+                    finish(stage.software().kubectl(files, (path, text) -> {}).run("cp1", line)))
             .join();
     return printed(result.exitCode(), result.stdout(), result.stderr());
   }
