@@ -1,0 +1,196 @@
+package dev.swarmsim.scenarios;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.swarmsim.kubernetes.object.Pods;
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.server.EngineServer;
+import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.server.session.Journal;
+import dev.swarmsim.server.session.RestoreResult;
+import dev.swarmsim.server.session.SessionFile;
+import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.text.json.Json;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Sessions of Kubernetes that release 078c7a8 recorded resume with every acknowledged write, and
+ * with no rejected one. The tests name no generated name, version or trace hash, which another
+ * build may change. {@code record.sh} beside the sessions has their commands.
+ */
+class RecordedKubernetesSessionsTest {
+  private static final Path RECORDED = Path.of("src/test/resources/recorded/kubernetes-078c7a8");
+  private static final String CORE = "/api/v1/namespaces/default/";
+  private static final String DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments/";
+
+  private SessionWorld world;
+
+  @AfterEach
+  void close() {
+    if (world != null) {
+      world.live().close();
+    }
+  }
+
+  @Test
+  void drainedNodeStaysEmptyAndDeletedPodsStayGone() throws Exception {
+    resume("drain");
+
+    assertTrue(get("/api/v1/nodes/w1").flag("spec.unschedulable"));
+    assertFalse(get("/api/v1/nodes/w2").flag("spec.unschedulable"));
+    assertEquals(
+        1,
+        get("/apis/policy/v1/namespaces/default/poddisruptionbudgets/web")
+            .number("spec.minAvailable"));
+    assertEquals(List.of("w2", "w2", "w2"), pods("web").stream().map(Pods::node).toList());
+    // All three were labelled, and then one was deleted and replaced.
+    assertEquals(
+        List.of("", "old", "old"),
+        pods("web").stream().map(pod -> pod.text("metadata.labels.generation")).sorted().toList());
+    assertEquals(
+        List.of("solo"),
+        names(CORE + "pods").stream().filter(name -> !name.startsWith("web-")).toList());
+  }
+
+  @Test
+  void editsAreKeptAndInvalidOrStaleOnesAreNot() throws Exception {
+    resume("edit");
+
+    assertEquals(2, get(DEPLOYMENTS + "web").number("spec.replicas"));
+    assertEquals(2, get(DEPLOYMENTS + "web").number("status.availableReplicas"));
+    assertEquals(
+        List.of("nginx:1.27", "nginx:1.27"),
+        pods("web").stream().map(pod -> container(pod).text("image")).toList());
+    assertEquals("green", get(CORE + "configmaps/settings").text("data.colour"));
+    assertFalse(names(CORE + "configmaps").contains("rehearsed"));
+  }
+
+  @Test
+  void writesOfImpersonatedUsersAreKept() throws Exception {
+    resume("as");
+    String team = "/api/v1/namespaces/team/";
+
+    assertEquals("ada", get(team + "configmaps/by-ada").text("data.author"));
+    assertEquals("example", text(get(team + "secrets/by-robot").text("data.word")));
+    assertTrue(names(team + "serviceaccounts").contains("robot"));
+    assertFalse(names(team + "configmaps").contains("temporary"));
+    assertEquals(List.of(), names("/apis/rbac.authorization.k8s.io/v1/namespaces/team/roles"));
+  }
+
+  @Test
+  void helmReleaseIsAtItsSecondRevision() throws Exception {
+    resume("release");
+
+    assertEquals("welcome", get(CORE + "configmaps/shop").text("data.greeting"));
+    assertFalse(names(CORE + "configmaps").contains("shop-banner"));
+    assertEquals(
+        List.of("welcome", "welcome"),
+        pods("shop").stream()
+            .map(pod -> container(pod).trees("env").getFirst().text("value"))
+            .toList());
+    List<Tree> revisions = get(CORE + "secrets").trees("items");
+    assertEquals(
+        List.of("sh.helm.release.v1.shop.v1 superseded", "sh.helm.release.v1.shop.v2 deployed"),
+        revisions.stream().map(one -> one.name() + " " + one.labels().text("status")).toList());
+    assertEquals("superseded", helmRelease(revisions.getFirst()).text("info.status"));
+    assertEquals("welcome", helmRelease(revisions.getLast()).text("config.greeting"));
+  }
+
+  @Test
+  void customObjectsAreKeptUpToTheKill() throws Exception {
+    resume("custom");
+    String websites = "/apis/example.com/v1/namespaces/default/websites";
+
+    assertEquals(List.of("blog", "shop"), names(websites));
+    assertEquals(
+        object("{\"replicas\":2,\"theme\":\"dark\"}"), get(websites + "/blog").tree("spec"));
+    assertEquals(
+        object("{\"replicas\":3,\"theme\":\"light\"}"), get(websites + "/shop").tree("spec"));
+    assertEquals("Live", get(websites + "/shop").text("status.phase"));
+  }
+
+  /** Restores a session as {@code serve --resume} does, and lets its last changes settle. */
+  private void resume(String session) throws Exception {
+    SessionFile past = SessionFile.read(RECORDED.resolve(session + ".jsonl"));
+    ScenarioReader reader = ScenarioRunner.reader();
+    Scenario scenario = reader.read(session, past.header().scenario());
+    world =
+        SessionWorld.open(
+            past.header(),
+            scenario,
+            RunOptions.DEFAULT,
+            EngineServer.handlers(scenario.cluster(), reader),
+            Journal.NONE);
+
+    RestoreResult restored = world.restore(past, Long.MAX_VALUE, () -> false);
+    // Longer than a pod's grace period of 30 s.
+    world.cluster().runTo(world.cluster().nowNanos() + TimeUnit.SECONDS.toNanos(40));
+
+    assertEquals(past.calls(), restored.requests());
+    assertEquals(List.of(), restored.differingResponses());
+    assertEquals(List.of(), world.live().violations().first());
+  }
+
+  private Tree get(String path) {
+    CompletableFuture<HttpResponse> pending =
+        world
+            .endpoint("kube-apiserver cp1")
+            .handle(new HttpRequest("GET", path, Map.of(), Map.of(), ""));
+    long deadline = world.cluster().nowNanos() + TimeUnit.MINUTES.toNanos(1);
+    while (!pending.isDone() && world.cluster().nowNanos() < deadline) {
+      world.cluster().runTo(world.cluster().nextNanos());
+    }
+    assertTrue(pending.isDone(), "no response for " + path);
+    var response = (HttpResponse.Complete) pending.join();
+    assertEquals(200, response.status(), response.body());
+    return object(response.body());
+  }
+
+  private List<String> names(String path) {
+    return get(path).trees("items").stream().map(Tree::name).toList();
+  }
+
+  private List<Tree> pods(String app) {
+    return get(CORE + "pods").trees("items").stream()
+        .filter(pod -> pod.labels().text("app").equals(app))
+        .toList();
+  }
+
+  private static Tree container(Tree pod) {
+    return pod.trees("spec.containers").getFirst();
+  }
+
+  /** Decodes Helm's record of a revision: JSON in gzip in Base64, in the Base64 of a secret. */
+  private static Tree helmRelease(Tree secret) throws IOException {
+    byte[] zipped = Base64.getDecoder().decode(text(secret.text("data.release")));
+    try (var json = new GZIPInputStream(new ByteArrayInputStream(zipped))) {
+      return object(new String(json.readAllBytes(), StandardCharsets.UTF_8));
+    }
+  }
+
+  private static String text(String base64) {
+    return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
+  }
+
+  private static Tree object(String json) {
+    return (Tree) Tree.fromJson(Json.parse(json));
+  }
+}
