@@ -16,7 +16,7 @@ import java.util.Map;
 
 /** A served class with a short lesson. The real clock is stopped: time passes only by skipping. */
 record TestClass(ClassroomServer server, ClassStore store) implements AutoCloseable {
-  /** The right options are 1 and then 0. */
+  /** The right options are 1 and then 0. The class of {@link RecordedClassTest} has this text. */
   private static final String LESSON =
       """
       lesson: 1
