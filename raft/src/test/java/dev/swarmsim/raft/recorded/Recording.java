@@ -25,7 +25,10 @@ record Recording(SortedMap<String, byte[]> files) {
   private static final Path ROOT = Path.of("src/test/resources/recorded/swl1-ssn1-70f2199");
 
   static Recording of(String name) {
-    Path directory = ROOT.resolve(name);
+    return in(ROOT.resolve(name));
+  }
+
+  static Recording in(Path directory) {
     var files = new TreeMap<String, byte[]>();
     try (Stream<Path> found = Files.walk(directory)) {
       for (Path file : found.filter(Files::isRegularFile).toList()) {

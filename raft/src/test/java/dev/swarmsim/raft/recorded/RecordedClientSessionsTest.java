@@ -1,0 +1,121 @@
+package dev.swarmsim.raft.recorded;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.protobuf.ByteString;
+import dev.swarmsim.raft.Configuration;
+import dev.swarmsim.raft.Effect;
+import dev.swarmsim.raft.Member;
+import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.host.LoopbackPorts;
+import dev.swarmsim.raft.host.RaftMetrics;
+import dev.swarmsim.raft.host.RaftServer;
+import dev.swarmsim.raft.host.RaftServerOptions;
+import dev.swarmsim.raft.host.Storage;
+import dev.swarmsim.raft.session.SessionAnswer;
+import dev.swarmsim.raft.session.SessionMachine;
+import dev.swarmsim.raft.transport.TcpWiring;
+import dev.swarmsim.raft.transport.Wiring;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A member continues from a streamed snapshot with client sessions that release 078c7a8 wrote. Its
+ * log has only the command "f"; {@link SessionRecorder} has the others.
+ */
+@Timeout(60)
+class RecordedClientSessionsTest {
+  private static final Path RECORDED = Path.of("src/test/resources/recorded/ssn2-078c7a8/member");
+  private static final String RECORDED_ADDRESS = "127.0.0.1:22616";
+
+  // The ids that the recorder printed.
+  private static final long EXPIRED = 3;
+  private static final long BUSY = 5;
+  private static final long IDLE = 6;
+  private static final long LATEST = 8;
+
+  private final TcpWiring tcp = new TcpWiring();
+  private final SessionRecorder.Transcript transcript = new SessionRecorder.Transcript();
+  @TempDir private Path directory;
+  private RaftServer server;
+
+  @BeforeEach
+  void startOnACopy() throws IOException, InterruptedException {
+    Recording.in(RECORDED).copyTo(directory);
+    var elected = new CountDownLatch(1);
+    var founders = Configuration.of(List.of(new Member(SessionRecorder.ID, RECORDED_ADDRESS, "")));
+    var options =
+        RaftServerOptions.founder(
+                SessionRecorder.ID, SessionRecorder.CLUSTER, founders, new Storage.Files(directory))
+            .metrics(
+                new RaftMetrics() {
+                  @Override
+                  public void roleChanged(Effect.Role role, long term, Optional<MemberId> leader) {
+                    if (role == Effect.Role.LEADER) {
+                      elected.countDown();
+                    }
+                  }
+                })
+            .build();
+    server =
+        RaftServer.start(
+            options, new SessionMachine(transcript, SessionRecorder.MAX_SESSIONS), onAFreePort());
+    elected.await();
+  }
+
+  /** The recorded port may be taken by now. */
+  private Wiring onAFreePort() {
+    Wiring usual = tcp.wiring();
+    String free = LoopbackPorts.freeAddress();
+    return new Wiring(
+        usual.loop(),
+        usual.clientChannel(),
+        usual.serverChannel(),
+        recorded -> usual.address().apply(free),
+        usual.allocator());
+  }
+
+  @AfterEach
+  void stop() {
+    server.close();
+    tcp.close();
+  }
+
+  @Test
+  void retriedCommandsGetTheirFirstResultsAndAreNotApplied() {
+    assertEquals(done("ab"), send(IDLE, 1, 1));
+    assertEquals(done("abcd"), send(BUSY, 2, 2));
+    assertEquals(done("abcde"), send(BUSY, 3, 2));
+    assertEquals(done("abcdef"), send(LATEST, 1, 1));
+    assertEquals(new SessionAnswer.Settled(1), send(BUSY, 1, 1));
+    assertEquals(new SessionAnswer.Expired(EXPIRED), send(EXPIRED, 1, 1));
+
+    assertEquals("abcdef", server.read(transcript::text).join());
+  }
+
+  @Test
+  void newSessionExpiresTheLeastRecentlyUsedOne() {
+    long opened = SessionRecorder.open(server);
+
+    assertEquals(new SessionAnswer.Expired(IDLE), send(IDLE, 2, 2));
+    assertEquals(done("abcdefx"), send(BUSY, 4, 4));
+    assertEquals(done("abcdefxx"), send(opened, 1, 1));
+  }
+
+  private SessionAnswer send(long session, long sequence, long lowestUnanswered) {
+    return SessionRecorder.send(
+        server, SessionRecorder.command(session, sequence, lowestUnanswered, "x"));
+  }
+
+  private static SessionAnswer done(String result) {
+    return new SessionAnswer.Done(ByteString.copyFromUtf8(result));
+  }
+}
