@@ -15,33 +15,44 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
-/** The examples of a release's manual, unchanged, against today's testkit and its dependencies. */
+/**
+ * The examples of each release's manual, unchanged, against today's testkit and its dependencies.
+ */
 class ReleasedExamplesTest {
-  private static final Path EXAMPLES = Path.of("../api/examples/6a13389");
+  private static final Path EXAMPLES = Path.of("../api/examples");
 
   @TempDir private Path classes;
 
-  @Test
-  void examplesCompile() throws IOException {
-    compile();
+  /** Returns each directory with a {@code pom.xml}. */
+  static List<Path> projects() throws IOException {
+    try (Stream<Path> files = Files.walk(EXAMPLES)) {
+      return files.filter(file -> file.endsWith("pom.xml")).map(Path::getParent).sorted().toList();
+    }
   }
 
-  @Test
+  @ParameterizedTest
+  @MethodSource("projects")
+  void examplesCompile(Path project) throws IOException {
+    compile(project);
+  }
+
+  @ParameterizedTest
+  @MethodSource("projects")
   @Tag("slow")
-  void examplesPass() throws IOException, ClassNotFoundException {
-    compile();
+  void examplesPass(Path project) throws IOException, ClassNotFoundException {
+    List<String> tests = compile(project).stream().filter(name -> name.endsWith("Test")).toList();
+    assertNotEquals(List.of(), tests);
     try (var loader =
         new URLClassLoader(new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())) {
-      for (String name :
-          List.of(
-              "FailoverTest", "ScenariosTest", "ObserverTest", "ReplicaLimitTest", "TicketsTest")) {
+      for (String name : tests) {
         var listener = new SummaryGeneratingListener();
 
         LauncherFactory.create()
@@ -63,15 +74,24 @@ class ReleasedExamplesTest {
     }
   }
 
-  private void compile() throws IOException {
+  /** Compiles a project's examples, and returns the names of their classes. */
+  private List<String> compile(Path project) throws IOException {
     var arguments = new ArrayList<>(List.of("-proc:none", "-d", classes.toString()));
-    try (Stream<Path> files = Files.list(EXAMPLES)) {
-      files.map(Path::toString).filter(file -> file.endsWith(".java")).forEach(arguments::add);
+    var names = new ArrayList<String>();
+    try (Stream<Path> files = Files.list(project)) {
+      for (Path file : files.filter(one -> one.toString().endsWith(".java")).sorted().toList()) {
+        // fabric8 is no dependency of this build; scripts/test-library runs that example.
+        if (!Files.readString(file).contains("io.fabric8")) {
+          arguments.add(file.toString());
+          names.add(file.getFileName().toString().replace(".java", ""));
+        }
+      }
     }
     var errors = new ByteArrayOutputStream();
     int exitCode =
         ToolProvider.getSystemJavaCompiler()
             .run(null, null, errors, arguments.toArray(String[]::new));
     assertEquals(0, exitCode, errors.toString(StandardCharsets.UTF_8));
+    return names;
   }
 }
