@@ -26,7 +26,7 @@ class ManualTest {
   private static final Pattern LINK = Pattern.compile("]\\(([\\w./-]*)(?:#([\\w-]+))?\\)");
   private static final Pattern FILE =
       Pattern.compile(
-          "(?<![\\w/])(?:(?:scripts|\\.ci)/[\\w-]+|(?:scenarios|docs)/[\\w/-]+\\.(?:yaml|md))");
+          "(?<![\\w/])(?:(?:scripts|\\.ci)/[\\w-]+(?:\\.\\w+)?|(?:scenarios|docs)/[\\w/-]+\\.(?:yaml|md))");
 
   @Test
   void linksAndPathsResolve() throws IOException {

@@ -69,7 +69,8 @@ final class SourceTree {
                 "CONTRIBUTING",
                 "CHANGELOG",
                 "SECURITY",
-                "scenarios/README")
+                "scenarios/README",
+                "scripts/README")
             .map(name -> root().resolve(name + ".md"));
     try (Stream<Path> docs = Files.walk(root().resolve("docs"))) {
       return Stream.concat(top, docs.filter(file -> file.toString().endsWith(".md")))
