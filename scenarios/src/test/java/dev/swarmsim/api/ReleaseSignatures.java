@@ -20,13 +20,17 @@ final class ReleaseSignatures {
 
   private ReleaseSignatures() {}
 
-  /** Arguments: the checkout, then words of its manual that only look like class names. */
+  /**
+   * Arguments: the checkout, then what to leave out. A word is one of its manual that only looks
+   * like a class name. A name with its package is a type that a program cannot obtain, since only a
+   * parameter of an internal type names it.
+   */
   public static void main(String[] arguments) throws IOException {
     Path checkout = Path.of(arguments[0]);
-    List<String> notClasses = List.of(arguments).subList(1, arguments.length);
+    List<String> leftOut = List.of(arguments).subList(1, arguments.length);
     MavenModules modules = MavenModules.of(checkout);
     Set<String> words = wordsInCode(checkout);
-    words.removeAll(notClasses);
+    words.removeAll(leftOut);
     var named = new ArrayList<String>();
     for (MavenModules.Module module : modules.all()) {
       typesOf(module).stream()
@@ -38,14 +42,17 @@ final class ReleaseSignatures {
       named.addAll(SupportedTypes.of(checkout, modules).names());
     }
     System.out.println(
-        "# Written by scripts/api-signatures; do not edit. Words that name no class: "
-            + String.join(" ", notClasses));
-    System.out.print(reachableFrom(named, modules, SignatureReader.of(modules)).text());
+        "# Written by scripts/api-signatures; do not edit. Left out: "
+            + String.join(" ", leftOut));
+    System.out.print(reachableFrom(named, leftOut, modules, SignatureReader.of(modules)).text());
   }
 
   /** Returns the given types and all that their signatures lead to, with their nested types. */
   static Release reachableFrom(
-      Collection<String> named, MavenModules modules, SignatureReader reader) {
+      Collection<String> named,
+      Collection<String> leftOut,
+      MavenModules modules,
+      SignatureReader reader) {
     var release = new Release("", new TreeMap<>(), new TreeMap<>());
     modules
         .all()
@@ -57,7 +64,7 @@ final class ReleaseSignatures {
     var pending = new ArrayDeque<>(named);
     while (!pending.isEmpty()) {
       String name = pending.remove();
-      if (!release.types().containsKey(name)) {
+      if (!release.types().containsKey(name) && !leftOut.contains(name)) {
         reader
             .signatures(name)
             .ifPresent(
