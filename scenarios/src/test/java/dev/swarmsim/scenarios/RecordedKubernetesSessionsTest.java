@@ -129,7 +129,7 @@ class RecordedKubernetesSessionsTest {
 
   /** Restores a session as {@code serve --resume} does, and lets its last changes settle. */
   private void resume(String session) throws Exception {
-    SessionFile past = SessionFile.read(RECORDED.resolve(session + ".jsonl"));
+    SessionFile past = SessionFile.read(RECORDED.resolve(session + "/session.jsonl"));
     ScenarioReader reader = ScenarioRunner.reader();
     Scenario scenario = reader.read(session, past.header().scenario());
     world =
