@@ -7,9 +7,10 @@ import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,8 +66,8 @@ public final class FakeSimulator implements Simulator {
   }
 
   @Override
-  public ScenarioReader reader() {
-    return new ScenarioReader(List.of("one-leader-per-term"), line -> Optional.empty());
+  public ScenarioParser reader() {
+    return new ScenarioReader(List.of("one-leader-per-term"), line -> Optional.empty()).parser();
   }
 
   @Override
@@ -75,7 +76,7 @@ public final class FakeSimulator implements Simulator {
   }
 
   @Override
-  public RunResult run(Scenario scenario, RunOptions options, Consumer<RunLogLine> log) {
+  public RunResult run(ScenarioSpec scenario, RunOptions options, Consumer<RunLogLine> log) {
     asked.add(options);
     beforeRun.run();
     LOG.forEach(log);
@@ -92,7 +93,7 @@ public final class FakeSimulator implements Simulator {
   }
 
   @Override
-  public WorldStage stage(Scenario scenario, long seed, Consumer<RunLogLine> log) {
+  public WorldStage stage(ScenarioSpec scenario, long seed, Consumer<RunLogLine> log) {
     throw new UnsupportedOperationException("no stage in this world");
   }
 

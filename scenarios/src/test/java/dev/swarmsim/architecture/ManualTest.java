@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
@@ -175,7 +176,7 @@ class ManualTest {
 
   private static RunResult run(String file) throws IOException, ScenarioException {
     return ScenarioRunner.run(
-        ScenarioRunner.reader().read(SourceTree.root().resolve(file)), RunOptions.DEFAULT);
+        Orchestrators.parser().read(SourceTree.root().resolve(file)), RunOptions.DEFAULT);
   }
 
   private static List<String> anchors(Path page) throws IOException {

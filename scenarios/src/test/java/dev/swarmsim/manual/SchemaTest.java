@@ -7,10 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
 import dev.swarmsim.simulator.lesson.LessonLibrary;
 import dev.swarmsim.simulator.lesson.LessonReader;
-import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.scenario.Problem;
 import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import java.io.IOException;
@@ -37,8 +38,8 @@ class SchemaTest {
   private static final Path ROOT = Path.of("..");
   private static final Path SAMPLES = Path.of("src/test/resources/dev/swarmsim/manual");
   private static final Pattern BLOCK = Pattern.compile("(?s)```yaml\n(.*?)```");
-  private static final ScenarioReader READER =
-      new ScenarioReader(List.of(), line -> Optional.empty());
+  private static final ScenarioParser READER =
+      new ScenarioReader(List.of(), line -> Optional.empty()).parser();
   private static final String UNKNOWN = "zzzzzzzz";
   private static final String KNOWN_KEYS = "; expected one of ";
   private static final List<Object> VALUES =
@@ -123,8 +124,8 @@ class SchemaTest {
   @Test
   void shippedScenariosLessonsAndExamplesAreValid() throws IOException, ScenarioException {
     var texts = new ArrayList<String>();
-    texts.add(ScenarioWriter.write(DefaultCampaign.scenario()));
-    LessonLibrary.scripts(ScenarioRunner.reader()).forEach(lesson -> texts.add(lesson.source()));
+    texts.add(ScenarioWriter.write(DefaultCampaign.spec()));
+    LessonLibrary.scripts(Orchestrators.parser()).forEach(lesson -> texts.add(lesson.source()));
     try (Stream<Path> shipped = Files.list(ROOT.resolve("scenarios"));
         Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
       for (Path file : Stream.concat(shipped, docs).toList()) {

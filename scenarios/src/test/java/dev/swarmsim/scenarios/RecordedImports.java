@@ -8,11 +8,12 @@ import dev.swarmsim.simulator.imported.JsonTree;
 import dev.swarmsim.simulator.imported.SwarmCapture;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.imported.source.SavedOutput;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.time.VirtualClock;
@@ -75,7 +76,7 @@ final class RecordedImports {
   private static String compare(JsonTree trial, Path directory) throws ScenarioException {
     SwarmCapture capture = imported(trial.at("before"), trial.number("start"));
     SwarmFile hidden = SwarmFile.of(new HiddenValues("key").hide(capture));
-    long first = hidden.scenario("trial").seed();
+    long first = hidden.spec("trial").seed();
     String result = run(trial, directory, hidden, first);
     if (!result.startsWith("different")) {
       return result;
@@ -102,12 +103,12 @@ final class RecordedImports {
                 .filter(name -> all.node(name).isPresent())
                 .toList());
     String steps = Json.compact(trial.at("steps").value());
-    Scenario scenario =
-        ScenarioRunner.reader()
+    ScenarioSpec scenario =
+        Orchestrators.parser()
             .read(
                 "trial",
                 ScenarioWriter.write(
-                        before.scenario("trial").but().endsNanos(TimeUnit.HOURS.toNanos(1)).build())
+                        before.spec("trial").but().endsNanos(TimeUnit.HOURS.toNanos(1)).build())
                     + "network: {wire: direct}\nsteps: "
                     + steps)
             .but()

@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.record.LockHeader;
 import dev.swarmsim.simulator.record.Recording;
 import dev.swarmsim.simulator.record.RunRecorder;
 import dev.swarmsim.simulator.record.TraceLevel;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
@@ -38,7 +39,7 @@ class ScenarioLocksTest {
   private static void repeats(Path scenario, Path directory) throws IOException, ScenarioException {
     Recording recording =
         RunRecorder.record(
-            ScenarioRunner.reader().read(scenario), OPTIONS, TraceLevel.OFF, line -> {});
+            Orchestrators.parser().read(scenario), OPTIONS, TraceLevel.OFF, line -> {});
     RunResult recorded = recording.result();
     var header =
         new LockHeader(
@@ -46,7 +47,7 @@ class ScenarioLocksTest {
     Path lock = directory.resolve(scenario.getFileName());
     Files.writeString(lock, header.over(recording.lock()));
 
-    RunResult again = ScenarioRunner.run(ScenarioRunner.reader().read(lock), RunOptions.DEFAULT);
+    RunResult again = ScenarioRunner.run(Orchestrators.parser().read(lock), RunOptions.DEFAULT);
 
     assertEquals(recorded.traceHash(), again.traceHash());
     assertEquals(recorded.held(), again.held());

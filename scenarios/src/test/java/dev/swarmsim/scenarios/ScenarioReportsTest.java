@@ -10,7 +10,7 @@ import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.NetworkModel;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.testkit.ScenarioTests;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ class ScenarioReportsTest {
   }
 
   private static void draw(Path file, boolean compared) throws IOException {
-    Scenario scenario = ScenarioTests.read(file);
+    ScenarioSpec scenario = ScenarioTests.readSpec(file);
     var recorder = new ReportRecorder(scenario);
     RunResult result = ScenarioRunner.run(scenario, recorder.on(QUICK));
     var page = new StringBuilder();

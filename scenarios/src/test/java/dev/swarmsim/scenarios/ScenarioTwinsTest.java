@@ -12,8 +12,8 @@ import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.NetworkModel;
-import dev.swarmsim.simulator.scenario.Orchestrator;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.testkit.ScenarioTests;
 import java.util.List;
 import java.util.stream.Stream;
@@ -31,15 +31,15 @@ class ScenarioTwinsTest {
   @TestFactory
   Stream<DynamicTest> everySwarmScenarioPlaysOnKubernetes() {
     return ShippedScenarios.files().stream()
-        .map(ScenarioTests::read)
-        .filter(scenario -> scenario.orchestrator() == Orchestrator.SWARM)
+        .map(ScenarioTests::readSpec)
+        .filter(scenario -> scenario.orchestrator().equals(OrchestratorProfile.SWARM))
         .filter(
             scenario ->
                 scenario.steps().stream().noneMatch(step -> step.action() instanceof Action.Skip))
         .map(scenario -> DynamicTest.dynamicTest(scenario.name(), () -> plays(scenario)));
   }
 
-  private static void plays(Scenario scenario) {
+  private static void plays(ScenarioSpec scenario) {
     var recorder = new DiagramRecorder(0);
     SwarmInput input =
         SwarmInput.ofRun(ScenarioGenerator.concrete(scenario, scenario.seed()), recorder);

@@ -11,8 +11,8 @@ import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,8 +34,8 @@ public final class SessionSummary implements Function<String, List<String>> {
   public List<String> apply(String journal) {
     try {
       SessionFile past = SessionFile.read(Path.of(journal));
-      var reader = new ScenarioReader(Checks.names(), line -> Optional.empty());
-      Scenario scenario = reader.read("session", past.header().scenario());
+      var reader = new ScenarioReader(Checks.names(), line -> Optional.empty()).parser();
+      ScenarioSpec scenario = reader.read("session", past.header().scenario());
       SessionWorld world =
           SessionWorld.open(
               past.header(),

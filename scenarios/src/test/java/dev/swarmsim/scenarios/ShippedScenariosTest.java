@@ -43,9 +43,9 @@ class ShippedScenariosTest {
                             () ->
                                 assertEquals(
                                     file.getFileName().toString(),
-                                    ScenarioTests.read(file).name() + ".yaml")),
+                                    ScenarioTests.readSpec(file).name() + ".yaml")),
                         dynamicTest(
                             "has an about",
-                            () -> assertFalse(ScenarioTests.read(file).about().isBlank())))));
+                            () -> assertFalse(ScenarioTests.readSpec(file).about().isBlank())))));
   }
 }

@@ -5,8 +5,8 @@ import dev.swarmsim.server.api.SimulationControlApi;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.kube.KubeApi;
 import dev.swarmsim.server.live.LiveWorld;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -63,9 +63,9 @@ final class EndpointName {
   static HttpHandler handler(
       String endpoint,
       LiveWorld world,
-      ClusterPlan nodes,
+      ClusterLayout nodes,
       Set<String> names,
-      ScenarioReader reader) {
+      ScenarioParser reader) {
     if (endpoint.equals(CONTROL)) {
       return new SimulationControlApi(world, nodes, reader);
     }

@@ -13,8 +13,8 @@ import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -150,7 +150,7 @@ public final class EngineServer implements AutoCloseable {
    * @param reader parses the steps that are sent to the control port
    */
   public static BiFunction<LiveWorld, String, HttpHandler> handlers(
-      ClusterPlan nodes, ScenarioReader reader) {
+      ClusterLayout nodes, ScenarioParser reader) {
     Set<String> names = new HashSet<>(nodes.names());
     return (world, endpoint) -> EndpointName.handler(endpoint, world, nodes, names, reader);
   }

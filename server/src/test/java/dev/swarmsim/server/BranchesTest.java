@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.Json;
 import java.nio.file.Path;
 import java.util.Map;
@@ -84,7 +84,7 @@ class BranchesTest {
 
   @Test
   void clockAdvancesWhileTheRequestQueueIsNeverEmpty() throws Exception {
-    Scenario scenario =
+    ScenarioSpec scenario =
         ServedSwarm.reader().read("busy", "scenario: 1\nname: busy\ncluster: {managers: 1}\n");
     try (var world = new LiveWorld(WorldStage.open(scenario, scenario.seed()), 1)) {
       var clock = new AtomicLong();

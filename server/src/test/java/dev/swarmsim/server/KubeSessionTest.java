@@ -17,8 +17,8 @@ import dev.swarmsim.server.session.SessionJournal;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.Json;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -93,7 +93,7 @@ class KubeSessionTest {
   }
 
   private static SessionWorld open(RunOptions options, Journal journal) throws ScenarioException {
-    Scenario scenario = ServedSwarm.reader().read("kube.yaml", TEXT);
+    ScenarioSpec scenario = ServedSwarm.reader().read("kube.yaml", TEXT);
     return SessionWorld.open(
         HEADER,
         scenario,

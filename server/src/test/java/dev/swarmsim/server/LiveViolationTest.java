@@ -10,8 +10,8 @@ import dev.swarmsim.simulator.run.BrokenInvariantException;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.Stage.Printed;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -63,7 +63,7 @@ class LiveViolationTest {
   }
 
   private static LiveWorld broken() throws ScenarioException {
-    Scenario scenario =
+    ScenarioSpec scenario =
         ServedSwarm.reader().read("broken", "scenario: 1\nname: broken\ncluster: {managers: 1}\n");
     RunOptions options = RunOptions.DEFAULT.but().loops(List.of()).build();
     return new LiveWorld(WorldStage.open(scenario, options), 0);

@@ -8,8 +8,8 @@ import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.report.ReportRecorder;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.Json;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ class RequestReporterTest {
        "EndpointSpec": {"Ports": [{"Protocol": "tcp", "TargetPort": 80, "PublishedPort": 8080}]}}\
       """;
 
-  private final Scenario scenario = scenario();
+  private final ScenarioSpec scenario = scenario();
   private final ReportRecorder recorder = new ReportRecorder(scenario, BEGINS);
   private final RequestReporter reporter = new RequestReporter(recorder);
   private final SessionWorld world =
@@ -112,7 +112,7 @@ class RequestReporterTest {
         "DELETE /services/412kv5ldkbdr", ((List<?>) rows("request").getFirst().get(3)).get(1));
   }
 
-  private static Scenario scenario() {
+  private static ScenarioSpec scenario() {
     try {
       return ServedSwarm.reader().read("asked.yaml", TEXT);
     } catch (ScenarioException error) {

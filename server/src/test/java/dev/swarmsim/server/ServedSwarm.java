@@ -10,11 +10,12 @@ import dev.swarmsim.server.session.SessionJournal;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.NodeGroup;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.time.VirtualClock;
@@ -85,12 +86,12 @@ final class ServedSwarm implements AutoCloseable {
       ListenOptions listenOptions,
       Optional<Path> recording) {
     try {
-      Scenario scenario =
+      ScenarioSpec scenario =
           reader()
               .read("served", "scenario: 1\nname: served\ncluster: {managers: 1}\n")
               .but()
               .cluster(
-                  new ClusterPlan(
+                  ClusterLayout.of(
                       NodeGroup.of(managers), NodeGroup.of(workers), NodeGroup.of(spares)))
               .build();
       // The dates of the world are those of the clients' clock.
@@ -121,7 +122,7 @@ final class ServedSwarm implements AutoCloseable {
   private static ServedSwarm served(
       SessionFile past, long untilNanos, ListenOptions listenOptions, Optional<Path> recording) {
     try {
-      Scenario scenario = reader().read("served", past.header().scenario());
+      ScenarioSpec scenario = reader().read("served", past.header().scenario());
       Optional<SessionJournal> journal = Optional.empty();
       RunOptions options = RunOptions.DEFAULT;
       if (recording.isPresent()) {
@@ -144,8 +145,8 @@ final class ServedSwarm implements AutoCloseable {
     }
   }
 
-  static ScenarioReader reader() {
-    return new ScenarioReader(Checks.names(), line -> Optional.empty());
+  static ScenarioParser reader() {
+    return new ScenarioReader(Checks.names(), line -> Optional.empty()).parser();
   }
 
   /** Returns the served world. */

@@ -18,7 +18,7 @@ import dev.swarmsim.server.session.SessionReplayResult;
 import dev.swarmsim.simulator.record.TraceBuffer;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpResponse;
@@ -440,7 +440,7 @@ class SessionTest {
   }
 
   private static SessionReplayResult replay(SessionFile file, RunOptions options) throws Exception {
-    Scenario scenario = ServedSwarm.reader().read("session", file.header().scenario());
+    ScenarioSpec scenario = ServedSwarm.reader().read("session", file.header().scenario());
     return SessionReplay.run(
         file,
         scenario,

@@ -11,7 +11,7 @@ import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionLine;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -117,7 +117,7 @@ class TranslatedSessionTest {
       swarm.endRecording();
     }
     SessionFile past = SessionFile.read(journal);
-    Scenario scenario = ServedSwarm.reader().read("session", past.header().scenario());
+    ScenarioSpec scenario = ServedSwarm.reader().read("session", past.header().scenario());
 
     // Another seed gives other ids, another leader and other times.
     SessionHeader header = past.header();
@@ -155,7 +155,7 @@ class TranslatedSessionTest {
     }
     SessionFile past = SessionFile.read(journal);
     SessionHeader header = past.header();
-    Scenario scenario =
+    ScenarioSpec scenario =
         ServedSwarm.reader()
             .read(
                 "session",

@@ -1,9 +1,9 @@
 package dev.swarmsim.testkit;
 
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.scenario.Orchestrator;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioBuilder;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.function.UnaryOperator;
 
 /** Builder for a {@link SimulatedKubernetes}. */
@@ -47,7 +47,7 @@ public final class KubernetesBuilder {
     return new ServedCluster(scenario(), machines.options(), false);
   }
 
-  Scenario scenario() {
-    return machines.scenario().runBy(Orchestrator.KUBERNETES);
+  ScenarioSpec scenario() {
+    return machines.scenario().runBy(OrchestratorProfile.KUBERNETES);
   }
 }

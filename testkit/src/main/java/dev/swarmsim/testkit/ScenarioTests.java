@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -60,13 +62,13 @@ public final class ScenarioTests {
         file.getFileName().toString(),
         file.toUri(),
         Stream.concat(
-            Stream.of(dynamicTest("its own seed", () -> assertHolds(read(file), options))),
+            Stream.of(dynamicTest("its own seed", () -> assertHolds(readSpec(file), options))),
             LongStream.of(seeds)
                 .mapToObj(
                     seed ->
                         dynamicTest(
                             "seed " + seed,
-                            () -> assertHolds(read(file), options.withSeed(seed))))));
+                            () -> assertHolds(readSpec(file), options.withSeed(seed))))));
   }
 
   /**
@@ -75,7 +77,7 @@ public final class ScenarioTests {
    * @return the result of the run
    * @throws AssertionError if it does not hold; lists every check that did not pass
    */
-  public static RunResult assertHolds(Scenario scenario, RunOptions options) {
+  public static RunResult assertHolds(ScenarioSpec scenario, RunOptions options) {
     RunResult result = ScenarioRunner.run(scenario, options);
     if (!result.held()) {
       throw new AssertionError(report(result));
@@ -89,9 +91,9 @@ public final class ScenarioTests {
    * @throws AssertionError if it is invalid; lists all errors
    * @throws UncheckedIOException if it cannot be read
    */
-  public static Scenario read(Path file) {
+  public static ScenarioSpec readSpec(Path file) {
     try {
-      return ScenarioRunner.reader().read(file);
+      return Orchestrators.parser().read(file);
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     } catch (ScenarioException invalid) {
@@ -130,5 +132,15 @@ public final class ScenarioTests {
         check.timeNanos().orElse(0L) / NANOS,
         check.name(),
         check.detail());
+  }
+
+  /** Like {@link #assertHolds(ScenarioSpec, RunOptions)}. */
+  public static RunResult assertHolds(Scenario scenario, RunOptions options) {
+    return assertHolds(scenario.toSpec(), options);
+  }
+
+  /** Like {@link #readSpec}, for a scenario of a built-in orchestrator. */
+  public static Scenario read(Path file) {
+    return Scenario.of(readSpec(file));
   }
 }

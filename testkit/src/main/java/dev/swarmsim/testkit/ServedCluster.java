@@ -10,11 +10,11 @@ import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionJournal;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.check.Violation;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.Stage;
-import dev.swarmsim.simulator.scenario.Orchestrator;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.text.Durations;
@@ -56,7 +56,7 @@ public final class ServedCluster implements AutoCloseable {
   private static final long MAX_JOURNAL_BYTES = 256L << 20;
   private static final long POLL_MILLIS = 10;
 
-  private final Scenario scenario;
+  private final ScenarioSpec scenario;
   private final StageDriver driver;
   private final ClientFaults clientFaults = new ClientFaults();
   private final SequencedMap<String, String> apiServers = new LinkedHashMap<>();
@@ -68,7 +68,7 @@ public final class ServedCluster implements AutoCloseable {
   private final AtomicBoolean closed = new AtomicBoolean();
   private volatile boolean keepsJournal;
 
-  ServedCluster(Scenario scenario, RunOptions options, boolean lockstep) {
+  ServedCluster(ScenarioSpec scenario, RunOptions options, boolean lockstep) {
     long sinceNanos = System.nanoTime();
     SessionHeader header = header(scenario, options, lockstep);
     this.scenario = scenario;
@@ -85,7 +85,7 @@ public final class ServedCluster implements AutoCloseable {
               header,
               scenario,
               options.loggedTo(driver::append).watchedBy(journal),
-              EngineServer.handlers(scenario.cluster(), ScenarioRunner.reader()),
+              EngineServer.handlers(scenario.cluster(), Orchestrators.parser()),
               journal);
       this.live = world.live();
       this.server = EngineServer.open(world, names(), ListenOptions.free(), clientFaults::before);
@@ -123,7 +123,7 @@ public final class ServedCluster implements AutoCloseable {
     return failure;
   }
 
-  private static SessionHeader header(Scenario scenario, RunOptions options, boolean lockstep) {
+  private static SessionHeader header(ScenarioSpec scenario, RunOptions options, boolean lockstep) {
     String version = ServedCluster.class.getPackage().getImplementationVersion();
     return new SessionHeader(
         options.seed().orElse(scenario.seed()),
@@ -139,7 +139,7 @@ public final class ServedCluster implements AutoCloseable {
         // A session has no end, but a scenario file must have one.
         ScenarioWriter.write(scenario.but().endsNanos(TimeUnit.MINUTES.toNanos(1)).build()),
         Optional.of(new SessionHeader.Kubernetes(true))
-            .filter(cloud -> scenario.orchestrator() == Orchestrator.KUBERNETES));
+            .filter(cloud -> scenario.orchestrator().equals(OrchestratorProfile.KUBERNETES)));
   }
 
   private static Path journals() throws IOException {

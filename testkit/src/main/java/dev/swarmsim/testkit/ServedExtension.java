@@ -1,7 +1,7 @@
 package dev.swarmsim.testkit;
 
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -44,11 +44,11 @@ final class ServedExtension implements ParameterResolver, AfterEachCallback {
   }
 
   private static Opened open(Served served) {
-    Scenario scenario =
+    ScenarioSpec scenario =
         SimulatedSwarm.of(served.managers(), served.workers())
             .seed(served.seed())
             .scenario()
-            .runBy(served.value());
+            .runBy(served.value().toProfile());
     return new Opened(new ServedCluster(scenario, RunOptions.DEFAULT, served.lockstep()));
   }
 

@@ -4,7 +4,7 @@ import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.run.KubeStage;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.Stage;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,7 +17,7 @@ public final class SimulatedKubernetes {
   private final StageDriver driver;
   private final KubeStage stage;
 
-  SimulatedKubernetes(Scenario scenario, RunOptions options) {
+  SimulatedKubernetes(ScenarioSpec scenario, RunOptions options) {
     this.driver = new StageDriver(scenario, options, 0);
     this.stage = KubeStage.open(scenario, options.loggedTo(driver::append), 0, true);
   }

@@ -1,12 +1,12 @@
 package dev.swarmsim.testkit;
 
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.Stage;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.ExpressionException;
@@ -31,11 +31,11 @@ final class StageDriver {
 
   private final long seed;
   private final long beganNanos;
-  private final ClusterPlan cluster;
+  private final ClusterLayout cluster;
   private final ArrayDeque<RunLogLine> log = new ArrayDeque<>();
   private int steps;
 
-  StageDriver(Scenario scenario, RunOptions options, long beganNanos) {
+  StageDriver(ScenarioSpec scenario, RunOptions options, long beganNanos) {
     this.beganNanos = beganNanos;
     this.seed = options.seed().orElse(scenario.seed());
     this.cluster = scenario.cluster();
@@ -56,7 +56,7 @@ final class StageDriver {
   /** Runs a step that is written as in a scenario. */
   void inject(Stage stage, Function<Step, Optional<String>> act, String text) {
     try {
-      Step step = ScenarioRunner.reader().step(cluster, text, "step-" + ++steps, stage.nowNanos());
+      Step step = Orchestrators.parser().step(cluster, text, "step-" + ++steps, stage.nowNanos());
       Optional<String> error = act.apply(step);
       if (error.isPresent()) {
         throw failure(stage, step.action() + ": " + error.get());

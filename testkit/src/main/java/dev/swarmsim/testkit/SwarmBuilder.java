@@ -2,10 +2,12 @@ package dev.swarmsim.testkit;
 
 import dev.swarmsim.simulator.check.CustomCheck;
 import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ClusterPlan;
 import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioBuilder;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Settings;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +16,7 @@ import java.util.function.UnaryOperator;
 
 /** Builder for a {@link SimulatedSwarm}. Unspecified settings have Docker's defaults. */
 public final class SwarmBuilder {
-  private Scenario scenario;
+  private ScenarioSpec scenario;
   private RunOptions options = RunOptions.DEFAULT;
   private final List<Supplier<? extends CustomCheck>> checks = new ArrayList<>();
 
@@ -25,8 +27,8 @@ public final class SwarmBuilder {
               .formatted(managers, workers));
     }
     scenario =
-        Scenario.on(
-                new ClusterPlan(NodeGroup.of(managers), NodeGroup.of(workers), NodeGroup.of(0)),
+        ScenarioSpec.on(
+                ClusterLayout.of(NodeGroup.of(managers), NodeGroup.of(workers), NodeGroup.of(0)),
                 "test")
             .build();
   }
@@ -37,8 +39,14 @@ public final class SwarmBuilder {
   }
 
   /** Replaces the cluster plan, for example to set zones, labels or memory. */
+  public SwarmBuilder cluster(ClusterLayout cluster) {
+    scenario = scenario.but().cluster(cluster).build();
+    return this;
+  }
+
+  /** Like {@link #cluster(ClusterLayout)}. */
   public SwarmBuilder cluster(ClusterPlan cluster) {
-    return with(change -> change.cluster(cluster));
+    return cluster(cluster.toLayout());
   }
 
   /** Overrides Docker's default settings. */
@@ -48,7 +56,7 @@ public final class SwarmBuilder {
 
   /** Changes any other part of the scenario, such as its network, disks or containers. */
   public SwarmBuilder with(UnaryOperator<ScenarioBuilder> change) {
-    scenario = change.apply(scenario.but()).build();
+    scenario = change.apply(Scenario.of(scenario).but()).build().toSpec();
     return this;
   }
 
@@ -80,7 +88,7 @@ public final class SwarmBuilder {
     return options.seed().orElse(scenario.seed());
   }
 
-  Scenario scenario() {
+  ScenarioSpec scenario() {
     return scenario;
   }
 

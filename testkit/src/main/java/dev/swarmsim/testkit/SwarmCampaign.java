@@ -8,9 +8,11 @@ import dev.swarmsim.simulator.campaign.Shard;
 import dev.swarmsim.simulator.campaign.StopRules;
 import dev.swarmsim.simulator.check.CustomCheck;
 import dev.swarmsim.simulator.run.Failure;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.scenario.SeedRange;
 import dev.swarmsim.simulator.shrink.OrderedExecutor;
@@ -18,6 +20,7 @@ import dev.swarmsim.simulator.shrink.ResolvedScenarios;
 import dev.swarmsim.simulator.shrink.ShrinkDeadline;
 import dev.swarmsim.simulator.shrink.ShrinkResult;
 import dev.swarmsim.simulator.shrink.Shrinker;
+import dev.swarmsim.simulator.shrink.ShrunkScenario;
 import dev.swarmsim.simulator.shrink.WorldTrial;
 import java.time.Duration;
 import java.util.List;
@@ -32,24 +35,24 @@ import java.util.function.Supplier;
 public final class SwarmCampaign {
   private static final Duration SHRINK_LIMIT = Duration.ofMinutes(5);
 
-  private final Scenario scenario;
+  private final ScenarioSpec scenario;
   private final SeedRange seeds;
   private final RunOptions options;
   private final int jobs = Runtime.getRuntime().availableProcessors();
 
-  private SwarmCampaign(Scenario scenario, SeedRange seeds, RunOptions options) {
+  private SwarmCampaign(ScenarioSpec scenario, SeedRange seeds, RunOptions options) {
     this.scenario = scenario;
     this.seeds = seeds;
     this.options = options;
   }
 
   /** Returns a campaign over the seeds 0 to 99. */
-  public static SwarmCampaign of(Scenario scenario) {
+  public static SwarmCampaign of(ScenarioSpec scenario) {
     return of(scenario, RunOptions.DEFAULT);
   }
 
   /** Returns such a campaign with options. All threads share their observers. */
-  public static SwarmCampaign of(Scenario scenario, RunOptions options) {
+  public static SwarmCampaign of(ScenarioSpec scenario, RunOptions options) {
     return new SwarmCampaign(scenario, new SeedRange(0, 99), options);
   }
 
@@ -93,12 +96,16 @@ public final class SwarmCampaign {
 
   /** Shrinks the failure of a seed, for five minutes at most; empty if the seed does not fail. */
   public Optional<ShrinkResult> shrink(long seed) {
+    return shrunk(seed).map(ShrunkScenario::toResult);
+  }
+
+  private Optional<ShrunkScenario> shrunk(long seed) {
     var deadline = ShrinkDeadline.after(System::nanoTime, SHRINK_LIMIT.toNanos(), () -> false);
     try (ExecutorService threads = Executors.newFixedThreadPool(jobs)) {
       return new Shrinker(
               new WorldTrial(ScenarioRunner::run, options),
               from -> ResolvedScenarios.of(from, ScenarioRunner::run, options),
-              ScenarioRunner.reader(),
+              Orchestrators.parser(),
               new OrderedExecutor(threads, jobs, deadline),
               progress -> {})
           .shrink(scenario.but().seed(seed).build());
@@ -106,8 +113,8 @@ public final class SwarmCampaign {
   }
 
   private String report(RunRecord run) {
-    Optional<ShrinkResult> shrunk =
-        run.verdict() == RunRecord.Verdict.BROKEN ? shrink(run.seed()) : Optional.empty();
+    Optional<ShrunkScenario> shrunk =
+        run.verdict() == RunRecord.Verdict.BROKEN ? shrunk(run.seed()) : Optional.empty();
     Failure failure = run.failure().orElseThrow();
     return "%s does not hold with seed %s: %s: %s"
             .formatted(run.scenario(), run.seed(), failure.check(), failure.text())
@@ -136,5 +143,15 @@ public final class SwarmCampaign {
     } finally {
       threads.shutdownNow();
     }
+  }
+
+  /** Like {@link #of(ScenarioSpec)}. */
+  public static SwarmCampaign of(Scenario scenario) {
+    return of(scenario.toSpec());
+  }
+
+  /** Like {@link #of(ScenarioSpec, RunOptions)}. */
+  public static SwarmCampaign of(Scenario scenario, RunOptions options) {
+    return of(scenario.toSpec(), options);
   }
 }

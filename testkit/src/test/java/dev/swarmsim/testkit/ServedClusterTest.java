@@ -14,8 +14,8 @@ import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Orchestrator;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -182,13 +182,13 @@ class ServedClusterTest {
             notes[0].getMessage().lines().findFirst().orElseThrow().replaceFirst(".*? is in ", ""),
             "session.jsonl");
     SessionFile past = SessionFile.read(journal);
-    Scenario scenario = ScenarioRunner.reader().read("journal", past.header().scenario());
+    ScenarioSpec scenario = ScenarioRunner.reader().readSpec("journal", past.header().scenario());
     SessionWorld again =
         SessionWorld.open(
             past.header(),
             scenario,
             RunOptions.DEFAULT,
-            EngineServer.handlers(scenario.cluster(), ScenarioRunner.reader()),
+            EngineServer.handlers(scenario.cluster(), ScenarioRunner.reader().parser()),
             Journal.NONE);
     assertTrue(again.restore(past, Long.MAX_VALUE, () -> false).same());
     assertEquals("data\n", again.stage().docker("m1", "volume ls -q", PATIENCE.toNanos()).stdout());

@@ -5,16 +5,16 @@ import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** The simulator as the commands use it; tests substitute a fake. */
 public interface Simulator {
   /** Returns a scenario reader that validates check names and docker commands. */
-  ScenarioReader reader();
+  ScenarioParser reader();
 
   /** Returns the checks that {@code always:} accepts, each with a one-line description. */
   List<ScenarioCatalogue.Entry> checks();
@@ -24,10 +24,10 @@ public interface Simulator {
    *
    * @param log receives the log lines in order of virtual time
    */
-  RunResult run(Scenario scenario, RunOptions options, Consumer<RunLogLine> log);
+  RunResult run(ScenarioSpec scenario, RunOptions options, Consumer<RunLogLine> log);
 
   /** Runs a scenario and discards its log. */
-  default RunResult run(Scenario scenario, RunOptions options) {
+  default RunResult run(ScenarioSpec scenario, RunOptions options) {
     return run(scenario, options, line -> {});
   }
 
@@ -37,7 +37,7 @@ public interface Simulator {
    * @param seed the seed of all random streams
    * @param log receives the log lines in order of virtual time
    */
-  WorldStage stage(Scenario scenario, long seed, Consumer<RunLogLine> log);
+  WorldStage stage(ScenarioSpec scenario, long seed, Consumer<RunLogLine> log);
 
   /** Returns the experiment that crashes subsets of managers and attempts a write. */
   QuorumExperiment quorumExperiment();

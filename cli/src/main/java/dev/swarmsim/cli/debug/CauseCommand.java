@@ -18,8 +18,8 @@ import dev.swarmsim.simulator.report.ReportRecorder;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.shrink.WorldTrial;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -97,7 +97,7 @@ public final class CauseCommand extends CliCommand {
           spec.commandLine(), "--rolls must be at least 1 and --points at least 2");
     }
     html.ifPresent(ReportSink::requireWritable);
-    Scenario scenario = selection.scenario(simulator, this::printError);
+    ScenarioSpec scenario = selection.scenario(simulator, this::printError);
     RerunNotice notice = selection.notice();
     notice.printOrigin(this::printError);
     var log = new ArrayList<RunLogLine>();
@@ -128,7 +128,7 @@ public final class CauseCommand extends CliCommand {
   }
 
   private void write(
-      Path page, Scenario scenario, RunResult failing, ReportRecorder recorder, Cause cause) {
+      Path page, ScenarioSpec scenario, RunResult failing, ReportRecorder recorder, Cause cause) {
     ReportSink.write(
         page,
         out ->
@@ -136,14 +136,14 @@ public final class CauseCommand extends CliCommand {
                 .write(selection.named(), scenario, failing, recorder, Optional.of(cause), out));
   }
 
-  private ReseededRun reseeded(Scenario scenario, RunOptions options) {
+  private ReseededRun reseeded(ScenarioSpec scenario, RunOptions options) {
     return reseed ->
         new WorldTrial(simulator::run, options.but().reroll(reseed).build())
             .run(scenario)
             .failure();
   }
 
-  private void report(Scenario scenario, Cause cause, List<RunLogLine> log) {
+  private void report(ScenarioSpec scenario, Cause cause, List<RunLogLine> log) {
     var report = new CauseReport(scenario, cause, log);
     switch (format) {
       case TEXT -> report.text(paint(context), this::print);

@@ -16,9 +16,9 @@ import dev.swarmsim.simulator.inspect.PageTree;
 import dev.swarmsim.simulator.record.RunStepper;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.StageLook;
-import dev.swarmsim.simulator.scenario.Orchestrator;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.Suggestions;
 import dev.swarmsim.simulator.text.json.Json;
 import java.util.ArrayList;
@@ -99,8 +99,8 @@ public final class InspectCommand extends CliCommand {
   }
 
   private List<NodePage> ofRun() throws ScenarioException {
-    Scenario scenario = selection.scenario(simulator, this::printError);
-    if (scenario.orchestrator() != Orchestrator.SWARM) {
+    ScenarioSpec scenario = selection.scenario(simulator, this::printError);
+    if (!scenario.orchestrator().equals(OrchestratorProfile.SWARM)) {
       throw new UserErrorException(
           ExitCode.USAGE,
           "inspect needs a swarm, and %s runs Kubernetes; use explain or report"

@@ -13,8 +13,8 @@ import dev.swarmsim.cli.text.ShellQuoting;
 import dev.swarmsim.simulator.record.TraceBuffer;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -85,7 +85,7 @@ public final class ReplayCommand extends CliCommand {
           "lock file \"%s\" has its own seed; omit --seed, or add the expected --hash"
               .formatted(recorded.scenario()));
     }
-    Scenario scenario =
+    ScenarioSpec scenario =
         new ScenarioLoader(simulator.reader(), this::printError).read(recorded.scenario());
     recorded.otherProgram().ifPresent(this::print);
     TraceBuffer events = TraceBuffer.whole();

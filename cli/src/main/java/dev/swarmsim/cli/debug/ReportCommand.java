@@ -23,8 +23,8 @@ import dev.swarmsim.simulator.report.ReportRecorder;
 import dev.swarmsim.simulator.report.StillPicture;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,7 +74,7 @@ public final class ReportCommand extends CliCommand {
   @Override
   public Integer call() throws ScenarioException {
     Optional<Session> session = selection.session(simulator, frame);
-    Scenario scenario =
+    ScenarioSpec scenario =
         session.isPresent()
             ? session.get().scenario()
             : selection.scenario(simulator, this::printError);
@@ -83,7 +83,7 @@ public final class ReportCommand extends CliCommand {
     return session.isPresent() ? ofSession(session.get()) : ofRun(scenario);
   }
 
-  private int ofRun(Scenario scenario) {
+  private int ofRun(ScenarioSpec scenario) {
     frame.ifPresent(time -> requireWithinRun(time, scenario));
     RerunNotice notice = selection.notice();
     notice.printOrigin(this::printError);
@@ -138,7 +138,7 @@ public final class ReportCommand extends CliCommand {
     return result.held() ? ExitCode.SUCCESS : ExitCode.CHECK_FAILED;
   }
 
-  private int writeFrame(Scenario scenario, ReportRecorder recorder, ReportFile out) {
+  private int writeFrame(ScenarioSpec scenario, ReportRecorder recorder, ReportFile out) {
     long time = frame.orElseThrow();
     out.write(StillPicture.svg(recorder, time));
     out.commit();
@@ -166,7 +166,7 @@ public final class ReportCommand extends CliCommand {
         Optional.empty());
   }
 
-  private static void requireWithinRun(long time, Scenario scenario) {
+  private static void requireWithinRun(long time, ScenarioSpec scenario) {
     if (time > scenario.endsNanos()) {
       throw new UserErrorException(
           ExitCode.USAGE,

@@ -12,12 +12,12 @@ import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.cli.text.ShellQuoting;
 import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.shrink.ResolvedScenarios;
-import dev.swarmsim.simulator.shrink.ShrinkResult;
 import dev.swarmsim.simulator.shrink.Shrinker;
+import dev.swarmsim.simulator.shrink.ShrunkScenario;
 import dev.swarmsim.simulator.shrink.WorldTrial;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -59,7 +59,7 @@ public final class ShrinkCommand extends CliCommand {
 
   @Override
   public Integer call() throws ScenarioException {
-    Scenario scenario = selection.scenario(simulator, this::printError);
+    ScenarioSpec scenario = selection.scenario(simulator, this::printError);
     RunOptions options = selection.options();
     compare(scenario, options);
     try (var pool = searchOptions.startPool(context)) {
@@ -77,7 +77,7 @@ public final class ShrinkCommand extends CliCommand {
                           pool.seconds(),
                           progress.what(),
                           progress.after())));
-      Optional<ShrinkResult> shrunk = shrinker.shrink(scenario);
+      Optional<ShrunkScenario> shrunk = shrinker.shrink(scenario);
       if (shrunk.isEmpty()) {
         print(
             "%s holds with seed %s: there is nothing to shrink"
@@ -91,7 +91,7 @@ public final class ShrinkCommand extends CliCommand {
   }
 
   /** Reruns a recording from another build to report whether its trace still matches. */
-  private void compare(Scenario scenario, RunOptions options) {
+  private void compare(ScenarioSpec scenario, RunOptions options) {
     RerunNotice notice = selection.notice();
     if (notice.isNeeded()) {
       notice.printOrigin(this::printError);
@@ -115,7 +115,7 @@ public final class ShrinkCommand extends CliCommand {
     }
   }
 
-  private void printSummary(ShrinkResult shrunk, double seconds) {
+  private void printSummary(ShrunkScenario shrunk, double seconds) {
     printError("");
     printError("before  " + shrunk.before());
     printError("after   " + shrunk.after());
@@ -145,7 +145,7 @@ public final class ShrinkCommand extends CliCommand {
                 output.isPresent() ? "" : "     (save the scenario above as SCENARIO first)"));
   }
 
-  private int exitCode(ShrinkResult shrunk) {
+  private int exitCode(ShrunkScenario shrunk) {
     if (context.interrupted().getAsBoolean()) {
       return ExitCode.INTERRUPTED;
     }

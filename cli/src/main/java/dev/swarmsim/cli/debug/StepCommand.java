@@ -8,8 +8,8 @@ import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.debug.step.StepShell;
 import dev.swarmsim.cli.recording.RerunNotice;
 import dev.swarmsim.cli.recording.RunSelection;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.io.BufferedReader;
 import java.io.IOException;
 import picocli.CommandLine.Mixin;
@@ -36,7 +36,7 @@ public final class StepCommand extends CliCommand {
 
   @Override
   public Integer call() throws ScenarioException {
-    Scenario scenario = selection.scenario(simulator, this::printError);
+    ScenarioSpec scenario = selection.scenario(simulator, this::printError);
     RerunNotice notice = selection.notice();
     notice.printOrigin(this::printError);
     var shell = new StepShell(scenario, selection.options(), this::print, System::nanoTime);

@@ -10,7 +10,7 @@ import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.scenario.ScenarioCatalogue.Entry;
 import dev.swarmsim.simulator.scenario.ScenarioDocument;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ public final class LessonLoader {
    * @throws UserErrorException if there is no such lesson or file
    * @throws ScenarioException if the file is not a valid lesson
    */
-  public static LessonScript load(String nameOrFile, ScenarioReader reader)
+  public static LessonScript load(String nameOrFile, ScenarioParser reader)
       throws ScenarioException {
     Optional<LessonScript> shipped = LessonLibrary.script(nameOrFile, reader);
     if (shipped.isPresent()) {
@@ -52,7 +52,7 @@ public final class LessonLoader {
   }
 
   /** Returns the name of each shipped lesson, with its number and title. */
-  public static List<Entry> entries(ScenarioReader reader) {
+  public static List<Entry> entries(ScenarioParser reader) {
     var entries = new ArrayList<Entry>();
     for (LessonScript lesson : LessonLibrary.scripts(reader)) {
       int number = Course.numbered().indexOf(lesson.name()) + 1;
@@ -63,7 +63,7 @@ public final class LessonLoader {
   }
 
   /** Returns a line for each of the {@link #entries}. */
-  public static List<String> listing(ScenarioReader reader) {
+  public static List<String> listing(ScenarioParser reader) {
     return entries(reader).stream()
         .map(entry -> "%-23s %s".formatted(entry.name(), entry.description()))
         .toList();

@@ -7,10 +7,10 @@ import dev.swarmsim.cli.text.ShellQuoting;
 import dev.swarmsim.simulator.lesson.Course;
 import dev.swarmsim.simulator.record.LockHeader;
 import dev.swarmsim.simulator.scenario.FileLimit;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioCatalogue.Entry;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.stored.Checksum;
 import dev.swarmsim.simulator.text.Suggestions;
 import java.io.IOException;
@@ -24,18 +24,18 @@ import java.util.stream.Stream;
 
 /** Finds and reads scenario files. */
 public final class ScenarioLoader {
-  private final ScenarioReader reader;
+  private final ScenarioParser reader;
   private final Consumer<String> warnings;
 
   /** Creates an instance that does not warn about changed lock files. */
-  public ScenarioLoader(ScenarioReader reader) {
+  public ScenarioLoader(ScenarioParser reader) {
     this(reader, warning -> {});
   }
 
   /**
    * @param warnings receives a line for each lock file that was changed since it was recorded
    */
-  public ScenarioLoader(ScenarioReader reader, Consumer<String> warnings) {
+  public ScenarioLoader(ScenarioParser reader, Consumer<String> warnings) {
     this.reader = reader;
     this.warnings = warnings;
   }
@@ -94,7 +94,7 @@ public final class ScenarioLoader {
    * @throws UserErrorException if the file cannot be read
    * @throws ScenarioException if it is not a scenario
    */
-  public Scenario read(Path file) throws ScenarioException {
+  public ScenarioSpec read(Path file) throws ScenarioException {
     Optional<Path> swarm = SwarmWithFaults.swarmFile(file);
     if (swarm.isPresent()) {
       return SwarmWithFaults.of(read(swarm.get()), reader);

@@ -1,8 +1,8 @@
 package dev.swarmsim.cli.input;
 
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,9 +38,9 @@ public final class SwarmWithFaults {
         .filter(Files::exists);
   }
 
-  static Scenario of(Scenario swarm, ScenarioReader reader) throws ScenarioException {
+  static ScenarioSpec of(ScenarioSpec swarm, ScenarioParser reader) throws ScenarioException {
     // Random partitions name machines, so the faults must be read together with the cluster.
-    Scenario withoutEnd = swarm.but().endsNanos(ScenarioReader.standardEndNanos(swarm)).build();
+    ScenarioSpec withoutEnd = swarm.but().endsNanos(swarm.standardEndNanos()).build();
     return reader.read(swarm.name() + SUFFIX, ScenarioWriter.write(withoutEnd) + TEMPLATE);
   }
 }

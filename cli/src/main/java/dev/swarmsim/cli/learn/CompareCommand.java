@@ -22,9 +22,9 @@ import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.report.DiagramRecorder;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.scenario.Orchestrator;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -78,8 +78,8 @@ public final class CompareCommand extends CliCommand {
   }
 
   private KubernetesComparison run() throws ScenarioException {
-    Scenario scenario = selection.scenario(simulator, this::printError);
-    if (scenario.orchestrator() != Orchestrator.SWARM) {
+    ScenarioSpec scenario = selection.scenario(simulator, this::printError);
+    if (!scenario.orchestrator().equals(OrchestratorProfile.SWARM)) {
       throw new UserErrorException(
           ExitCode.USAGE,
           "%s runs only on Kubernetes. compare needs a scenario with docker commands, and translates its services"

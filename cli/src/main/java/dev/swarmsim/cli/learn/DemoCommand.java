@@ -14,7 +14,7 @@ import dev.swarmsim.simulator.lesson.experiment.ExperimentCache;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.scenario.Orchestrator;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -73,7 +73,7 @@ public final class DemoCommand extends CliCommand {
             inputs ->
                 new LessonPlay(
                         lesson,
-                        lesson.scenario().orchestrator() == Orchestrator.SWARM
+                        lesson.scenario().orchestrator().equals(OrchestratorProfile.SWARM)
                             ? simulator.stage(lesson.scenario(), usedSeed, line -> {})
                             : ClusterStage.open(
                                 lesson.scenario(), RunOptions.DEFAULT.withSeed(usedSeed), 0),

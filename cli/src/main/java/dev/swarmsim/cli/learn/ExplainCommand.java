@@ -15,8 +15,8 @@ import dev.swarmsim.simulator.explain.Explanations;
 import dev.swarmsim.simulator.explain.NoSuchSubjectException;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
@@ -76,7 +76,7 @@ public final class ExplainCommand extends CliCommand {
 
   private Explanations ofRun() throws ScenarioException {
     var explainRecorder = new ExplainRecorder();
-    Scenario scenario = selection.scenario(simulator, this::printError);
+    ScenarioSpec scenario = selection.scenario(simulator, this::printError);
     RerunNotice notice = selection.notice();
     notice.printOrigin(this::printError);
     RunResult result = simulator.run(scenario, options(explainRecorder), line -> {});

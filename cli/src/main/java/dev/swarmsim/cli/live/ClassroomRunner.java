@@ -12,10 +12,10 @@ import dev.swarmsim.server.classroom.StartingPoint;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.simulator.lesson.LessonLibrary;
 import dev.swarmsim.simulator.lesson.LessonScript;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,13 +29,13 @@ import picocli.CommandLine.ParseResult;
 final class ClassroomRunner {
   private static final long POLL_MILLIS = 200;
 
-  private final ScenarioReader reader;
+  private final ScenarioParser reader;
   private final CliContext context;
   private final Consumer<String> out;
   private final Consumer<String> warnings;
 
   ClassroomRunner(
-      ScenarioReader reader, CliContext context, Consumer<String> out, Consumer<String> warnings) {
+      ScenarioParser reader, CliContext context, Consumer<String> out, Consumer<String> warnings) {
     this.warnings = warnings;
     this.reader = reader;
     this.context = context;
@@ -96,7 +96,7 @@ final class ClassroomRunner {
   private List<StartingPoint> startingPoints(WorldOptions options) throws ScenarioException {
     Session session = options.begin(reader);
     SessionHeader header = session.header();
-    ClusterPlan cluster = session.scenario().cluster();
+    ClusterLayout cluster = session.scenario().cluster();
     Optional<LessonScript> chosen = options.lesson(reader);
     var starts = new ArrayList<StartingPoint>();
     chosen.ifPresent(lesson -> starts.add(StartingPoint.of(lesson, header)));
@@ -106,7 +106,7 @@ final class ClassroomRunner {
     starts.add(new StartingPoint("swarm", title, header, session.scenario(), world -> {}));
     for (LessonScript lesson : LessonLibrary.scripts(reader)) {
       if (chosen.filter(own -> own.name().equals(lesson.name())).isEmpty()) {
-        Scenario scenario = lesson.scenario();
+        ScenarioSpec scenario = lesson.scenario();
         starts.add(
             StartingPoint.of(
                 lesson,

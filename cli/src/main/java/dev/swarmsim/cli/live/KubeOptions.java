@@ -9,7 +9,7 @@ import dev.swarmsim.server.ListenOptions;
 import dev.swarmsim.server.kube.Kubeconfig;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ final class KubeOptions {
    * use them.
    */
   List<String> serve(
-      EngineServer server, SessionWorld world, ClusterPlan cluster, ListenOptions plan) {
+      EngineServer server, SessionWorld world, ClusterLayout cluster, ListenOptions plan) {
     List<String> nodes = world.cluster().names();
     var urls = new LinkedHashMap<String, String>();
     try {

@@ -15,7 +15,7 @@ import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.run.BrokenInvariantException;
 import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.io.IOException;
@@ -157,7 +157,7 @@ public final class ServeCommand extends CliCommand {
       SessionRecording recorder,
       List<String> notes)
       throws InterruptedException {
-    ClusterPlan cluster = session.scenario().cluster();
+    ClusterLayout cluster = session.scenario().cluster();
     try (LiveWorld live = world.live();
         EngineServer server = EngineServer.open(world, world.cluster().names(), plan)) {
       List<String> access = live.isSwarm() ? List.of() : kube.serve(server, world, cluster, plan);
@@ -228,7 +228,7 @@ public final class ServeCommand extends CliCommand {
     return ExitCode.INTERRUPTED;
   }
 
-  private void printAddresses(ClusterPlan cluster, EngineServer server) {
+  private void printAddresses(ClusterLayout cluster, EngineServer server) {
     Map<String, InetSocketAddress> addresses = server.addresses();
     int width = cluster.names().stream().mapToInt(String::length).reduce(5, Math::max);
     print("page:    http://%s/".formatted(text(server.control())));
@@ -240,7 +240,7 @@ public final class ServeCommand extends CliCommand {
     print("metrics: http://%s/metrics".formatted(text(server.control())));
   }
 
-  private void printFaults(ClusterPlan cluster, EngineServer server) {
+  private void printFaults(ClusterLayout cluster, EngineServer server) {
     print("faults:  %s fault crash %s".formatted(command(), cluster.names().getLast()));
     if (server.control().getPort() != ListenerOptions.CONTROL_PORT) {
       print("         with --control %s".formatted(text(server.control())));

@@ -6,7 +6,7 @@ import dev.swarmsim.cli.input.ScenarioLoader;
 import dev.swarmsim.cli.recording.Session;
 import dev.swarmsim.cli.recording.SessionDirectory;
 import dev.swarmsim.cli.text.DurationConverter;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -47,7 +47,7 @@ final class SessionOptions {
    *
    * @throws UserErrorException if it is missing or ends before {@code --at}
    */
-  Optional<Session> resumed(ScenarioReader reader) {
+  Optional<Session> resumed(ScenarioParser reader) {
     if (resumed.isEmpty()) {
       if (at.isPresent()) {
         throw usage("--at needs --resume DIR");

@@ -11,13 +11,15 @@ import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.run.KubeStage;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.scenario.Action;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.Capability;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.NodeGroup;
-import dev.swarmsim.simulator.scenario.Orchestrator;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.nio.file.Path;
@@ -103,7 +105,7 @@ final class WorldOptions {
   private boolean noCloud;
 
   /** Reads the lesson of {@code --lesson}, if there is one. */
-  Optional<LessonScript> lesson(ScenarioReader reader) throws ScenarioException {
+  Optional<LessonScript> lesson(ScenarioParser reader) throws ScenarioException {
     return lesson.isPresent()
         ? Optional.of(LessonLoader.load(lesson.get(), reader))
         : Optional.empty();
@@ -136,14 +138,14 @@ final class WorldOptions {
    * @throws UserErrorException if the options contradict each other
    * @throws ScenarioException if the file is not a scenario
    */
-  Session begin(ScenarioReader reader) throws ScenarioException {
+  Session begin(ScenarioParser reader) throws ScenarioException {
     double pace = speed.orElse(lockstep ? 0.0 : 1.0);
     if (lockstep && speed.isPresent()) {
       throw error("--lockstep has no speed; omit one of the two options");
     } else if (!(pace >= 0 && pace <= 10_000)) {
       throw error("--speed must be from 0 to 10000");
     }
-    Scenario scenario = withOrchestrator(scenario(reader));
+    ScenarioSpec scenario = withOrchestrator(scenario(reader));
     return Session.fresh(
         new SessionHeader(
             seed.orElseGet(scenario::seed),
@@ -155,16 +157,17 @@ final class WorldOptions {
             Version.build(),
             ScenarioWriter.write(scenario),
             Optional.of(new SessionHeader.Kubernetes(!noCloud))
-                .filter(settings -> scenario.orchestrator() == Orchestrator.KUBERNETES)),
+                .filter(
+                    settings -> scenario.orchestrator().equals(OrchestratorProfile.KUBERNETES))),
         scenario);
   }
 
-  private Scenario withOrchestrator(Scenario scenario) {
-    Orchestrator chosen =
+  private ScenarioSpec withOrchestrator(ScenarioSpec scenario) {
+    OrchestratorProfile chosen =
         orchestrator
             .map(
                 name ->
-                    Orchestrator.named(name)
+                    Orchestrators.named(name)
                         .orElseThrow(
                             () ->
                                 error(
@@ -172,16 +175,16 @@ final class WorldOptions {
                                         + name
                                         + "\"")))
             .orElseGet(scenario::orchestrator);
-    if (chosen == Orchestrator.SWARM && noCloud) {
+    if (!chosen.has(Capability.LOAD_BALANCERS) && noCloud) {
       throw error("--no-cloud needs --orchestrator kubernetes");
-    } else if (chosen == scenario.orchestrator()) {
+    } else if (chosen.equals(scenario.orchestrator())) {
       return scenario;
     } else if (lesson.isPresent()) {
       throw error("the lesson defines its orchestrator; omit --orchestrator");
     } else if (scenario.steps().stream()
         .anyMatch(step -> step.action() instanceof Action.Kubectl)) {
       throw error("the scenario has kubectl steps, which need Kubernetes; omit --orchestrator");
-    } else if (chosen == Orchestrator.KUBERNETES) {
+    } else if (chosen.equals(OrchestratorProfile.KUBERNETES)) {
       KubeStage.unsupported(scenario)
           .ifPresent(
               problem -> {
@@ -191,7 +194,7 @@ final class WorldOptions {
     return scenario.runBy(chosen);
   }
 
-  private Scenario scenario(ScenarioReader reader) throws ScenarioException {
+  private ScenarioSpec scenario(ScenarioParser reader) throws ScenarioException {
     if (lesson.isPresent()) {
       if (file.isPresent() || isSized() || steps) {
         throw error(
@@ -216,24 +219,24 @@ final class WorldOptions {
         .build();
   }
 
-  private ClusterPlan cluster() {
+  private ClusterLayout cluster() {
     boolean onlyNodes = nodes.isPresent() && managers.isEmpty() && workers.isEmpty();
     int managerCount = onlyNodes ? 0 : managers.orElse(3);
     int workerCount = onlyNodes ? 0 : workers.orElse(2);
     int nodeCount = nodes.orElse(0);
-    if (managerCount > ClusterPlan.MAX_MANAGERS) {
+    if (managerCount > ClusterLayout.MAX_MANAGERS) {
       throw error(
           "--managers must be at most "
-              + ClusterPlan.MAX_MANAGERS
+              + ClusterLayout.MAX_MANAGERS
               + "; use --workers for the other nodes");
     }
     if (!onlyNodes && managerCount < 1) {
-      throw error("--managers must be from 1 to " + ClusterPlan.MAX_MANAGERS);
+      throw error("--managers must be from 1 to " + ClusterLayout.MAX_MANAGERS);
     }
     check(workerCount, 0, "--workers");
     check(nodeCount, onlyNodes ? 1 : 0, "--nodes");
     check(workerCount + nodeCount, 0, "the sum of --workers and --nodes");
-    return new ClusterPlan(
+    return ClusterLayout.of(
         NodeGroup.of(managerCount), NodeGroup.of(workerCount), NodeGroup.of(nodeCount));
   }
 

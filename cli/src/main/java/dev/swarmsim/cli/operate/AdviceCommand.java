@@ -23,9 +23,9 @@ import dev.swarmsim.simulator.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.scenario.Orchestrator;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.nio.file.Files;
@@ -124,14 +124,14 @@ abstract class AdviceCommand extends CliCommand {
   }
 
   /** Reads an imported swarm or a scenario. */
-  final Scenario swarm(Path file) throws ScenarioException {
+  final ScenarioSpec swarm(Path file) throws ScenarioException {
     if (!Files.exists(file)) {
       throw ScenarioLoader.missing(file);
     }
     protect(file);
-    Scenario scenario = new ScenarioLoader(simulator.reader(), this::printError).read(file);
+    ScenarioSpec scenario = new ScenarioLoader(simulator.reader(), this::printError).read(file);
     require(
-        scenario.orchestrator() == Orchestrator.SWARM,
+        scenario.orchestrator().equals(OrchestratorProfile.SWARM),
         "\"" + file + "\" runs Kubernetes, and " + parsed.name() + " needs a swarm");
     SwarmFile.of(scenario).ifPresent(this::noteOrigin);
     return scenario.but().seed(seed.orElse(scenario.seed())).build();
@@ -254,7 +254,7 @@ abstract class AdviceCommand extends CliCommand {
     return words;
   }
 
-  private void printRun(Scenario run, Paint paint, ReportSink sink) {
+  private void printRun(ScenarioSpec run, Paint paint, ReportSink sink) {
     int width = run.cluster().names().stream().mapToInt(String::length).max().orElse(0);
     var condenser = new LogCondenser(new LogPrinter(width, paint, sink::line)::print);
     RunResult result = simulator.run(run, RunOptions.DEFAULT, condenser);

@@ -9,7 +9,7 @@ import dev.swarmsim.simulator.report.Report;
 import dev.swarmsim.simulator.report.ReportPage;
 import dev.swarmsim.simulator.report.ReportRecorder;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ public final class HtmlReportWriter {
    * @param file the scenario path as given
    */
   public void write(
-      Path file, Scenario scenario, RunResult result, ReportRecorder recorder, Appendable out) {
+      Path file, ScenarioSpec scenario, RunResult result, ReportRecorder recorder, Appendable out) {
     write(file, scenario, result, recorder, Optional.empty(), out);
   }
 
@@ -49,7 +49,7 @@ public final class HtmlReportWriter {
    */
   public void write(
       Path file,
-      Scenario scenario,
+      ScenarioSpec scenario,
       RunResult result,
       ReportRecorder recorder,
       Optional<Cause> cause,
@@ -65,7 +65,7 @@ public final class HtmlReportWriter {
    */
   public void writeSession(
       Path directory,
-      Scenario scenario,
+      ScenarioSpec scenario,
       RunResult result,
       ReportRecorder recorder,
       Appendable out) {
@@ -87,7 +87,7 @@ public final class HtmlReportWriter {
   }
 
   private void write(
-      Scenario scenario,
+      ScenarioSpec scenario,
       RunResult result,
       ReportRecorder recorder,
       String repeat,

@@ -6,8 +6,8 @@ import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.input.ScenarioLoader;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -81,9 +81,10 @@ public final class RunSelection {
    * @throws UserErrorException if the file is missing or unreadable
    * @throws ScenarioException if it is not a scenario
    */
-  public Scenario scenario(Simulator simulator, Consumer<String> warnings)
+  public ScenarioSpec scenario(Simulator simulator, Consumer<String> warnings)
       throws ScenarioException {
-    Scenario scenario = new ScenarioLoader(simulator.reader(), warnings).read(found().scenario());
+    ScenarioSpec scenario =
+        new ScenarioLoader(simulator.reader(), warnings).read(found().scenario());
     return seed.map(value -> scenario.but().seed(value).build()).orElse(scenario);
   }
 

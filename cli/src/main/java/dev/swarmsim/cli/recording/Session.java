@@ -17,9 +17,9 @@ import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.run.KubeStage;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import java.io.IOException;
@@ -38,11 +38,11 @@ import java.util.function.Consumer;
  * @param scenario the parsed scenario from the header
  * @param untilNanos virtual time up to which the recording is used
  */
-public record Session(SessionFile past, Scenario scenario, long untilNanos) {
+public record Session(SessionFile past, ScenarioSpec scenario, long untilNanos) {
   private static final long MILLISECOND = 1_000_000;
 
   /** Creates a session without any requests. */
-  public static Session fresh(SessionHeader header, Scenario scenario) {
+  public static Session fresh(SessionHeader header, ScenarioSpec scenario) {
     return new Session(
         new SessionFile(header, List.of(), false, Optional.empty()),
         scenario,
@@ -54,7 +54,7 @@ public record Session(SessionFile past, Scenario scenario, long untilNanos) {
    *
    * @throws UserErrorException if it is missing or a line was changed
    */
-  public static Session read(SessionDirectory directory, ScenarioReader reader) {
+  public static Session read(SessionDirectory directory, ScenarioParser reader) {
     return read(directory, Optional.empty(), reader);
   }
 
@@ -65,7 +65,7 @@ public record Session(SessionFile past, Scenario scenario, long untilNanos) {
    * @throws UserErrorException if there is none, it ends before that, or a line up to there was
    *     changed
    */
-  public static Session read(SessionDirectory directory, Optional<Long> at, ScenarioReader reader) {
+  public static Session read(SessionDirectory directory, Optional<Long> at, ScenarioParser reader) {
     Session session = readIntactPart(directory, reader);
     Optional<SessionException> damage = session.past().damage();
     long sound = session.untilNanos() - session.past().header().beginsNanos();
@@ -81,7 +81,7 @@ public record Session(SessionFile past, Scenario scenario, long untilNanos) {
     return at.map(session::until).orElse(session);
   }
 
-  private static Session readIntactPart(SessionDirectory directory, ScenarioReader reader) {
+  private static Session readIntactPart(SessionDirectory directory, ScenarioParser reader) {
     try {
       SessionFile past = SessionFile.readIntactPart(directory.journal());
       String text = past.header().scenario();
@@ -129,7 +129,7 @@ public record Session(SessionFile past, Scenario scenario, long untilNanos) {
   public SessionWorld replay(
       RunOptions options,
       Journal journal,
-      ScenarioReader reader,
+      ScenarioParser reader,
       BooleanSupplier interrupted,
       Consumer<String> notes) {
     SessionWorld world =

@@ -7,7 +7,7 @@ import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.cause.Cause;
 import dev.swarmsim.simulator.cause.CauseSample;
 import dev.swarmsim.simulator.run.RunLogLine;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import dev.swarmsim.simulator.text.json.JsonObject;
@@ -24,7 +24,7 @@ public final class CauseReport {
   private static final int MAX_LINES_BETWEEN = 12;
   private static final int BAR = 40;
 
-  private final Scenario scenario;
+  private final ScenarioSpec scenario;
   private final Cause cause;
   private final List<RunLogLine> log;
 
@@ -44,7 +44,7 @@ public final class CauseReport {
   /**
    * @param log the log of the failing run, in time order
    */
-  public CauseReport(Scenario scenario, Cause cause, List<RunLogLine> log) {
+  public CauseReport(ScenarioSpec scenario, Cause cause, List<RunLogLine> log) {
     this.scenario = scenario;
     this.cause = cause;
     this.log = log.stream().filter(line -> line.kind() != RunLogLine.Kind.OUTPUT).toList();

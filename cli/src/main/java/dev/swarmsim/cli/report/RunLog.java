@@ -3,8 +3,8 @@ package dev.swarmsim.cli.report;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.scenario.Orchestrator;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.function.Consumer;
 
 /** The log that {@code run} prints: the run's own lines, and those of a {@link StatusLog}. */
@@ -19,10 +19,10 @@ public final class RunLog {
    * @param verbose whether to print every line instead of the condensed log
    * @param lines receives the formatted lines
    */
-  public RunLog(Scenario scenario, boolean verbose, Paint paint, Consumer<String> lines) {
+  public RunLog(ScenarioSpec scenario, boolean verbose, Paint paint, Consumer<String> lines) {
     int width = scenario.cluster().names().stream().mapToInt(String::length).max().orElse(0);
     this.verbose = verbose;
-    this.isSwarm = scenario.orchestrator() == Orchestrator.SWARM;
+    this.isSwarm = scenario.orchestrator().equals(OrchestratorProfile.SWARM);
     this.printer = new LogPrinter(width, paint, lines);
     this.condenser = new LogCondenser(printer::print);
     this.status =

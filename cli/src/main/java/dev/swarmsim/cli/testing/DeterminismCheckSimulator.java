@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.record.TraceBuffer;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -34,7 +34,7 @@ final class DeterminismCheckSimulator extends ForwardingSimulator {
   }
 
   @Override
-  public RunResult run(Scenario scenario, RunOptions options, Consumer<RunLogLine> log) {
+  public RunResult run(ScenarioSpec scenario, RunOptions options, Consumer<RunLogLine> log) {
     TraceBuffer first = TraceBuffer.whole();
     TraceBuffer second = TraceBuffer.whole();
     RunResult result = super.run(scenario, options.watchedBy(first), log);

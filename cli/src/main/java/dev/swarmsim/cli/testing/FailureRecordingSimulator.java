@@ -10,7 +10,7 @@ import dev.swarmsim.simulator.record.TraceLevel;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ final class FailureRecordingSimulator extends ForwardingSimulator {
   }
 
   @Override
-  public RunResult run(Scenario scenario, RunOptions options, Consumer<RunLogLine> log) {
+  public RunResult run(ScenarioSpec scenario, RunOptions options, Consumer<RunLogLine> log) {
     kept = Optional.empty();
     var recorder = new RunRecorder(scenario, options, TraceLevel.LAST);
     List<RunLogLine> lines = new ArrayList<>();

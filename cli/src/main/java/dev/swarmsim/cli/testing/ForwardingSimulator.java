@@ -6,9 +6,9 @@ import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -21,7 +21,7 @@ public abstract class ForwardingSimulator implements Simulator {
   }
 
   @Override
-  public ScenarioReader reader() {
+  public ScenarioParser reader() {
     return delegate.reader();
   }
 
@@ -31,12 +31,12 @@ public abstract class ForwardingSimulator implements Simulator {
   }
 
   @Override
-  public RunResult run(Scenario scenario, RunOptions options, Consumer<RunLogLine> log) {
+  public RunResult run(ScenarioSpec scenario, RunOptions options, Consumer<RunLogLine> log) {
     return delegate.run(scenario, options, log);
   }
 
   @Override
-  public WorldStage stage(Scenario scenario, long seed, Consumer<RunLogLine> log) {
+  public WorldStage stage(ScenarioSpec scenario, long seed, Consumer<RunLogLine> log) {
     return delegate.stage(scenario, seed, log);
   }
 

@@ -9,7 +9,7 @@ import dev.swarmsim.simulator.record.TraceLevel;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,7 @@ final class RecordingSimulator extends ForwardingSimulator {
   }
 
   @Override
-  public RunResult run(Scenario scenario, RunOptions options, Consumer<RunLogLine> log) {
+  public RunResult run(ScenarioSpec scenario, RunOptions options, Consumer<RunLogLine> log) {
     RunDirectory directory = directories.next(scenario.name());
     var recorder = new RunRecorder(scenario, options, level);
     List<RunLogLine> lines = new ArrayList<>();

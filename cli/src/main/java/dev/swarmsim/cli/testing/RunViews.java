@@ -10,7 +10,7 @@ import dev.swarmsim.simulator.run.ClientLog;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.NodePlan;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +44,7 @@ final class RunViews {
   }
 
   /** Returns the options with an observer for each requested view. */
-  RunOptions on(RunOptions options, Scenario scenario, Paint paint, Consumer<String> lines) {
+  RunOptions on(RunOptions options, ScenarioSpec scenario, Paint paint, Consumer<String> lines) {
     html.ifPresent(ReportSink::requireWritable);
     history.ifPresent(ReportSink::requireWritable);
     RunOptions watched = options;
@@ -62,7 +62,7 @@ final class RunViews {
     return watched;
   }
 
-  private static List<String> managers(Scenario scenario) {
+  private static List<String> managers(ScenarioSpec scenario) {
     return scenario.cluster().nodes().stream()
         .filter(node -> node.part() == NodePlan.Part.MANAGER)
         .map(NodePlan::name)
@@ -70,7 +70,7 @@ final class RunViews {
   }
 
   /** Writes the views after the run has ended. */
-  void done(Path file, Scenario scenario, RunResult result) {
+  void done(Path file, ScenarioSpec scenario, RunResult result) {
     log.ifPresent(ColumnLog::end);
     if (history.isPresent()) {
       ReportSink.write(history.get(), out -> out.print(clients.page(scenario)));

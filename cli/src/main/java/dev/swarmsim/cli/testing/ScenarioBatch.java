@@ -16,8 +16,8 @@ import dev.swarmsim.cli.text.ShellQuoting;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,7 +118,7 @@ final class ScenarioBatch {
   }
 
   private Outcome run(Path file, boolean printsLog, Consumer<String> lines) {
-    Scenario scenario;
+    ScenarioSpec scenario;
     try {
       scenario = loader.read(file);
     } catch (ScenarioException invalid) {

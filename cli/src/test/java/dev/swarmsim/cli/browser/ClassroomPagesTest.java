@@ -13,8 +13,8 @@ import dev.swarmsim.server.classroom.StartingPoint;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.simulator.lesson.LessonLibrary;
 import dev.swarmsim.simulator.lesson.LessonScript;
-import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.run.Orchestrators;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Build;
 import java.awt.image.BufferedImage;
@@ -141,7 +141,7 @@ class ClassroomPagesTest {
   }
 
   private static ClassroomServer open() throws Exception {
-    ScenarioReader reader = ScenarioRunner.reader();
+    ScenarioParser reader = Orchestrators.parser();
     LessonScript lesson = LessonLibrary.script("quorum-loss", reader).orElseThrow();
     var header =
         new SessionHeader(

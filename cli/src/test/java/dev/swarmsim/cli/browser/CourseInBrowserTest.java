@@ -10,7 +10,7 @@ import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.page.CoursePage;
 import dev.swarmsim.simulator.lesson.page.LessonPage;
 import dev.swarmsim.simulator.lesson.play.LessonRehearsal;
-import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.Orchestrators;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -40,7 +40,7 @@ class CourseInBrowserTest {
     Chromium.shared(); // Skips the tests before anything is built.
     List<LessonScript> lessons =
         Stream.of("first-minute", "quorum-loss", "crash-any-managers", "break-it")
-            .map(name -> LessonLibrary.script(name, ScenarioRunner.reader()).orElseThrow())
+            .map(name -> LessonLibrary.script(name, Orchestrators.parser()).orElseThrow())
             .toList();
     for (LessonScript lesson : lessons) {
       Files.writeString(
@@ -174,7 +174,7 @@ class CourseInBrowserTest {
     Path file =
         Files.writeString(
             directory.resolve("lesson.html"),
-            LessonPage.html(rehearsal(LessonReader.read("x", text, ScenarioRunner.reader()))));
+            LessonPage.html(rehearsal(LessonReader.read("x", text, Orchestrators.parser()))));
     try (Browser browser = Browser.open(file.toUri().toString(), Browser.PHONE)) {
       browser.awaitText(".lesson-remark", markup);
 

@@ -8,11 +8,11 @@ import dev.swarmsim.server.session.Branches;
 import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.stored.Build;
 import java.io.IOException;
 import java.util.Map;
@@ -32,9 +32,9 @@ final class ServedPage implements AutoCloseable {
   ServedPage(String cluster, long seed, Browser.Screen screen)
       throws IOException, ScenarioException {
     Chromium.shared(); // Skips the test before anything is opened.
-    ScenarioReader reader = ScenarioRunner.reader();
+    ScenarioParser reader = Orchestrators.parser();
     String text = "scenario: 1\nname: page\nnetwork: {wire: direct}\ncluster: {" + cluster + "}\n";
-    Scenario scenario = reader.read("page", text);
+    ScenarioSpec scenario = reader.read("page", text);
     var header = new SessionHeader(seed, 0, 0, false, new Build("test", "1a2b3c4", "test"), text);
     world =
         SessionWorld.open(

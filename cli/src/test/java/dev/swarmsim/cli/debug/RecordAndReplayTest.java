@@ -11,7 +11,7 @@ import dev.swarmsim.cli.testing.ForwardingSimulator;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -234,7 +234,7 @@ class RecordAndReplayTest {
     }
 
     @Override
-    public RunResult run(Scenario scenario, RunOptions options, Consumer<RunLogLine> log) {
+    public RunResult run(ScenarioSpec scenario, RunOptions options, Consumer<RunLogLine> log) {
       runs++;
       return super.run(scenario, runs == 1 ? options : options.withSeed(5), log);
     }

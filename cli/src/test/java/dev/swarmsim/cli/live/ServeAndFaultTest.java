@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.cli.TestTerminal;
 import dev.swarmsim.cli.command.WorldSimulator;
 import dev.swarmsim.raft.host.LoopbackPorts;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -48,7 +48,7 @@ class ServeAndFaultTest {
 
     assertEquals(2, result.exitCode());
     assertTrue(
-        result.err().contains("--managers must be from 1 to " + ClusterPlan.MAX_MANAGERS),
+        result.err().contains("--managers must be from 1 to " + ClusterLayout.MAX_MANAGERS),
         result.err());
   }
 

@@ -24,12 +24,12 @@ import dev.swarmsim.scheduler.model.StoreSnapshot;
 import dev.swarmsim.scheduler.store.Store;
 import dev.swarmsim.server.ListenOptions;
 import dev.swarmsim.simulator.imported.SwarmFile;
-import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.FileLimit;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.time.RandomStreams;
 import java.net.InetAddress;
@@ -77,7 +77,7 @@ class ImportCommandTest {
     return shell(home).type("import", "-H", host, "-o", home.resolve("my.swarm").toString());
   }
 
-  private static Scenario withPrivateStack() throws ScenarioException {
+  private static ScenarioSpec withPrivateStack() throws ScenarioException {
     var files =
         new TreeMap<>(
             Map.of(
@@ -237,7 +237,7 @@ class ImportCommandTest {
 
   @Test
   void managerWithoutALeaderIsImportedAsFarAsPossible() throws Exception {
-    try (var served = new ServedForImport(shop().scenario("shop"), ListenOptions.free())) {
+    try (var served = new ServedForImport(shop().spec("shop"), ListenOptions.free())) {
       assertEquals(0, importFrom(served.host("manager-3")).exitCode());
       served.with(
           stage -> {
@@ -287,18 +287,18 @@ class ImportCommandTest {
     }
     try (var engine = new CannedEngine(all.build())) {
       SwarmFile file = imported(shell(home), "-H", engine.host());
-      String lock = ScenarioWriter.write(file.scenario("large"));
+      String lock = ScenarioWriter.write(file.spec("large"));
 
       assertEquals(10_000, file.objects().getTasksCount());
       assertTrue(file.text().length() < FileLimit.SWARM.maxBytes() / 8);
       assertTrue(lock.length() < FileLimit.SCENARIO.maxBytes() / 8);
-      assertEquals(Optional.of(file), SwarmFile.of(ScenarioRunner.reader().read("lock", lock)));
+      assertEquals(Optional.of(file), SwarmFile.of(Orchestrators.parser().read("lock", lock)));
     }
   }
 
   @Test
   void servedCopyCanBeImportedInTurn() throws Exception {
-    try (var served = new ServedForImport(shop().scenario("shop"), ListenOptions.free())) {
+    try (var served = new ServedForImport(shop().spec("shop"), ListenOptions.free())) {
       served.with(stage -> docker(stage, "service create -d --replicas 0 -e A=hunter2 nginx"));
       SwarmFile file = imported(shell(home), "-H", served.host("manager-1"));
       WorldStage stage = open(file);

@@ -15,8 +15,8 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.server.ListenOptions;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.time.RandomStreams;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ class ImportEquivalenceTest {
     edited.set(0, service(0, random));
     var files =
         new TreeMap<>(Map.of("a.yml", stack(services), "b.yml", stack(edited), "data", "x"));
-    Scenario scenario =
+    ScenarioSpec scenario =
         scenario(
                 "cluster: {managers: %s, workers: {count: %s, zones: [a, b]}}"
                     .formatted(any(random, "1", "3"), random.nextInt(3, 6)))

@@ -8,13 +8,13 @@ import dev.swarmsim.cli.command.WorldSimulator;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.simulator.imported.SwarmFile;
-import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.scenario.Behaviours;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
+import dev.swarmsim.simulator.scenario.ContainerBehaviours;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,8 +43,8 @@ final class ImportFixtures {
     return SwarmFile.parse(Files.readString(SHOP));
   }
 
-  static Scenario scenario(String yaml) throws ScenarioException {
-    return ScenarioRunner.reader()
+  static ScenarioSpec scenario(String yaml) throws ScenarioException {
+    return Orchestrators.parser()
         .read("test", "scenario: 1\nname: test\nnetwork: {wire: direct}\n" + yaml);
   }
 
@@ -67,18 +67,22 @@ final class ImportFixtures {
     assertTrue(whole.toString().contains(part), whole::toString);
   }
 
-  static WorldStage open(Scenario scenario) {
+  static WorldStage open(ScenarioSpec scenario) {
     return WorldStage.open(scenario, scenario.seed());
   }
 
   /** Opens a swarm file with the files and settings of another scenario. */
-  static WorldStage open(SwarmFile file, Scenario like) {
-    return open(like.but().cluster(ClusterPlan.of(file)).containers(Behaviours.standard()).build());
+  static WorldStage open(SwarmFile file, ScenarioSpec like) {
+    return open(
+        like.but()
+            .cluster(ClusterLayout.of(file))
+            .containers(ContainerBehaviours.standard())
+            .build());
   }
 
   static WorldStage open(SwarmFile file) {
     return open(
-        file.scenario("test")
+        file.spec("test")
             .but()
             .files(new ScenarioFiles(new TreeMap<>(), Optional.of(SHOP.getParent())))
             .build());

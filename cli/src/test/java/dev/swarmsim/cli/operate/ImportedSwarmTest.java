@@ -23,8 +23,8 @@ import dev.swarmsim.simulator.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.Json;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -281,7 +281,7 @@ class ImportedSwarmTest {
 
   @Test
   void managersDroppedByAForcedNewClusterHaveNoVote() throws Exception {
-    Scenario forced =
+    ScenarioSpec forced =
         scenario(
             """
             cluster: {managers: 3, workers: 2}
@@ -356,6 +356,6 @@ class ImportedSwarmTest {
     var result = new RunResult("a", 1, false, "", 0, 0, List.of(check), List.of(), new TreeMap<>());
 
     assertEquals(
-        "c: stuck on NODE.", result.failure(ClusterPlan.of(shop())).orElseThrow().signature());
+        "c: stuck on NODE.", result.failure(ClusterLayout.of(shop())).orElseThrow().signature());
   }
 }

@@ -6,10 +6,10 @@ import dev.swarmsim.server.ListenOptions;
 import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -19,14 +19,14 @@ final class ServedForImport implements AutoCloseable {
   private final SessionWorld world;
   private final EngineServer server;
 
-  ServedForImport(Scenario scenario, ListenOptions options) throws IOException {
+  ServedForImport(ScenarioSpec scenario, ListenOptions options) throws IOException {
     var header = new SessionHeader(scenario.seed(), 0, 1, false, Version.build(), "");
     world =
         SessionWorld.open(
             header,
             scenario,
             RunOptions.DEFAULT,
-            EngineServer.handlers(scenario.cluster(), ScenarioRunner.reader()),
+            EngineServer.handlers(scenario.cluster(), Orchestrators.parser()),
             Journal.NONE);
     server = EngineServer.open(world, scenario.cluster().names(), options);
     // Each look at the clock advances it a little, so requests complete on a machine of any speed.

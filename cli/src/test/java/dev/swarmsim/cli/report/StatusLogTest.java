@@ -8,6 +8,7 @@ import dev.swarmsim.raft.Effect;
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
 import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
@@ -142,7 +143,7 @@ final class StatusLogTest {
     RunOptions options = RunOptions.DEFAULT.withSeed(seed);
 
     RunResult watched =
-        ScenarioRunner.run(DefaultCampaign.scenario(), options.watchedBy(log).watchedBy(writes));
+        ScenarioRunner.run(DefaultCampaign.spec(), options.watchedBy(log).watchedBy(writes));
     log.end();
 
     assertFalse(writes.committedNanos.isEmpty());
@@ -154,7 +155,7 @@ final class StatusLogTest {
               entry + " in " + lost);
         });
     assertEquals(
-        ScenarioRunner.run(DefaultCampaign.scenario(), options).traceHash(), watched.traceHash());
+        ScenarioRunner.run(DefaultCampaign.spec(), options).traceHash(), watched.traceHash());
   }
 
   /** Notes when leaders append and commit their entries. */
@@ -183,7 +184,7 @@ final class StatusLogTest {
         new StatusLog((time, line) -> lines.add(VirtualTimes.clock(time) + " " + line.text()));
     RunResult result =
         ScenarioRunner.run(
-            ScenarioRunner.reader().read("status.yaml", text), RunOptions.DEFAULT.watchedBy(log));
+            Orchestrators.parser().read("status.yaml", text), RunOptions.DEFAULT.watchedBy(log));
     log.end();
     assertTrue(result.held(), result.checks().toString());
     return lines;

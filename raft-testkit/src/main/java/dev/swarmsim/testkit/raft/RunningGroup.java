@@ -15,7 +15,7 @@ import dev.swarmsim.simulator.machine.fault.Injectors;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.ClockModel;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodeFault;
@@ -76,7 +76,7 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
     this.setup = setup;
     this.seed = seed;
     NetworkModel network = NetworkModel.standard();
-    var machines = new ClusterPlan(NodeGroup.of(setup.size()), NodeGroup.of(0), NodeGroup.of(1));
+    var machines = ClusterLayout.of(NodeGroup.of(setup.size()), NodeGroup.of(0), NodeGroup.of(1));
     infrastructure =
         new Infrastructure(
             new InfrastructurePlan(

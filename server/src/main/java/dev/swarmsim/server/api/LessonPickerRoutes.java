@@ -10,8 +10,8 @@ import dev.swarmsim.simulator.lesson.Course;
 import dev.swarmsim.simulator.lesson.LessonLibrary;
 import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.page.CoursePage;
-import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.run.Orchestrators;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.text.json.Json;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,7 @@ public final class LessonPickerRoutes implements HttpHandler {
 
   /** The shipped lessons, read once for all sessions of a class. */
   private static final class Shipped {
-    static final ScenarioReader READER = ScenarioRunner.reader();
+    static final ScenarioParser READER = Orchestrators.parser();
     static final List<LessonScript> LESSONS = LessonLibrary.scripts(READER);
 
     private Shipped() {}

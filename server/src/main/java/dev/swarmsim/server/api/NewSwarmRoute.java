@@ -6,11 +6,11 @@ import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.page.DiagramFeed;
 import dev.swarmsim.server.session.Branches;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.Orchestrator;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.run.Orchestrators;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.Json;
 import java.util.concurrent.CompletableFuture;
 
@@ -28,7 +28,7 @@ final class NewSwarmRoute implements HttpHandler {
   private static final int MAX_WORKERS = 50;
 
   private final SessionWorld served;
-  private final ScenarioReader reader = ScenarioRunner.reader();
+  private final ScenarioParser reader = Orchestrators.parser();
 
   NewSwarmRoute(SessionWorld served) {
     this.served = served;
@@ -48,7 +48,7 @@ final class NewSwarmRoute implements HttpHandler {
     if (!request.method().equals("POST")) {
       return HttpResponse.text(404, "page not found\n");
     }
-    Scenario scenario =
+    ScenarioSpec scenario =
         scenario(
             orchestrator(request),
             count(request, "managers", 1, MAX_MANAGERS),
@@ -59,14 +59,14 @@ final class NewSwarmRoute implements HttpHandler {
         .forEach(branch -> branches.remove(branch.id()));
     Branches.Branch branch =
         branches.open(
-            scenario.orchestrator() == Orchestrator.SWARM ? LABEL : KUBERNETES_LABEL,
+            scenario.orchestrator().equals(OrchestratorProfile.SWARM) ? LABEL : KUBERNETES_LABEL,
             scenario,
             (live, control) -> new SimulationControlApi(live, scenario.cluster(), reader),
             world -> {});
     return HttpResponse.json(200, Json.compact(DiagramFeed.json(branch)));
   }
 
-  private Scenario scenario(Orchestrator orchestrator, int managers, int workers) {
+  private ScenarioSpec scenario(OrchestratorProfile orchestrator, int managers, int workers) {
     try {
       return reader.read(
           LABEL,
@@ -87,9 +87,9 @@ final class NewSwarmRoute implements HttpHandler {
     return count;
   }
 
-  private static Orchestrator orchestrator(HttpRequest request) {
+  private static OrchestratorProfile orchestrator(HttpRequest request) {
     String name = request.parameter("orchestrator").orElse("swarm");
-    return Orchestrator.named(name)
+    return Orchestrators.named(name)
         .orElseThrow(
             () ->
                 new IllegalArgumentException(

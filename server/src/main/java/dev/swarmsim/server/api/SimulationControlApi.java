@@ -12,10 +12,10 @@ import dev.swarmsim.simulator.report.DiagramRecorder;
 import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.run.KubeStage;
 import dev.swarmsim.simulator.run.Stage.Printed;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
-import dev.swarmsim.simulator.scenario.Orchestrator;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.TextException;
 import dev.swarmsim.simulator.text.json.Json;
@@ -53,12 +53,12 @@ public final class SimulationControlApi implements HttpHandler {
   private static final long MAX_SKIP_NANOS = 86_400_000_000_000L;
 
   private final LiveWorld world;
-  private final ClusterPlan cluster;
-  private final ScenarioReader reader;
+  private final ClusterLayout cluster;
+  private final ScenarioParser reader;
   private int steps;
 
   /** Creates the API for a world and the plan that it was built from. */
-  public SimulationControlApi(LiveWorld world, ClusterPlan cluster, ScenarioReader reader) {
+  public SimulationControlApi(LiveWorld world, ClusterLayout cluster, ScenarioParser reader) {
     this.world = world;
     this.cluster = cluster;
     this.reader = reader;
@@ -156,7 +156,7 @@ public final class SimulationControlApi implements HttpHandler {
           Optional<LessonStages> both =
               world.lesson().map(LessonPlay::stages).filter(stages -> stages.swarm().isPresent());
           if (both.isPresent()) {
-            String manager = Orchestrator.SWARM.nodeName(node);
+            String manager = OrchestratorProfile.SWARM.nodeName(node);
             return run(
                 both.get().swarmDrawing().orElseThrow(),
                 manager,

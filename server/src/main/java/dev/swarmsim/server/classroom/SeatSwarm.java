@@ -19,7 +19,7 @@ import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +63,7 @@ final class SeatSwarm {
   }
 
   /** Forms or restores the swarm on the calling thread and starts it. Requests wait for this. */
-  void build(ScenarioReader reader, String command, LongSupplier clock) {
+  void build(ScenarioParser reader, String command, LongSupplier clock) {
     try {
       if (stopReason.isEmpty()) {
         List<StoredSwarm.Past> past = stored.read();
@@ -105,7 +105,7 @@ final class SeatSwarm {
   }
 
   /** Returns the start that replays a stored branch. */
-  private StartingPoint restored(StoredSwarm.Past branch, ScenarioReader reader)
+  private StartingPoint restored(StoredSwarm.Past branch, ScenarioParser reader)
       throws ScenarioException {
     SessionFile file = branch.file();
     SessionHeader header = file.header().madeBy(start.header().build());
@@ -126,7 +126,7 @@ final class SeatSwarm {
         });
   }
 
-  private SessionWorld open(StartingPoint origin, ScenarioReader reader) {
+  private SessionWorld open(StartingPoint origin, ScenarioParser reader) {
     Optional<SessionJournal> journal = stored.begin(origin.header());
     SessionWorld world =
         SessionWorld.open(
@@ -143,7 +143,7 @@ final class SeatSwarm {
   }
 
   private BiFunction<LiveWorld, String, HttpHandler> handlers(
-      StartingPoint origin, ScenarioReader reader) {
+      StartingPoint origin, ScenarioParser reader) {
     return EngineServer.handlers(origin.scenario().cluster(), reader)
         .andThen(
             handler ->

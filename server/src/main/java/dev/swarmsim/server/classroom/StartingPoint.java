@@ -4,8 +4,8 @@ import dev.swarmsim.server.lesson.LessonSessions;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.lesson.LessonScript;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -23,7 +23,7 @@ public record StartingPoint(
     String id,
     String title,
     SessionHeader header,
-    Scenario scenario,
+    ScenarioSpec scenario,
     Optional<LessonScript> lesson,
     Consumer<SessionWorld> setup) {
   /**
@@ -50,7 +50,7 @@ public record StartingPoint(
       String id,
       String title,
       SessionHeader header,
-      Scenario scenario,
+      ScenarioSpec scenario,
       Consumer<SessionWorld> setup) {
     this(id, title, header, scenario, Optional.empty(), setup);
   }

@@ -10,7 +10,7 @@ import dev.swarmsim.simulator.lesson.LessonReader;
 import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,7 +71,7 @@ final class TeachersCopy {
   }
 
   /** Returns the copy that was stored last, if there is one. */
-  static Optional<StartingPoint> stored(ClassStore store, ScenarioReader reader)
+  static Optional<StartingPoint> stored(ClassStore store, ScenarioParser reader)
       throws ClassStoreException {
     Optional<ClassStore.Value> value = store.get(ID);
     if (value.isEmpty()) {

@@ -10,7 +10,7 @@ import dev.swarmsim.simulator.lesson.experiment.ExperimentCache;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
@@ -23,9 +23,9 @@ public final class LessonMoves implements HttpHandler {
   public static final ExperimentCache EXPERIMENTS = new ExperimentCache();
 
   private final LiveWorld world;
-  private final ScenarioReader reader;
+  private final ScenarioParser reader;
 
-  public LessonMoves(LiveWorld world, ScenarioReader reader) {
+  public LessonMoves(LiveWorld world, ScenarioParser reader) {
     this.world = world;
     this.reader = reader;
   }

@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.report.DiagramRecorder;
 import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -175,7 +175,7 @@ public final class LiveWorld implements AutoCloseable {
   }
 
   /** Lets a swarm of this scenario have a twin. Call it before its first input. */
-  public void allowTwin(Scenario scenario) {
+  public void allowTwin(ScenarioSpec scenario) {
     if (stage instanceof WorldStage swarm) {
       twin = Optional.of(new LiveTwin(this, SwarmInput.attach(scenario, swarm, recorder)));
     }

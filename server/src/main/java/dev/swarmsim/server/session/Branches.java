@@ -4,8 +4,8 @@ import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.scenario.Orchestrator;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import java.io.IOException;
 import java.util.List;
@@ -98,7 +98,7 @@ public final class Branches {
    */
   public Branch open(
       String label,
-      Scenario scenario,
+      ScenarioSpec scenario,
       BiFunction<LiveWorld, String, HttpHandler> handlerFactory,
       Consumer<SessionWorld> setup) {
     var header =
@@ -110,7 +110,8 @@ public final class Branches {
             main.header().build(),
             ScenarioWriter.write(scenario),
             Optional.of(new SessionHeader.Kubernetes(true))
-                .filter(settings -> scenario.orchestrator() == Orchestrator.KUBERNETES));
+                .filter(
+                    settings -> scenario.orchestrator().equals(OrchestratorProfile.KUBERNETES)));
     return build(
         header,
         (options, journal) -> SessionWorld.open(header, scenario, options, handlerFactory, journal),
@@ -128,7 +129,7 @@ public final class Branches {
   public void restore(
       int id,
       SessionHeader header,
-      Scenario scenario,
+      ScenarioSpec scenario,
       BiFunction<LiveWorld, String, HttpHandler> handlerFactory,
       Consumer<SessionWorld> setup,
       BiFunction<Integer, SessionWorld, Branch> naming) {

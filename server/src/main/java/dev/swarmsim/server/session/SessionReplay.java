@@ -4,7 +4,7 @@ import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.record.TraceBuffer;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.concurrent.CancellationException;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -27,7 +27,7 @@ public final class SessionReplay {
    */
   public static SessionReplayResult run(
       SessionFile file,
-      Scenario scenario,
+      ScenarioSpec scenario,
       RunOptions options,
       BiFunction<LiveWorld, String, HttpHandler> handlers,
       TraceBuffer events,

@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.run.KubeStage;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
@@ -25,7 +25,7 @@ public final class SessionWorld {
 
   private final String id = UUID.randomUUID().toString();
   private final SessionHeader header;
-  private final Scenario scenario;
+  private final ScenarioSpec scenario;
   private final InputLog input;
   private final Branches branches;
   private final ClusterStage stage;
@@ -38,7 +38,7 @@ public final class SessionWorld {
 
   private SessionWorld(
       SessionHeader header,
-      Scenario scenario,
+      ScenarioSpec scenario,
       ClusterStage stage,
       LiveWorld live,
       BiFunction<LiveWorld, String, HttpHandler> handlerFactory,
@@ -64,7 +64,7 @@ public final class SessionWorld {
    */
   public static SessionWorld open(
       SessionHeader header,
-      Scenario scenario,
+      ScenarioSpec scenario,
       RunOptions options,
       BiFunction<LiveWorld, String, HttpHandler> handlerFactory,
       Journal journal) {
@@ -159,7 +159,7 @@ public final class SessionWorld {
   }
 
   /** Returns the header's scenario, parsed. */
-  public Scenario scenario() {
+  public ScenarioSpec scenario() {
     return scenario;
   }
 

@@ -75,6 +75,7 @@ final class Lab {
       var scenario =
           new ScenarioReader(
                   Checks.names(), line -> DockerCli.validate(DockerCommandLine.parse(line)))
+              .parser()
               .read(CASES.resolve("lab.yaml"))
               .but()
               .network(network)

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.server.ListenOptions;
 import dev.swarmsim.server.session.SessionHeader;
-import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.stored.Build;
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -64,7 +64,7 @@ class ClassroomTest {
         new ClassroomServer(
             2,
             List.of(start("three", 3), start("five", 5)),
-            ScenarioRunner.reader(),
+            Orchestrators.parser(),
             ListenOptions.free(),
             ClassStore.none(),
             probe,
@@ -301,8 +301,8 @@ class ClassroomTest {
           inline.yml: 'services: {web: {image: "nginx:${PATH:-unset}"}}'
         """
             .formatted(name, managers);
-    Scenario scenario =
-        ScenarioRunner.reader().read(Files.writeString(directory.resolve(name + ".yaml"), text));
+    ScenarioSpec scenario =
+        Orchestrators.parser().read(Files.writeString(directory.resolve(name + ".yaml"), text));
     return new StartingPoint(
         name,
         name,

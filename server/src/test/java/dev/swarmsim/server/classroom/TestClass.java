@@ -6,8 +6,8 @@ import dev.swarmsim.server.ListenOptions;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.simulator.lesson.LessonReader;
 import dev.swarmsim.simulator.lesson.LessonScript;
-import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.run.Orchestrators;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Build;
 import java.net.URI;
@@ -45,7 +45,7 @@ record TestClass(ClassroomServer server, ClassStore store) implements AutoClosea
       """;
 
   static TestClass open(int seats, ClassStore store) throws Exception {
-    ScenarioReader reader = ScenarioRunner.reader();
+    ScenarioParser reader = Orchestrators.parser();
     LessonScript lesson = LessonReader.read("test", LESSON, reader);
     var header =
         new SessionHeader(

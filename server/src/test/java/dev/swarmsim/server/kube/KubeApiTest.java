@@ -8,9 +8,9 @@ import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.run.KubeStage;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,8 +30,9 @@ class KubeApiTest {
 
   @BeforeAll
   static void serve() throws ScenarioException {
-    Scenario scenario =
+    ScenarioSpec scenario =
         new ScenarioReader(List.of(), line -> Optional.empty())
+            .parser()
             .read("kube.yaml", "{scenario: 1, name: kube, cluster: {managers: 1, workers: 1}}");
     world = new LiveWorld(KubeStage.open(scenario, RunOptions.DEFAULT, 0, true), 10);
     world.start(System::nanoTime);

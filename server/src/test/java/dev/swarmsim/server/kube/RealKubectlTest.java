@@ -11,12 +11,12 @@ import dev.swarmsim.server.http.Limits;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.run.KubeStage;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -53,7 +53,7 @@ class RealKubectlTest {
   private final HttpServer server = new HttpServer(Limits.DEFAULT);
   private KubeStage stage;
   private LiveWorld world;
-  private Scenario scenario;
+  private ScenarioSpec scenario;
 
   @BeforeEach
   void serve() throws IOException, InterruptedException, ScenarioException {
@@ -62,7 +62,7 @@ class RealKubectlTest {
             == 0,
         "kubectl 1.34 is not installed");
     scenario =
-        ScenarioRunner.reader()
+        Orchestrators.parser()
             .read("kube.yaml", "{scenario: 1, name: kube, cluster: {managers: 3, workers: 2}}");
     stage = KubeStage.open(scenario, RunOptions.DEFAULT, 0, true);
     world = new LiveWorld(stage, 0);
@@ -127,7 +127,7 @@ class RealKubectlTest {
   @Test
   void errorsWithoutAQuorumAreTheSame()
       throws IOException, InterruptedException, ScenarioException {
-    Step crash = ScenarioRunner.reader().step(scenario.cluster(), "{crash: [m2, m3]}", "crash", 0);
+    Step crash = Orchestrators.parser().step(scenario.cluster(), "{crash: [m2, m3]}", "crash", 0);
     world.enter(same -> stage.actStrictly(crash)).join();
     for (String line :
         List.of(

@@ -2,7 +2,7 @@ package dev.swarmsim.server.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.concurrent.TimeUnit;
@@ -15,7 +15,7 @@ class IdleClockTest {
   @Test
   void worldWithoutEventsKeepsTime() throws ScenarioException {
     var scenario =
-        ScenarioRunner.reader()
+        Orchestrators.parser()
             .read("idle", "{scenario: 1, name: idle, cluster: {managers: 0, spare: 1}}");
     WorldStage stage = WorldStage.open(scenario, scenario.seed());
     stage.runFor(HOUR);

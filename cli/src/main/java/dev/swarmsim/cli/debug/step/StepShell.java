@@ -8,7 +8,7 @@ import dev.swarmsim.simulator.record.RunStepper;
 import dev.swarmsim.simulator.record.TraceRecord;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.Suggestions;
 import dev.swarmsim.simulator.text.TextException;
@@ -77,7 +77,7 @@ public final class StepShell {
    * @param realNanos wall clock for timing backward steps, which rerun the scenario
    */
   public StepShell(
-      Scenario scenario, RunOptions options, Consumer<String> lines, LongSupplier realNanos) {
+      ScenarioSpec scenario, RunOptions options, Consumer<String> lines, LongSupplier realNanos) {
     this.lines = lines;
     this.realNanos = realNanos;
     int width = scenario.cluster().names().stream().mapToInt(String::length).max().orElse(0);

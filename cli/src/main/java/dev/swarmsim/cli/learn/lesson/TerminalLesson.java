@@ -12,10 +12,10 @@ import dev.swarmsim.simulator.lesson.play.Rewind;
 import dev.swarmsim.simulator.report.DiagramLayer;
 import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.scenario.Action;
-import dev.swarmsim.simulator.scenario.Orchestrator;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.Problem;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.TypedStep;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ public final class TerminalLesson {
   private static final long ATTEMPT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final Sitting sitting;
-  private final ScenarioReader reader;
+  private final ScenarioParser reader;
   private final Paint paint;
   private final Screen screen;
   private final Pager pager;
@@ -59,7 +59,7 @@ public final class TerminalLesson {
   /**
    * @param reader parses the commands that the learner types
    */
-  public TerminalLesson(Sitting sitting, ScenarioReader reader, Paint paint, Pager pager) {
+  public TerminalLesson(Sitting sitting, ScenarioParser reader, Paint paint, Pager pager) {
     this.sitting = sitting;
     this.reader = reader;
     this.paint = paint;
@@ -103,7 +103,7 @@ public final class TerminalLesson {
   }
 
   private boolean isKubernetes() {
-    return play().lesson().scenario().orchestrator() == Orchestrator.KUBERNETES;
+    return play().lesson().scenario().orchestrator().equals(OrchestratorProfile.KUBERNETES);
   }
 
   private LessonPlay play() {

@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.report.WebFiles;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -49,7 +49,7 @@ public final class AdvicePage {
             advice.run().map(AdvicePage::player).orElse(""));
   }
 
-  private static String player(Scenario run) {
+  private static String player(ScenarioSpec run) {
     OptionalLong startNanos = Rehearsal.firstStepNanos(run);
     if (startNanos.isEmpty() || run.cluster().names().size() > MAX_PLAYER_NODES) {
       return "";

@@ -13,7 +13,7 @@ import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.StageLook;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.stream.Collectors;
 
 /**
@@ -28,7 +28,7 @@ final class RedactedDiagram implements Observer {
   private RedactedDiagram() {}
 
   /** Runs a scenario and returns its recording as JSON. */
-  static String record(Scenario run) {
+  static String record(ScenarioSpec run) {
     var redacted = new RedactedDiagram();
     ScenarioRunner.run(run, RunOptions.DEFAULT.watchedBy(redacted));
     return redacted.diagram.json();

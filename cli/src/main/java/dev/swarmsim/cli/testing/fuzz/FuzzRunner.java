@@ -18,8 +18,8 @@ import dev.swarmsim.simulator.campaign.Shard;
 import dev.swarmsim.simulator.campaign.ShardCoverage;
 import dev.swarmsim.simulator.campaign.StopRules;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.SeedRange;
 import dev.swarmsim.simulator.stored.Build;
 import java.io.IOException;
@@ -86,7 +86,7 @@ final class FuzzRunner {
    * @throws UserErrorException if a scenario is invalid or the results cannot be saved
    */
   FuzzOutcome run(List<Path> named) {
-    List<Scenario> scenarios = scenarios(named);
+    List<ScenarioSpec> scenarios = scenarios(named);
     var campaign =
         new Campaign(
             scenarios.stream().map(this::seeded).toList(),
@@ -122,16 +122,16 @@ final class FuzzRunner {
     return writeError.get() != null || context.interrupted().getAsBoolean();
   }
 
-  private SeededScenario seeded(Scenario scenario) {
+  private SeededScenario seeded(ScenarioSpec scenario) {
     return new SeededScenario(
         scenario, plan.seeds().or(scenario::campaignSeeds).orElse(DEFAULT_SEEDS));
   }
 
-  private List<Scenario> scenarios(List<Path> named) {
-    var scenarios = new ArrayList<Scenario>();
+  private List<ScenarioSpec> scenarios(List<Path> named) {
+    var scenarios = new ArrayList<ScenarioSpec>();
     for (Path file : named) {
       try {
-        Scenario scenario = loader.read(file);
+        ScenarioSpec scenario = loader.read(file);
         LogHeader.Source other =
             sources.putIfAbsent(scenario.name(), LogHeader.Source.of(file.toString(), scenario));
         if (other != null) {

@@ -5,10 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,7 @@ class RedactedDiagramTest {
 
   @Test
   void noValueEntersThroughCommandsOutputOrLogEntries() throws ScenarioException {
-    Scenario run = ScenarioRunner.reader().read("private", RUN);
+    ScenarioSpec run = Orchestrators.parser().read("private", RUN);
     var open = new DiagramRecorder(0);
     var unused = ScenarioRunner.run(run, RunOptions.DEFAULT.watchedBy(open));
 

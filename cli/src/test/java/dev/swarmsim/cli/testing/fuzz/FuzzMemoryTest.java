@@ -32,7 +32,7 @@ class FuzzMemoryTest {
   @Timeout(120)
   void resultsOfManyRunsAreMergedInLittleMemory() throws IOException, InterruptedException {
     Path results = directory.resolve("results.jsonl");
-    var source = LogHeader.Source.of(DefaultCampaign.NAME, DefaultCampaign.scenario());
+    var source = LogHeader.Source.of(DefaultCampaign.NAME, DefaultCampaign.spec());
     var header =
         new LogHeader(
             new Build("1.0", "1a2b3c4", "25"), new TreeMap<>(Map.of(DefaultCampaign.NAME, source)));

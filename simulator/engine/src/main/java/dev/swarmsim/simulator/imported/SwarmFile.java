@@ -10,10 +10,11 @@ import dev.swarmsim.scheduler.model.StoreSnapshot;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.scenario.Behaviour;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ImportedCluster;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.NaturalOrder;
 import dev.swarmsim.simulator.text.Suggestions;
 import dev.swarmsim.simulator.time.VirtualClock;
@@ -61,10 +62,10 @@ public final class SwarmFile implements ImportedCluster {
 
   private static void checkSize(List<Node> nodes) {
     long managers = nodes.stream().filter(Node::hasManagerStatus).count();
-    if (managers < 1 || managers > ClusterPlan.MAX_MANAGERS || nodes.size() > MAX_NODES) {
+    if (managers < 1 || managers > ClusterLayout.MAX_MANAGERS || nodes.size() > MAX_NODES) {
       throw new ImportException(
           "the swarm has %s managers among %s nodes; swarmsim needs 1 to %s managers and at most %s nodes"
-              .formatted(managers, nodes.size(), ClusterPlan.MAX_MANAGERS, MAX_NODES));
+              .formatted(managers, nodes.size(), ClusterLayout.MAX_MANAGERS, MAX_NODES));
     }
   }
 
@@ -85,7 +86,7 @@ public final class SwarmFile implements ImportedCluster {
   }
 
   /** Returns the file that a scenario's cluster comes from, if any. */
-  public static Optional<SwarmFile> of(Scenario scenario) {
+  public static Optional<SwarmFile> of(ScenarioSpec scenario) {
     return scenario.cluster().imported().map(SwarmFile.class::cast);
   }
 
@@ -250,5 +251,10 @@ public final class SwarmFile implements ImportedCluster {
   @Override
   public String toString() {
     return "swarm of " + plansById.size() + " nodes, captured " + capturedAt();
+  }
+
+  /** Like {@link #of(ScenarioSpec)}. */
+  public static Optional<SwarmFile> of(Scenario scenario) {
+    return of(scenario.toSpec());
   }
 }

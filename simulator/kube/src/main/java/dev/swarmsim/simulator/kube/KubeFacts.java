@@ -11,7 +11,7 @@ import dev.swarmsim.simulator.container.Route;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.scenario.ClusterFacts;
-import dev.swarmsim.simulator.scenario.Orchestrator;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import java.util.Comparator;
 import java.util.List;
@@ -65,7 +65,7 @@ record KubeFacts(KubeSoftware cluster, Infrastructure infrastructure) implements
   }
 
   private PodHost host(String name) {
-    return cluster.node(Orchestrator.KUBERNETES.nodeName(name)).host();
+    return cluster.node(OrchestratorProfile.KUBERNETES.nodeName(name)).host();
   }
 
   private Stream<String> workerNames() {
@@ -206,14 +206,14 @@ record KubeFacts(KubeSoftware cluster, Infrastructure infrastructure) implements
   public NodeState node(String node) {
     return cluster
         .objects()
-        .find(ApiKind.NODE, "", Orchestrator.KUBERNETES.nodeName(node))
+        .find(ApiKind.NODE, "", OrchestratorProfile.KUBERNETES.nodeName(node))
         .map(object -> Conditions.holds(object, "Ready") ? NodeState.READY : NodeState.DOWN)
         .orElse(NodeState.NONE);
   }
 
   @Override
   public Role role(String node) {
-    return cluster.controlPlanes().contains(Orchestrator.KUBERNETES.nodeName(node))
+    return cluster.controlPlanes().contains(OrchestratorProfile.KUBERNETES.nodeName(node))
         ? Role.MANAGER
         : Role.WORKER;
   }

@@ -27,8 +27,10 @@ import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Orchestrator;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Settings;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import java.util.ArrayList;
@@ -114,7 +116,7 @@ public final class KubeSoftware implements ClusterSoftware, GroupLinks {
    * Returns machines with a scenario's network, disks and clocks for Kubernetes, whose messages
    * travel as objects.
    */
-  public static InfrastructurePlan plan(Scenario scenario, List<NodePlan> machines, long seed) {
+  public static InfrastructurePlan plan(ScenarioSpec scenario, List<NodePlan> machines, long seed) {
     InfrastructurePlan plan = InfrastructurePlan.of(scenario);
     return new InfrastructurePlan(
         seed,
@@ -127,10 +129,10 @@ public final class KubeSoftware implements ClusterSoftware, GroupLinks {
   }
 
   /** Returns why a scenario's machines cannot run Kubernetes. */
-  public static Optional<String> unsupported(Scenario scenario) {
+  public static Optional<String> unsupported(ScenarioSpec scenario) {
     return scenario
         .cluster()
-        .runBy(Orchestrator.KUBERNETES)
+        .runBy(OrchestratorProfile.KUBERNETES)
         .problem()
         .or(
             () ->
@@ -215,7 +217,7 @@ public final class KubeSoftware implements ClusterSoftware, GroupLinks {
             .skip(Long.parseLong(slot) - 1)
             .limit(1)
             .toList()
-        : all.filter(one -> one.host().name().equals(Orchestrator.KUBERNETES.nodeName(slot)))
+        : all.filter(one -> one.host().name().equals(OrchestratorProfile.KUBERNETES.nodeName(slot)))
             .toList();
   }
 

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.lesson;
 
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,12 +19,12 @@ public final class LessonLibrary {
   }
 
   /** Reads all lessons of the course, in teaching order. */
-  public static List<LessonScript> scripts(ScenarioReader reader) {
+  public static List<LessonScript> scripts(ScenarioParser reader) {
     return Course.names().stream().map(name -> script(name, reader).orElseThrow()).toList();
   }
 
   /** Reads a lesson of the course; empty if there is none of that name. */
-  public static Optional<LessonScript> script(String name, ScenarioReader reader) {
+  public static Optional<LessonScript> script(String name, ScenarioParser reader) {
     if (!Course.names().contains(name)) {
       return Optional.empty();
     }
@@ -44,6 +45,6 @@ public final class LessonLibrary {
 
   /** Reads the texts and actions of a shipped lesson; {@link #script} reads all. */
   public static Optional<Lesson> named(String name, ScenarioReader reader) {
-    return script(name, reader).map(LessonScript::outline);
+    return script(name, reader.parser()).map(LessonScript::outline);
   }
 }

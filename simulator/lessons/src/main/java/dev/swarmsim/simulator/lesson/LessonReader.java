@@ -1,10 +1,11 @@
 package dev.swarmsim.simulator.lesson;
 
 import dev.swarmsim.simulator.report.DiagramLayer;
+import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.DocumentValue;
 import dev.swarmsim.simulator.scenario.ScenarioDocument;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +36,7 @@ public final class LessonReader {
    * @param file the file name for error messages
    * @throws ScenarioException if the text is not a valid lesson
    */
-  public static LessonScript read(String file, String text, ScenarioReader reader)
+  public static LessonScript read(String file, String text, ScenarioParser reader)
       throws ScenarioException {
     var document =
         new ScenarioDocument(
@@ -49,7 +50,7 @@ public final class LessonReader {
     List<LessonAction> setup = LessonActionReader.actions(top.get("setup"));
     Optional<List<DiagramLayer>> layers = BeatReader.layers(top);
     boolean both = top.get("beside").flatMap(value -> value.oneOf(List.of("swarm"))).isPresent();
-    if (both && document.isSwarm()) {
+    if (both && document.orchestrator().filter(one -> one.has(Capability.TWIN)).isPresent()) {
       top.get("beside")
           .orElseThrow()
           .reject(

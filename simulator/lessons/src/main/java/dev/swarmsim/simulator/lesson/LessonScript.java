@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.lesson;
 
 import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 
 /**
@@ -17,7 +18,7 @@ import java.util.List;
 public record LessonScript(
     String source,
     String title,
-    Scenario scenario,
+    ScenarioSpec scenario,
     boolean both,
     List<LessonAction> setup,
     List<ScriptStep> steps,
@@ -60,6 +61,6 @@ public record LessonScript(
   /** Returns the texts and actions as the released record, which has no place for the rest. */
   Lesson outline() {
     List<LessonStep> outlined = steps.stream().map(ScriptStep::outline).toList();
-    return new Lesson(source, title, scenario, setup, outlined, remember, next);
+    return new Lesson(source, title, Scenario.of(scenario), setup, outlined, remember, next);
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.lesson.play.LessonRehearsal;
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ class LessonLibraryTest {
   @MethodSource("lessonsAndSeeds")
   @Tag("slow")
   void simulationConfirmsEverySolution(String name, long seed) {
-    LessonScript lesson = LessonLibrary.script(name, ScenarioRunner.reader()).orElseThrow();
+    LessonScript lesson = LessonLibrary.script(name, Orchestrators.parser()).orElseThrow();
 
     assertEquals(name, lesson.name());
     var rehearsal = new LessonRehearsal(lesson, seed, () -> false);
@@ -44,7 +45,7 @@ class LessonLibraryTest {
 
   @Test
   void everyGuessHasAReplyUnlessItIsAlwaysRight() {
-    for (LessonScript lesson : LessonLibrary.scripts(ScenarioRunner.reader())) {
+    for (LessonScript lesson : LessonLibrary.scripts(Orchestrators.parser())) {
       for (ScriptStep step : lesson.steps()) {
         long tested = step.options().stream().filter(ScriptStep.Option::hasTest).count();
         assertEquals(
@@ -75,7 +76,7 @@ class LessonLibraryTest {
   void challengeHasOneSolution(String name, long seed, int maxPoints) {
     var rehearsal =
         new LessonRehearsal(
-            LessonLibrary.script(name, ScenarioRunner.reader()).orElseThrow(), seed, () -> false);
+            LessonLibrary.script(name, Orchestrators.parser()).orElseThrow(), seed, () -> false);
     var scores = new LinkedHashMap<List<Integer>, Integer>();
 
     for (List<Integer> path : rehearsal.paths()) {
@@ -96,7 +97,7 @@ class LessonLibraryTest {
   @Test
   void drawingHasNoTraceOfAHiddenFault() {
     LessonScript lesson =
-        LessonLibrary.script("visitors-time-out", ScenarioRunner.reader()).orElseThrow();
+        LessonLibrary.script("visitors-time-out", Orchestrators.parser()).orElseThrow();
     var rehearsal = new LessonRehearsal(lesson, 42, () -> false);
     var drawings = new ArrayList<String>();
     rehearsal.play(

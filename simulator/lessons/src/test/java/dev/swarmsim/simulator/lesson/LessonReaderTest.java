@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.scenario.Problem;
 import dev.swarmsim.simulator.scenario.ScenarioDocument;
 import dev.swarmsim.simulator.scenario.ScenarioException;
@@ -88,7 +88,7 @@ class LessonReaderTest {
 
     assertEquals(
         "Größe",
-        LessonReader.read("x", ScenarioDocument.text(file), ScenarioRunner.reader())
+        LessonReader.read("x", ScenarioDocument.text(file), Orchestrators.parser())
             .steps()
             .getFirst()
             .title());
@@ -97,7 +97,7 @@ class LessonReaderTest {
   private static List<Problem> problems(String text) {
     return assertThrows(
             ScenarioException.class,
-            () -> LessonReader.read("x.yaml", text, ScenarioRunner.reader()))
+            () -> LessonReader.read("x.yaml", text, Orchestrators.parser()))
         .problems();
   }
 }

@@ -13,6 +13,7 @@ import dev.swarmsim.simulator.scenario.Distribution;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,7 +38,7 @@ public record InfrastructurePlan(
   }
 
   /** Returns the machines, network, disks and clocks of a scenario. */
-  public static InfrastructurePlan of(Scenario scenario) {
+  public static InfrastructurePlan of(ScenarioSpec scenario) {
     NetworkModel network = scenario.network();
     return new InfrastructurePlan(
         scenario.seed(),
@@ -69,5 +70,10 @@ public record InfrastructurePlan(
             streams, datagrams.get(), message -> message instanceof DatagramMessage)
         .skippingBytesOf(
             message -> wire == NetworkModel.Wire.DIRECT && ((DatagramMessage) message).isSmall());
+  }
+
+  /** Like {@link #of(ScenarioSpec)}. */
+  public static InfrastructurePlan of(Scenario scenario) {
+    return of(scenario.toSpec());
   }
 }

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.advice;
 
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +23,7 @@ public record Advice(
     String verdict,
     List<Block> blocks,
     Map<String, Object> data,
-    Optional<Scenario> run) {
+    Optional<ScenarioSpec> run) {
   public Advice {
     blocks = List.copyOf(blocks);
     data = Collections.unmodifiableMap(new LinkedHashMap<>(data));

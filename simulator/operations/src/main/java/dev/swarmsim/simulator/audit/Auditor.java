@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.rehearsal.SwarmState;
 import dev.swarmsim.simulator.rehearsal.Unknowns;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -57,7 +57,7 @@ public final class Auditor {
    * @param before the swarm without the command
    * @param after the scenario that ends once the command has taken effect
    */
-  public AuditReport checkChange(Rehearsal before, Scenario after) {
+  public AuditReport checkChange(Rehearsal before, ScenarioSpec after) {
     return check(
         before.reopen(after),
         Optional.of(AuditRule.suspects(new AuditedSwarm(before, request.labels()))));

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.audit;
 
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param fix the first remedy that worked; without runs, the first remedy
  */
 record ExaminedWeakness(
-    Weakness weakness, String evidence, Optional<Scenario> run, Optional<Fix> fix) {
+    Weakness weakness, String evidence, Optional<ScenarioSpec> run, Optional<Fix> fix) {
   /**
    * A remedy and its effects.
    *

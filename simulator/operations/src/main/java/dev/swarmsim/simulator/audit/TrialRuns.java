@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.rehearsal.ImpactWatch;
 import dev.swarmsim.simulator.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.rehearsal.SwarmState;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -86,7 +86,7 @@ final class TrialRuns {
     }
     Rehearsal run = swarm.fresh();
     WeaknessTrial.Aftermath aftermath = play(run, batch);
-    Optional<Scenario> scenario = Optional.of(run.scenario());
+    Optional<ScenarioSpec> scenario = Optional.of(run.scenario());
     var confirmed = new ArrayList<ExaminedWeakness>();
     for (Weakness weakness : batch) {
       WeaknessTrial trial = (WeaknessTrial) weakness.proof();

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.maintenance;
 
 import dev.swarmsim.simulator.rehearsal.Finding;
 import dev.swarmsim.simulator.rehearsal.SwarmState;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.Comparator;
 import java.util.List;
 
@@ -11,7 +11,7 @@ import java.util.List;
  *
  * @param findings those of the assessment, in a form that can be compared with other runs
  */
-record Attempt(Assessment assessment, List<Finding> findings, SwarmState after, Scenario run) {
+record Attempt(Assessment assessment, List<Finding> findings, SwarmState after, ScenarioSpec run) {
   /** Orders runs from the least harmful to the most. */
   static final Comparator<Attempt> BY_HARM =
       Comparator.comparing((Attempt attempt) -> attempt.assessment().tone())

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.plan;
 
 import dev.swarmsim.simulator.rehearsal.SwarmState;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,7 +25,7 @@ public record DeploymentPlan(
     Optional<String> error,
     SwarmState before,
     SwarmState after,
-    Scenario run) {
+    ScenarioSpec run) {
   /** Returns the rollouts of all affected services. */
   public List<Rollout> rollouts() {
     return changes.stream().flatMap(change -> change.rollout().stream()).toList();

@@ -17,7 +17,7 @@ import dev.swarmsim.simulator.rehearsal.SwarmState;
 import dev.swarmsim.simulator.rehearsal.Unknowns;
 import dev.swarmsim.simulator.run.DockerEnd;
 import dev.swarmsim.simulator.scenario.NodeFault;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Target;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,7 @@ final class RecoveryAttempt {
       List<Impact> impacts,
       SwarmState before,
       SwarmState after,
-      Scenario run) {}
+      ScenarioSpec run) {}
 
   RecoveryAttempt(Rehearsal rehearsal) {
     this.rehearsal = rehearsal;

@@ -15,15 +15,14 @@ import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Behaviour;
-import dev.swarmsim.simulator.scenario.Behaviours;
 import dev.swarmsim.simulator.scenario.ContainerFault;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodeFault;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.text.Durations;
@@ -69,7 +68,7 @@ public final class Rehearsal {
           List.of(),
           Optional.empty());
 
-  private final Scenario base;
+  private final ScenarioSpec base;
   private final BooleanSupplier cancelled;
   private final ScenarioRunner runner;
   private final SwarmProbe probe;
@@ -81,7 +80,7 @@ public final class Rehearsal {
   private long nowNanos;
   private boolean rootRotated;
 
-  private Rehearsal(Scenario swarm, BooleanSupplier cancelled) {
+  private Rehearsal(ScenarioSpec swarm, BooleanSupplier cancelled) {
     this.base =
         swarm
             .but()
@@ -102,7 +101,7 @@ public final class Rehearsal {
   }
 
   /** Opens a rehearsal that cannot be cancelled. */
-  public static Rehearsal open(Scenario swarm) {
+  public static Rehearsal open(ScenarioSpec swarm) {
     return open(swarm, () -> false);
   }
 
@@ -112,7 +111,7 @@ public final class Rehearsal {
    *
    * @param cancelled once true, any method that advances time throws {@link CancellationException}
    */
-  public static Rehearsal open(Scenario swarm, BooleanSupplier cancelled) {
+  public static Rehearsal open(ScenarioSpec swarm, BooleanSupplier cancelled) {
     var rehearsal = new Rehearsal(swarm, cancelled);
     rehearsal.pass(rehearsal.base.lastMentionedNanos());
     rehearsal.quiescence.disturb(rehearsal.nowNanos);
@@ -126,7 +125,7 @@ public final class Rehearsal {
   }
 
   /** Opens a rehearsal of another scenario, which is cancelled with this one. */
-  public Rehearsal reopen(Scenario other) {
+  public Rehearsal reopen(ScenarioSpec other) {
     return open(other, cancelled);
   }
 
@@ -147,8 +146,7 @@ public final class Rehearsal {
     var byImage = new TreeMap<>(base.containers().images());
     images.forEach(image -> byImage.put(image, missing));
     return open(
-        base.but().containers(new Behaviours(byImage, base.containers().services())).build(),
-        cancelled);
+        base.but().containers(base.containers().but().images(byImage).build()).build(), cancelled);
   }
 
   /**
@@ -363,7 +361,7 @@ public final class Rehearsal {
   }
 
   /** Returns the scenario that repeats the run so far, with every file that it has read. */
-  public Scenario scenario() {
+  public ScenarioSpec scenario() {
     return base.but()
         .steps(steps)
         .files(new ScenarioFiles(files, Optional.empty()))
@@ -375,7 +373,7 @@ public final class Rehearsal {
    * Returns the time of the first step that a rehearsal added to a scenario; empty if it added
    * none.
    */
-  public static OptionalLong firstStepNanos(Scenario run) {
+  public static OptionalLong firstStepNanos(ScenarioSpec run) {
     return run.steps().stream()
         .filter(step -> step.id().orElse("").startsWith(STEP_ID))
         .mapToLong(Step::atNanos)

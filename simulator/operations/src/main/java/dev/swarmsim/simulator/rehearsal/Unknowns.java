@@ -5,23 +5,23 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.imported.ImportGap;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.scenario.Behaviour;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** What the import of a swarm could not know, worded for the lines of advice that depend on it. */
 public final class Unknowns {
-  private final Scenario swarm;
+  private final ScenarioSpec swarm;
   private final Optional<SwarmFile> file;
 
-  private Unknowns(Scenario swarm) {
+  private Unknowns(ScenarioSpec swarm) {
     this.swarm = swarm;
     this.file = SwarmFile.of(swarm);
   }
 
   /** Returns the unknowns of a scenario's swarm; one that was not imported has only its times. */
-  public static Unknowns of(Scenario swarm) {
+  public static Unknowns of(ScenarioSpec swarm) {
     return new Unknowns(swarm);
   }
 

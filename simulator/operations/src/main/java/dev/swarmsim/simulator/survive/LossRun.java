@@ -10,7 +10,7 @@ import dev.swarmsim.simulator.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.rehearsal.Shortfalls;
 import dev.swarmsim.simulator.rehearsal.SwarmState;
 import dev.swarmsim.simulator.scenario.NodeFault;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.text.NaturalOrder;
 import java.util.List;
@@ -31,7 +31,7 @@ public record LossRun(
     LossOutcome expected,
     List<String> bystanders,
     List<Block> pictures,
-    Scenario scenario) {
+    ScenarioSpec scenario) {
   /** Cuts the power of the nodes in a rehearsal and waits until the swarm has settled. */
   public static LossRun of(Rehearsal rehearsal, Loss loss) {
     SwarmState before = rehearsal.state();

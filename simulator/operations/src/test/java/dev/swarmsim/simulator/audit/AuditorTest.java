@@ -204,7 +204,7 @@ Af8EBTADAQH/MAoGCCqGSM49BAMCA0cAMEQCIAoXbGr8GC6AX+BrI5RZZNcta9/X
                         nowNanos,
                         HiddenValues.NONE,
                         RootExpiry.note(ROOT, nowNanos).stream().toList()))
-                .scenario("imported"));
+                .spec("imported"));
     AuditReport report = check(swarm);
 
     assertEquals(Optional.empty(), RootExpiry.note(ROOT, nowNanos - TimeUnit.DAYS.toNanos(365)));

@@ -15,7 +15,7 @@ import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.NodeFault;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -111,7 +111,7 @@ class MaintenanceTest {
                 expect: {always: [{that: "running(web) >= 1 and up(managers) >= 2", from: 10s, to: 59m}]}
                 """)
             .expect();
-    Scenario run = advice.run().orElseThrow();
+    ScenarioSpec run = advice.run().orElseThrow();
     assertEquals(
         Optional.empty(),
         ScenarioRunner.run(

@@ -9,11 +9,12 @@ import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.imported.SwarmCapture;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.world.WorldCapture;
 import java.util.Map;
 import java.util.Optional;
@@ -33,9 +34,9 @@ public final class TestSwarms {
     return LongStream.range(0, Long.getLong("swarmsim.seeds", 12));
   }
 
-  public static Scenario read(String text) {
+  public static ScenarioSpec read(String text) {
     try {
-      return ScenarioRunner.reader().read("test.yaml", text);
+      return Orchestrators.parser().read("test.yaml", text);
     } catch (ScenarioException invalid) {
       throw new AssertionError(invalid);
     }
@@ -57,7 +58,7 @@ public final class TestSwarms {
   /** Returns a random swarm with "first.yml" deployed, a minute before it runs a docker command. */
   public static ScenarioRunner live(
       RandomGenerator random, Map<String, String> files, String command, Observer observer) {
-    Scenario scenario =
+    ScenarioSpec scenario =
         read(
             """
             scenario: 1
@@ -93,7 +94,7 @@ public final class TestSwarms {
                 new HiddenValues("0123456789abcdef0123456789abcdef")
                     .hide(WorldCapture.of(live.simWorld()).capture()))
             .text();
-    return Rehearsal.open(SwarmFile.parse(text).scenario("imported"));
+    return Rehearsal.open(SwarmFile.parse(text).spec("imported"));
   }
 
   /** Returns what an import of a rehearsal's swarm would read, with its private values. */

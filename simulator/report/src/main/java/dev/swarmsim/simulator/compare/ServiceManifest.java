@@ -14,7 +14,7 @@ import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.scheduler.model.TaskSpec;
 import dev.swarmsim.scheduler.model.UpdateConfig;
 import dev.swarmsim.scheduler.placement.Constraint;
-import dev.swarmsim.simulator.scenario.Orchestrator;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -56,7 +56,7 @@ final class ServiceManifest {
 
   /** Returns the name of a swarm's machine in Kubernetes. */
   static String nodeName(String host) {
-    return Orchestrator.KUBERNETES.nodeName(
+    return OrchestratorProfile.KUBERNETES.nodeName(
         host.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9.]", "-"));
   }
 

@@ -18,7 +18,7 @@ import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Fault;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -68,7 +68,7 @@ public final class SwarmInput implements Observer {
   record NodeChanged(long timeNanos, String host, Optional<Node> before, Optional<Node> after)
       implements Input {}
 
-  private final Scenario scenario;
+  private final ScenarioSpec scenario;
   private final long beganNanos;
   private final ComparedSide timeline;
   private final Queue<Input> inputs = new ArrayDeque<>();
@@ -89,7 +89,7 @@ public final class SwarmInput implements Observer {
   /** Why no twin can follow any longer. */
   private Optional<String> refusal = Optional.empty();
 
-  private SwarmInput(Scenario scenario, long beganNanos, DiagramRecorder recorder) {
+  private SwarmInput(ScenarioSpec scenario, long beganNanos, DiagramRecorder recorder) {
     this.scenario = scenario;
     this.beganNanos = beganNanos;
     this.timeline = new ComparedSide(ComparisonRow.Side.SWARM, beganNanos, recorder);
@@ -101,7 +101,7 @@ public final class SwarmInput implements Observer {
    * @param scenario without random choices
    * @param recorder also observes the run
    */
-  public static SwarmInput ofRun(Scenario scenario, DiagramRecorder recorder) {
+  public static SwarmInput ofRun(ScenarioSpec scenario, DiagramRecorder recorder) {
     var input = new SwarmInput(scenario, 0, recorder);
     for (int i = 0; i < scenario.steps().size(); i++) {
       Step step = scenario.steps().get(i);
@@ -114,7 +114,8 @@ public final class SwarmInput implements Observer {
    * Starts to observe a swarm that has had no faults yet. A fault hits the same machines of the
    * twin.
    */
-  public static SwarmInput attach(Scenario scenario, WorldStage stage, DiagramRecorder recorder) {
+  public static SwarmInput attach(
+      ScenarioSpec scenario, WorldStage stage, DiagramRecorder recorder) {
     var input = new SwarmInput(scenario, stage.beganNanos(), recorder);
     stage
         .facts()
@@ -125,7 +126,7 @@ public final class SwarmInput implements Observer {
     return input;
   }
 
-  Scenario scenario() {
+  ScenarioSpec scenario() {
     return scenario;
   }
 

@@ -15,14 +15,13 @@ import dev.swarmsim.simulator.run.KubeStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.Behaviour;
-import dev.swarmsim.simulator.scenario.Behaviours;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ContainerFault;
 import dev.swarmsim.simulator.scenario.CpuPlatform;
 import dev.swarmsim.simulator.scenario.HostSetup;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodePlan;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Settings;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.Target;
@@ -78,7 +77,7 @@ public final class Twin {
    */
   public Twin(SwarmInput swarm) {
     this.swarm = swarm;
-    Scenario scenario = swarm.scenario();
+    ScenarioSpec scenario = swarm.scenario();
     scenario.cluster().nodes().forEach(node -> machines.put(node.name(), node));
     this.stage = KubeStage.openOn(models(scenario), plans(scenario.cluster()), swarm.beganNanos());
     this.recorder = new DiagramRecorder(swarm.beganNanos());
@@ -114,7 +113,7 @@ public final class Twin {
   }
 
   /** Returns the swarm's network, disks, clocks and containers. */
-  private Scenario models(Scenario scenario) {
+  private ScenarioSpec models(ScenarioSpec scenario) {
     var services = new TreeMap<String, Behaviour>();
     scenario
         .containers()
@@ -145,12 +144,12 @@ public final class Twin {
         .steps(List.of())
         .settings(Settings.docker())
         .network(new NetworkModel(scenario.network().delay(), NetworkModel.Wire.DIRECT))
-        .containers(new Behaviours(scenario.containers().images(), services))
+        .containers(scenario.containers().but().services(services).build())
         .build();
   }
 
   /** A spare machine is a worker that is cordoned until it joins the swarm. */
-  private static List<NodePlan> plans(ClusterPlan cluster) {
+  private static List<NodePlan> plans(ClusterLayout cluster) {
     return cluster.nodes().stream()
         .map(
             node ->

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.report;
 import dev.swarmsim.simulator.cause.Cause;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.Optional;
 
 /**
@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param cause when the failure became inevitable; empty if not requested
  */
 public record Report(
-    Scenario scenario,
+    ScenarioSpec scenario,
     RunResult result,
     ReportRecorder recorder,
     String repeat,

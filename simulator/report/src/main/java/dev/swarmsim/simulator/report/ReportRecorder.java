@@ -9,7 +9,7 @@ import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.StageLook;
 import dev.swarmsim.simulator.scenario.NodePlan;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,14 +41,14 @@ public final class ReportRecorder implements Observer, KubeLook.Viewer {
   private List<String> names = List.of();
 
   /** Creates a recorder for a world that starts at virtual time 0. */
-  public ReportRecorder(Scenario scenario) {
+  public ReportRecorder(ScenarioSpec scenario) {
     this(scenario, 0);
   }
 
   /**
    * @param beganNanos when the world begins, in virtual nanoseconds
    */
-  public ReportRecorder(Scenario scenario, long beganNanos) {
+  public ReportRecorder(ScenarioSpec scenario, long beganNanos) {
     this.diagram = new DiagramRecorder(beganNanos, MAX_BYTES, MAX_OUTPUT_LENGTH);
     this.rows = diagram.rows();
     scenario.cluster().nodes().forEach(node -> planned.put(node.name(), node));

@@ -6,11 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -23,9 +24,8 @@ class TwinTest {
   private record Played(SwarmInput input, RunResult result) {}
 
   private static Played play(String text) throws ScenarioException {
-    Scenario scenario =
-        ScenarioRunner.reader()
-            .read("test", "scenario: 1\nname: test\nseed: " + SEED + "\n" + text);
+    ScenarioSpec scenario =
+        Orchestrators.parser().read("test", "scenario: 1\nname: test\nseed: " + SEED + "\n" + text);
     var recorder = new DiagramRecorder(0);
     SwarmInput input = SwarmInput.ofRun(scenario, recorder);
     RunResult result =

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.Json;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,7 +27,7 @@ class DiagramMachinesTest {
   @ParameterizedTest
   @ValueSource(ints = {3, 520})
   void faultsAndTheirEndsAreDrawn(int workers) {
-    Scenario scenario = RecordedRun.scenario("managers: 3, workers: " + workers, FAULTS);
+    ScenarioSpec scenario = RecordedRun.scenario("managers: 3, workers: " + workers, FAULTS);
     var stage = new DiagramRecorder(0, Long.MAX_VALUE / 4, 0);
 
     var unused = ScenarioRunner.run(scenario, RunOptions.DEFAULT.watchedBy(stage));

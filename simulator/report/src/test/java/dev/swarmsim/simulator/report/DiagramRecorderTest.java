@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.text.json.Json;
@@ -27,7 +27,7 @@ class DiagramRecorderTest {
   private void open(long seed, boolean recorded) throws ScenarioException {
     stage =
         WorldStage.open(
-            ScenarioRunner.reader()
+            Orchestrators.parser()
                 .read(
                     "drawn",
 """

@@ -1,10 +1,11 @@
 package dev.swarmsim.simulator.report;
 
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** A run with the recording of its report. */
-record RecordedRun(Scenario scenario, RunResult result, ReportRecorder recorder) {
+record RecordedRun(ScenarioSpec scenario, RunResult result, ReportRecorder recorder) {
   /** A row of the recording. */
   record Row(long micros, Object key, Object value) {
     Object field(int index) {
@@ -31,7 +32,7 @@ record RecordedRun(Scenario scenario, RunResult result, ReportRecorder recorder)
     return run(scenario(cluster, steps));
   }
 
-  static Scenario scenario(String cluster, String steps) {
+  static ScenarioSpec scenario(String cluster, String steps) {
     String text =
         """
         scenario: 1
@@ -42,13 +43,13 @@ record RecordedRun(Scenario scenario, RunResult result, ReportRecorder recorder)
         """
             .formatted(cluster, steps);
     try {
-      return ScenarioRunner.reader().read("recorded.yaml", text);
+      return Orchestrators.parser().read("recorded.yaml", text);
     } catch (ScenarioException error) {
       throw new IllegalArgumentException(error.getMessage(), error);
     }
   }
 
-  static RecordedRun run(Scenario scenario) {
+  static RecordedRun run(ScenarioSpec scenario) {
     var recorder = new ReportRecorder(scenario);
     return new RecordedRun(
         scenario, ScenarioRunner.run(scenario, recorder.on(RunOptions.DEFAULT)), recorder);

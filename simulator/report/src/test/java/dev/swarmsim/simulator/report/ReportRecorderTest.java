@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.simulator.explain.ExplainRecorder;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -24,7 +24,7 @@ class ReportRecorderTest {
 
   @Test
   void recordingDoesNotChangeTheTrace() {
-    Scenario scenario =
+    ScenarioSpec scenario =
         RecordedRun.scenario(
             THREE_AND_TWO,
             """

@@ -1,8 +1,9 @@
 package dev.swarmsim.simulator.campaign;
 
-import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -40,11 +41,16 @@ public final class DefaultCampaign {
   }
 
   /** Returns the parsed scenario. */
-  public static Scenario scenario() {
+  public static ScenarioSpec spec() {
     try {
-      return ScenarioRunner.reader().read(NAME, text());
+      return Orchestrators.parser().read(NAME, text());
     } catch (ScenarioException invalid) {
       throw new IllegalStateException(invalid.problems().getFirst().render(), invalid);
     }
+  }
+
+  /** Like {@link #spec}, as the released record. */
+  public static Scenario scenario() {
+    return Scenario.of(spec());
   }
 }

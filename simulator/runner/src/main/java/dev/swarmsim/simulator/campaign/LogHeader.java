@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.campaign;
 
-import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.scenario.Expectations;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.stored.Checksum;
@@ -52,7 +52,7 @@ public record LogHeader(
     }
 
     /** Describes a scenario that was read from a file. */
-    public static Source of(String file, Scenario scenario) {
+    public static Source of(String file, ScenarioSpec scenario) {
       String text = ScenarioWriter.write(scenario);
       return new Source(
           file,
@@ -90,7 +90,7 @@ public record LogHeader(
 
     private static String rewritten(String text) throws ScenarioException {
       return ScenarioWriter.write(
-          ScenarioRunner.reader().ofChoicesMade().read("stored scenario", text));
+          Orchestrators.parser().ofChoicesMade().read("stored scenario", text));
     }
 
     private Map<String, Object> json() {

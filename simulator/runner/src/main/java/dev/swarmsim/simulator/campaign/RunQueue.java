@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.campaign;
 
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -17,7 +17,7 @@ final class RunQueue {
   private final Deque<Iterator<PendingRun>> left = new ArrayDeque<>();
 
   /** A scenario and the seed to run it with. */
-  record PendingRun(Scenario scenario, long seed) {}
+  record PendingRun(ScenarioSpec scenario, long seed) {}
 
   /**
    * @param included selects the runs to include

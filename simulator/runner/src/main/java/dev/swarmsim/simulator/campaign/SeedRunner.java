@@ -9,7 +9,7 @@ import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.NetworkModel.Wire;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -33,7 +33,7 @@ final class SeedRunner {
     this.nanoClock = nanoClock;
   }
 
-  RunRecord run(Scenario scenario, long seed) {
+  RunRecord run(ScenarioSpec scenario, long seed) {
     long began = nanoClock.getAsLong();
     try {
       RunResult result = once(scenario, options.withSeed(seed));
@@ -68,11 +68,11 @@ final class SeedRunner {
     return Math.floorMod(seed, REPEATED_ONE_IN) == (hash * REPEATED_ONE_IN) >>> Integer.SIZE;
   }
 
-  private static RunResult once(Scenario scenario, RunOptions options) {
+  private static RunResult once(ScenarioSpec scenario, RunOptions options) {
     return ScenarioRunner.run(scenario, options);
   }
 
-  private Optional<Failure> differs(Scenario scenario, long seed, RunResult first) {
+  private Optional<Failure> differs(ScenarioSpec scenario, long seed, RunResult first) {
     Wire wire = options.wire().orElse(scenario.network().wire());
     Wire other = wire == Wire.NETTY ? Wire.DIRECT : Wire.NETTY;
     RunOptions again = options.withSeed(seed).withWire(other);
@@ -107,7 +107,7 @@ final class SeedRunner {
     return result.checks().stream().anyMatch(check -> check.outcome() == outcome);
   }
 
-  private static Optional<Failure> failure(Scenario scenario, RunResult result) {
+  private static Optional<Failure> failure(ScenarioSpec scenario, RunResult result) {
     return result
         .failure(scenario.cluster())
         .or(
@@ -133,7 +133,8 @@ final class SeedRunner {
   }
 
   /** Records an internal error. The top stack frame distinguishes one bug from another. */
-  private static RunRecord failed(Scenario scenario, long seed, Throwable failed, long wallNanos) {
+  private static RunRecord failed(
+      ScenarioSpec scenario, long seed, Throwable failed, long wallNanos) {
     Throwable cause = failed.getCause() == null ? failed : failed.getCause();
     StackTraceElement[] stack = cause.getStackTrace();
     String where = stack.length == 0 ? "an unknown place" : stack[0].toString();

@@ -9,7 +9,7 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.table.PodSummary;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
-import dev.swarmsim.simulator.scenario.Orchestrator;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.text.Suggestions;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -94,7 +94,7 @@ record KubeReasons(KubeSoftware cluster) {
                                 one.name()
                                         .equals(
                                             kind == ApiKind.NODE
-                                                ? Orchestrator.KUBERNETES.nodeName(name)
+                                                ? OrchestratorProfile.KUBERNETES.nodeName(name)
                                                 : name)
                                     && (prefix.isEmpty()
                                         || prefix.equals(one.namespace())

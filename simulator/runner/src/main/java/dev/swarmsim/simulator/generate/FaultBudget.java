@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.generate;
 import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind.Trait;
 import dev.swarmsim.simulator.scenario.NodePlan;
@@ -30,7 +30,7 @@ final class FaultBudget {
   /**
    * @param commands the drawn commands; each demotion reduces the number of managers that may fail
    */
-  FaultBudget(SwarmPlan.Budget kind, ClusterPlan cluster, List<Step> commands) {
+  FaultBudget(SwarmPlan.Budget kind, ClusterLayout cluster, List<Step> commands) {
     this.kind = kind;
     this.managers =
         cluster.nodes().stream()

@@ -2,11 +2,11 @@ package dev.swarmsim.simulator.generate;
 
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind.Trait;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.SwarmPlan;
 import dev.swarmsim.simulator.scenario.Target;
@@ -35,13 +35,13 @@ public final class ScenarioGenerator {
   private static final long GRAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
   private static final int TRIES = 20;
 
-  private final ClusterPlan whole;
-  private final Scenario scenario;
+  private final ClusterLayout whole;
+  private final ScenarioSpec scenario;
   private final SwarmPlan plan;
   private final RandomStreams streams;
 
   private ScenarioGenerator(
-      ClusterPlan whole, Scenario scenario, SwarmPlan plan, RandomStreams streams) {
+      ClusterLayout whole, ScenarioSpec scenario, SwarmPlan plan, RandomStreams streams) {
     this.whole = whole;
     this.scenario = scenario;
     this.plan = plan;
@@ -53,20 +53,20 @@ public final class ScenarioGenerator {
    *
    * @throws IllegalArgumentException if a drawn value is invalid
    */
-  public static Scenario concrete(Scenario scenario, long seed) {
+  public static ScenarioSpec concrete(ScenarioSpec scenario, long seed) {
     if (scenario.swarm().isEmpty()) {
       return scenario.seed() == seed ? scenario : scenario.but().seed(seed).build();
     }
     SwarmPlan plan = scenario.swarm().get();
     var streams = new RandomStreams(seed);
-    Scenario varied =
+    ScenarioSpec varied =
         plan.vary()
             .map(vary -> Variation.of(scenario, vary, streams.stream("swarm", "vary")))
             .orElse(scenario);
     return new ScenarioGenerator(scenario.cluster(), varied, plan, streams).concrete();
   }
 
-  private Scenario concrete() {
+  private ScenarioSpec concrete() {
     var steps = new ArrayList<>(scenario.steps());
     List<Step> commands = commands();
     steps.addAll(commands);

@@ -1,12 +1,10 @@
 package dev.swarmsim.simulator.generate;
 
-import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.Step;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -16,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class StepCache {
   private static final int MAX_STEPS = 4096;
 
-  private record OfCluster(ClusterPlan cluster, Map<String, Step> steps) {}
+  private record OfCluster(ClusterLayout cluster, Map<String, Step> steps) {}
 
   /** Holds one cluster at a time, as a campaign has. */
   private static volatile OfCluster last;
@@ -25,7 +23,7 @@ final class StepCache {
 
   /** Reads a step. Its id and time are placeholders. */
   @SuppressWarnings("ReferenceEquality") // An equal cluster only starts with an empty cache.
-  static Step read(ClusterPlan cluster, String text) throws ScenarioException {
+  static Step read(ClusterLayout cluster, String text) throws ScenarioException {
     OfCluster cache = last;
     if (cache == null || cache.cluster() != cluster || cache.steps().size() >= MAX_STEPS) {
       cache = new OfCluster(cluster, new ConcurrentHashMap<>());
@@ -33,7 +31,7 @@ final class StepCache {
     }
     Step step = cache.steps().get(text);
     if (step == null) {
-      step = new ScenarioReader(List.of(), line -> Optional.empty()).step(cluster, text, "", 0);
+      step = ScenarioParser.ofSyntax(cluster.orchestrator()).step(cluster, text, "", 0);
       cache.steps().put(text, step);
     }
     return step;

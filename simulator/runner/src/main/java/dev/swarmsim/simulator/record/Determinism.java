@@ -4,6 +4,7 @@ import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.Optional;
 
 /**
@@ -27,7 +28,7 @@ public final class Determinism {
    *
    * @param options their observers see only the first run
    */
-  public static Proof prove(Scenario scenario, RunOptions options) {
+  public static Proof prove(ScenarioSpec scenario, RunOptions options) {
     return prove(scenario, options, options);
   }
 
@@ -37,7 +38,7 @@ public final class Determinism {
    * @param options options of the first run
    * @param other options of the second run; their observers are ignored
    */
-  public static Proof prove(Scenario scenario, RunOptions options, RunOptions other) {
+  public static Proof prove(ScenarioSpec scenario, RunOptions options, RunOptions other) {
     TraceBuffer first = TraceBuffer.whole();
     TraceBuffer second = TraceBuffer.whole();
     RunResult one = ScenarioRunner.run(scenario, options.watchedBy(first));
@@ -47,7 +48,22 @@ public final class Determinism {
   }
 
   /** Runs a scenario twice and returns the first difference, if any. */
-  public static Optional<Difference> check(Scenario scenario, RunOptions options) {
+  public static Optional<Difference> check(ScenarioSpec scenario, RunOptions options) {
     return prove(scenario, options).difference();
+  }
+
+  /** Like {@link #prove(ScenarioSpec, RunOptions)}. */
+  public static Proof prove(Scenario scenario, RunOptions options) {
+    return prove(scenario.toSpec(), options);
+  }
+
+  /** Like {@link #prove(ScenarioSpec, RunOptions, RunOptions)}. */
+  public static Proof prove(Scenario scenario, RunOptions options, RunOptions other) {
+    return prove(scenario.toSpec(), options, other);
+  }
+
+  /** Like {@link #check(ScenarioSpec, RunOptions)}. */
+  public static Optional<Difference> check(Scenario scenario, RunOptions options) {
+    return check(scenario.toSpec(), options);
   }
 }

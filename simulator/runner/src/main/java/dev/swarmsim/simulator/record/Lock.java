@@ -2,8 +2,8 @@ package dev.swarmsim.simulator.record;
 
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,8 +29,8 @@ public final class Lock {
    * @param began the steps that started, with resolved targets
    * @param files contents of the files that the run read, by path
    */
-  static Scenario concrete(
-      Scenario scenario,
+  static ScenarioSpec concrete(
+      ScenarioSpec scenario,
       RunOptions options,
       long seed,
       List<FaultBegan> began,

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.record;
 
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.stored.Checksum;
@@ -31,7 +31,7 @@ public record LockHeader(String hash, long events, Build build, OptionalLong unt
   private static final String UNKNOWN = "unknown";
 
   /** Returns the text of a lock file: this header followed by the scenario. */
-  public String over(Scenario lock) {
+  public String over(ScenarioSpec lock) {
     String until =
         untilNanos.isPresent()
             ? "# until:    " + Durations.format(untilNanos.getAsLong()) + "\n"

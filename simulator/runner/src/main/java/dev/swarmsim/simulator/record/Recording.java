@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.record;
 
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -22,5 +22,5 @@ public record Recording(
     TraceBuffer trace,
     List<Remark> remarks,
     Counters counters,
-    Scenario lock,
+    ScenarioSpec lock,
     OptionalLong untilNanos) {}

@@ -8,7 +8,7 @@ import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunOptionsBuilder;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * #watching}, then call {@link #recording}.
  */
 public final class RunRecorder {
-  private final Scenario scenario;
+  private final ScenarioSpec scenario;
   private final RunOptions options;
   private final TraceLevel level;
   private final TraceBuffer trace;
@@ -49,7 +49,7 @@ public final class RunRecorder {
    *
    * @param options the options of that run
    */
-  public RunRecorder(Scenario scenario, RunOptions options, TraceLevel level) {
+  public RunRecorder(ScenarioSpec scenario, RunOptions options, TraceLevel level) {
     this.scenario = ScenarioGenerator.concrete(scenario, options.seed().orElse(scenario.seed()));
     this.options = options;
     this.level = level;
@@ -58,7 +58,7 @@ public final class RunRecorder {
 
   /** Runs and records a scenario. */
   public static Recording record(
-      Scenario scenario, RunOptions options, TraceLevel level, Consumer<RunLogLine> log) {
+      ScenarioSpec scenario, RunOptions options, TraceLevel level, Consumer<RunLogLine> log) {
     var recorder = new RunRecorder(scenario, options, level);
     return recorder.recording(ScenarioRunner.run(scenario, recorder.watching().loggedTo(log)));
   }
@@ -72,7 +72,7 @@ public final class RunRecorder {
 
   /** Returns the recording of the finished run. */
   public Recording recording(RunResult result) {
-    Scenario lock =
+    ScenarioSpec lock =
         Lock.concrete(scenario, options, result.seed(), lockInputs.began, lockInputs.files);
     return new Recording(
         result, level, trace, remarks.all(), counting.counters(), lock, options.untilNanos());

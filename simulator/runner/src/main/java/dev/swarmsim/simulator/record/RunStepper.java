@@ -10,8 +10,8 @@ import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.Orchestrator;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.world.Inspector;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ import java.util.function.Predicate;
  * be copied, so going back reruns the scenario from the start, which is fast and deterministic.
  */
 public final class RunStepper {
-  private final Scenario scenario;
+  private final ScenarioSpec scenario;
   private final RunOptions options;
   private final Consumer<RunLogLine> log;
   private ScenarioRunner run;
@@ -81,7 +81,7 @@ public final class RunStepper {
    *
    * @param log receives log lines when moving forward, but not during a rerun
    */
-  public RunStepper(Scenario scenario, RunOptions options, Consumer<RunLogLine> log) {
+  public RunStepper(ScenarioSpec scenario, RunOptions options, Consumer<RunLogLine> log) {
     this.scenario = scenario;
     this.options = options;
     this.log = log;
@@ -134,7 +134,7 @@ public final class RunStepper {
    * @throws IllegalArgumentException if the node does not exist, or is no swarm's
    */
   public NodePage page(String node) {
-    if (scenario.orchestrator() != Orchestrator.SWARM) {
+    if (!scenario.orchestrator().equals(OrchestratorProfile.SWARM)) {
       throw new IllegalArgumentException(
           "only a swarm's node can be shown; for Kubernetes use: swarmsim explain FILE %s --at TIME"
               .formatted(node));

@@ -25,7 +25,7 @@ public final class AssumedTasks {
       return file;
     }
     long begins = Math.max(0, file.capture().capturedNanos() - RUN_NANOS);
-    WorldStage stage = WorldStage.open(file.scenario("import"), RunOptions.DEFAULT, begins);
+    WorldStage stage = WorldStage.open(file.spec("import"), RunOptions.DEFAULT, begins);
     stage.runTo(begins + RUN_NANOS);
     var placed =
         new SwarmCapture(file.objects(), stage.nowNanos(), file.hidden(), file.capture().notes());

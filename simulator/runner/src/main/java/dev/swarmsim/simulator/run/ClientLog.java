@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.run;
 import dev.swarmsim.simulator.history.ClientOperation;
 import dev.swarmsim.simulator.history.HistoryChecker;
 import dev.swarmsim.simulator.scenario.Expectations.History;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,7 +25,7 @@ public final class ClientLog implements Observer {
   }
 
   /** Renders the history as an HTML page, checked as the scenario specifies. */
-  public String page(Scenario scenario) {
+  public String page(ScenarioSpec scenario) {
     History expected = scenario.expect().history().orElse(History.STANDARD);
     boolean reads = expected.linearizable() == History.Linearizable.ALL;
     return HistoryChecker.page(

@@ -3,8 +3,9 @@ package dev.swarmsim.simulator.run;
 import dev.swarmsim.simulator.container.shell.Printed;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.explain.Explanations;
-import dev.swarmsim.simulator.scenario.Orchestrator;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import java.util.List;
@@ -18,8 +19,8 @@ public interface ClusterStage extends Stage {
    *
    * @param beginsNanos start time, in virtual nanoseconds
    */
-  static ClusterStage open(Scenario scenario, RunOptions options, long beginsNanos) {
-    return scenario.orchestrator() == Orchestrator.KUBERNETES
+  static ClusterStage open(ScenarioSpec scenario, RunOptions options, long beginsNanos) {
+    return scenario.orchestrator().equals(OrchestratorProfile.KUBERNETES)
         ? KubeStage.open(scenario, options, beginsNanos, true)
         : WorldStage.open(scenario, options, beginsNanos);
   }
@@ -109,4 +110,9 @@ public interface ClusterStage extends Stage {
    */
   @Override
   Facts facts();
+
+  /** Like {@link #open(ScenarioSpec, RunOptions, long)}. */
+  static ClusterStage open(Scenario scenario, RunOptions options, long beginsNanos) {
+    return open(scenario.toSpec(), options, beginsNanos);
+  }
 }

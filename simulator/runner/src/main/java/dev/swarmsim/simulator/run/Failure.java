@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.run;
 
-import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -34,7 +34,7 @@ public record Failure(String check, long timeNanos, String text, String signatur
   /**
    * Returns this failure with a signature that also masks the host names of an imported cluster.
    */
-  Failure on(ClusterPlan cluster) {
+  Failure on(ClusterLayout cluster) {
     if (cluster.imported().isEmpty()) {
       return this;
     }

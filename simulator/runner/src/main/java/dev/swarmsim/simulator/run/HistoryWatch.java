@@ -8,7 +8,7 @@ import dev.swarmsim.simulator.history.HistoryChecker;
 import dev.swarmsim.simulator.run.CheckResult.Outcome;
 import dev.swarmsim.simulator.scenario.Expectations.History;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.world.SimWorld;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +23,7 @@ final class HistoryWatch {
   private final ControlHistory control = new ControlHistory();
 
   /** Without an explicit {@code history:}, clients are checked against what Swarm guarantees. */
-  HistoryWatch(SimWorld world, Observers observers, Ledger ledger, Scenario scenario) {
+  HistoryWatch(SimWorld world, Observers observers, Ledger ledger, ScenarioSpec scenario) {
     this.world = world;
     this.observers = observers;
     this.ledger = ledger;

@@ -5,7 +5,8 @@ import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.kube.node.PodNetwork;
-import dev.swarmsim.simulator.scenario.Action;
+import dev.swarmsim.simulator.scenario.Capability;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.world.Answer;
 import java.util.List;
 
@@ -50,6 +51,6 @@ record KubeQueries(KubeSoftware cluster) implements QuerySteps.Cluster {
 
   @Override
   public String whyNoSkip() {
-    return Action.Skip.NEEDS_SWARM;
+    return OrchestratorProfile.KUBERNETES.refusal(Capability.QUIET_TIME, "\"skip\"").orElseThrow();
   }
 }

@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.explain.ExplainRecorder;
 import dev.swarmsim.simulator.explain.Explanations;
 import dev.swarmsim.simulator.kube.KubeNode;
+import dev.swarmsim.simulator.kube.KubeObserver;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.check.KubeRule;
 import dev.swarmsim.simulator.kube.kubectl.KubectlClient;
@@ -18,16 +19,17 @@ import dev.swarmsim.simulator.machine.check.CheckFailure;
 import dev.swarmsim.simulator.machine.fault.Injectors;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.Dialect;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.NodePlan;
-import dev.swarmsim.simulator.scenario.Orchestrator;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import dev.swarmsim.simulator.world.ScenarioWorkspace;
@@ -68,7 +70,7 @@ public final class KubeStage implements Stage, ClusterStage {
   private long beganNanos;
 
   private KubeStage(
-      Scenario scenario,
+      ScenarioSpec scenario,
       List<NodePlan> machines,
       RunOptions options,
       boolean cloud,
@@ -127,7 +129,7 @@ public final class KubeStage implements Stage, ClusterStage {
   }
 
   /** Returns a cluster that is off, for one run of a scenario. */
-  static Orchestration forRun(Scenario scenario, RunOptions options, boolean explains) {
+  static Orchestration forRun(ScenarioSpec scenario, RunOptions options, boolean explains) {
     List<String> named =
         scenario.expect().checks().stream().map(Expectations.NamedCheck::name).toList();
     var stage =
@@ -155,8 +157,8 @@ public final class KubeStage implements Stage, ClusterStage {
    * @throws IllegalArgumentException if the scenario needs a swarm, or the cluster does not form
    */
   public static KubeStage open(
-      Scenario scenario, RunOptions options, long beginsNanos, boolean cloud) {
-    Scenario own = scenario.runBy(Orchestrator.KUBERNETES);
+      ScenarioSpec scenario, RunOptions options, long beginsNanos, boolean cloud) {
+    ScenarioSpec own = scenario.runBy(OrchestratorProfile.KUBERNETES);
     return formed(
         new KubeStage(own, own.cluster().nodes(), options, cloud, KubeRule.names(), true),
         own,
@@ -170,30 +172,30 @@ public final class KubeStage implements Stage, ClusterStage {
    *
    * @param machines the managers first
    */
-  public static KubeStage openOn(Scenario scenario, List<NodePlan> machines, long beginsNanos) {
+  public static KubeStage openOn(ScenarioSpec scenario, List<NodePlan> machines, long beginsNanos) {
     int managers =
         (int) machines.stream().filter(one -> one.part() == NodePlan.Part.MANAGER).count();
     if (managers == 0) {
       throw new IllegalArgumentException(
           "Kubernetes needs a control plane, and this cluster starts without a manager");
     }
-    Scenario own =
+    ScenarioSpec own =
         scenario
             .but()
             .cluster(
-                new ClusterPlan(
+                ClusterLayout.of(
                     NodeGroup.of(managers),
                     NodeGroup.of(machines.size() - managers),
                     NodeGroup.of(0)))
             .build()
-            .runBy(Orchestrator.KUBERNETES);
+            .runBy(OrchestratorProfile.KUBERNETES);
     return formed(
         new KubeStage(own, machines, RunOptions.DEFAULT, true, KubeRule.names(), false),
         own,
         beginsNanos);
   }
 
-  private static KubeStage formed(KubeStage stage, Scenario scenario, long beginsNanos) {
+  private static KubeStage formed(KubeStage stage, ScenarioSpec scenario, long beginsNanos) {
     stage.infrastructure.listen(
         new InfrastructureListener() {
           @Override
@@ -202,7 +204,7 @@ public final class KubeStage implements Stage, ClusterStage {
           }
         });
     stage.infrastructure.queue().advanceTo(Math.max(0, beginsNanos - BOOT_NANOS));
-    Bootstrap bootstrap = stage.software.bootstrap(scenario);
+    Bootstrap bootstrap = stage.software.bootstrap(Scenario.of(scenario));
     long deadline = stage.nowNanos() + bootstrap.timeoutNanos();
     while (!bootstrap.formed().isDone()) {
       if (stage.nowNanos() > deadline) {
@@ -217,7 +219,7 @@ public final class KubeStage implements Stage, ClusterStage {
   }
 
   /** Returns why a scenario's machines cannot run Kubernetes. */
-  public static Optional<String> unsupported(Scenario scenario) {
+  public static Optional<String> unsupported(ScenarioSpec scenario) {
     return KubeSoftware.unsupported(scenario);
   }
 
@@ -314,7 +316,7 @@ public final class KubeStage implements Stage, ClusterStage {
 
   private static CompletableFuture<Printed> start(CommandClient client, String node, String line) {
     return client
-        .run(Orchestrator.KUBERNETES.nodeName(node), line)
+        .run(OrchestratorProfile.KUBERNETES.nodeName(node), line)
         .thenApply(end -> new Printed(end.exitCode(), end.stdout(), end.stderr()));
   }
 
@@ -340,14 +342,16 @@ public final class KubeStage implements Stage, ClusterStage {
             .faults()
             .power()
             .crash(
-                nodes.stream().map(Orchestrator.KUBERNETES::nodeName).toList(),
+                nodes.stream().map(OrchestratorProfile.KUBERNETES::nodeName).toList(),
                 NodeFault.Losing.UNSYNCED);
   }
 
   @Override
   public void restart(List<String> nodes) {
     var unused =
-        steps.faults().restart(nodes.stream().map(Orchestrator.KUBERNETES::nodeName).toList());
+        steps
+            .faults()
+            .restart(nodes.stream().map(OrchestratorProfile.KUBERNETES::nodeName).toList());
   }
 
   @Override
@@ -462,7 +466,7 @@ public final class KubeStage implements Stage, ClusterStage {
 
   /** Returns a step whose targets m1, m2, ... have their names under Kubernetes. */
   private static Step renamed(Step step) {
-    return step.doing(ActionTargets.named(step.action(), Orchestrator.KUBERNETES::nodeName));
+    return step.doing(ActionTargets.named(step.action(), OrchestratorProfile.KUBERNETES::nodeName));
   }
 
   /** Runs a step immediately. Returns the error, such as a target that matches no machine. */

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.run;
 
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ClusterPlan;
 import java.util.Collections;
 import java.util.Comparator;
@@ -50,7 +51,7 @@ public record RunResult(
   }
 
   /** Like {@link #failure()}, for comparing runs: the signature masks imported host names too. */
-  public Optional<Failure> failure(ClusterPlan cluster) {
+  public Optional<Failure> failure(ClusterLayout cluster) {
     return failure().map(failure -> failure.on(cluster));
   }
 
@@ -76,5 +77,10 @@ public record RunResult(
     return Optional.of(name)
         .filter(title -> title.startsWith(title("")))
         .map(title -> title.substring(title("").length()));
+  }
+
+  /** Like {@link #failure(ClusterLayout)}. */
+  public Optional<Failure> failure(ClusterPlan cluster) {
+    return failure(cluster.toLayout());
   }
 }

@@ -15,6 +15,7 @@ import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.Passwords;
 import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.time.EventQueue;
@@ -40,7 +41,7 @@ import java.util.stream.Stream;
  * orchestrator has.
  */
 public final class ScenarioRun {
-  private final Scenario scenario;
+  private final ScenarioSpec scenario;
   private final StepContext context;
   private final Infrastructure infrastructure;
   private final long endsNanos;
@@ -58,7 +59,7 @@ public final class ScenarioRun {
    * @param scenario without random choices
    * @param endsNanos when to stop; it may be before the scenario's end
    */
-  ScenarioRun(Scenario scenario, StepContext context, long endsNanos) {
+  ScenarioRun(ScenarioSpec scenario, StepContext context, long endsNanos) {
     this.scenario = scenario;
     this.context = context;
     this.infrastructure = context.infrastructure();
@@ -94,11 +95,11 @@ public final class ScenarioRun {
    *     software lacks
    */
   public static RunResult run(
-      Scenario given,
+      ScenarioSpec given,
       long seed,
       Function<Infrastructure, ClusterSoftware> software,
       Consumer<RunLogLine> log) {
-    Scenario scenario = ScenarioGenerator.concrete(given, seed);
+    ScenarioSpec scenario = ScenarioGenerator.concrete(given, seed);
     var infrastructure = new Infrastructure(InfrastructurePlan.of(scenario));
     infrastructure.install(software.apply(infrastructure));
     requireSupported(scenario, infrastructure.software());
@@ -126,7 +127,7 @@ public final class ScenarioRun {
     return run.result(new Marks());
   }
 
-  private static void requireSupported(Scenario scenario, ClusterSoftware software) {
+  private static void requireSupported(ScenarioSpec scenario, ClusterSoftware software) {
     Expectations expect = scenario.expect();
     if (scenario.liveness().isPresent()
         || !scenario.workload().isEmpty()
@@ -194,7 +195,7 @@ public final class ScenarioRun {
    * @param formed called when forming has ended, also with an error
    */
   void begin(Runnable formed) {
-    bootstrap = infrastructure.software().bootstrap(scenario);
+    bootstrap = infrastructure.software().bootstrap(Scenario.of(scenario));
     CompletableFuture<?> unused =
         bootstrap
             .formed()

@@ -10,9 +10,10 @@ import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ClientsPlan;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.Expectations;
-import dev.swarmsim.simulator.scenario.Orchestrator;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.world.QuietTime;
@@ -31,7 +32,7 @@ import java.util.stream.Stream;
  * always produce the same events, and so the same trace hash.
  */
 public final class ScenarioRunner {
-  private final Scenario scenario;
+  private final ScenarioSpec scenario;
   private final ScenarioRun run;
   private final Orchestration cluster;
   private final Infrastructure infrastructure;
@@ -46,12 +47,12 @@ public final class ScenarioRunner {
 
   private Runnable findMissingServices = () -> {};
 
-  private ScenarioRunner(Scenario given, RunOptions options) {
+  private ScenarioRunner(ScenarioSpec given, RunOptions options) {
     this.scenario = ScenarioGenerator.concrete(given, options.seed().orElse(given.seed()));
 
     boolean explains = options.explainRecorder().isPresent() || hasExplainStep(scenario);
     this.swarm =
-        scenario.orchestrator() == Orchestrator.SWARM
+        scenario.orchestrator().equals(OrchestratorProfile.SWARM)
             ? Optional.of(new SwarmOrchestration(scenario, options, explains))
             : Optional.empty();
     this.cluster = swarm.isPresent() ? swarm.get() : KubeStage.forRun(scenario, options, explains);
@@ -91,7 +92,7 @@ public final class ScenarioRunner {
   }
 
   /** Runs a scenario. */
-  public static RunResult run(Scenario scenario, RunOptions options) {
+  public static RunResult run(ScenarioSpec scenario, RunOptions options) {
     ScenarioRunner run = open(scenario, options);
     while (run.step()) {
       // Events schedule their successors.
@@ -100,7 +101,7 @@ public final class ScenarioRunner {
   }
 
   /** Opens a run that the caller advances with {@link #step}. */
-  public static ScenarioRunner open(Scenario scenario, RunOptions options) {
+  public static ScenarioRunner open(ScenarioSpec scenario, RunOptions options) {
     var runner = new ScenarioRunner(scenario, options);
     runner.begin();
     return runner;
@@ -127,7 +128,7 @@ public final class ScenarioRunner {
     return open(scenario, options.loggedTo(StoryLine.adapt(log)));
   }
 
-  private static boolean hasExplainStep(Scenario scenario) {
+  private static boolean hasExplainStep(ScenarioSpec scenario) {
     return scenario.steps().stream().anyMatch(step -> step.action() instanceof Action.Explain);
   }
 
@@ -274,5 +275,15 @@ public final class ScenarioRunner {
     run.close(findMissingServices);
     history.ifPresent(watch -> watch.check(!run.broken()));
     return run.result(marks);
+  }
+
+  /** Like {@link #run(ScenarioSpec, RunOptions)}. */
+  public static RunResult run(Scenario scenario, RunOptions options) {
+    return run(scenario.toSpec(), options);
+  }
+
+  /** Like {@link #open(ScenarioSpec, RunOptions)}. */
+  public static ScenarioRunner open(Scenario scenario, RunOptions options) {
+    return open(scenario.toSpec(), options);
   }
 }

@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.container.CommandModel;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.scenario.Behaviour;
-import dev.swarmsim.simulator.scenario.Behaviours;
+import dev.swarmsim.simulator.scenario.ContainerBehaviours;
 import dev.swarmsim.simulator.scenario.CpuPlatform;
 import dev.swarmsim.simulator.world.Workload;
 import java.util.List;
@@ -12,11 +12,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Gives each container the behaviour that the scenario defines for its service or image. */
-record ScenarioWorkload(Behaviours behaviours, Optional<SwarmFile> imported) implements Workload {
+record ScenarioWorkload(ContainerBehaviours behaviours, Optional<SwarmFile> imported)
+    implements Workload {
   /** The command that {@code docker ps} shows when the image's default is used. */
   private static final String IMAGE_COMMAND = "/docker-entrypoint.sh";
 
-  ScenarioWorkload(Behaviours behaviours) {
+  ScenarioWorkload(ContainerBehaviours behaviours) {
     this(behaviours, Optional.empty());
   }
 

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.run;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.simulator.check.StoreCommit;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ public final class ServiceNames implements Observer {
   private final Set<String> failedStacks = new TreeSet<>();
 
   /** Starts with the services of an imported swarm, which no commit creates. */
-  public ServiceNames(ClusterPlan cluster) {
+  public ServiceNames(ClusterLayout cluster) {
     cluster.imported().ifPresent(swarm -> existed.addAll(swarm.serviceNames()));
   }
 

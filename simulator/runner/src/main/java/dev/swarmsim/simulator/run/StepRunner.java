@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind.Trait;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.Orchestrator;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.SiteFault;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.Target;
@@ -149,7 +150,12 @@ final class StepRunner {
       verdict.failed("messages travel on streams here; it needs network: {model: datagram}");
     } else if (fault instanceof SiteFault
         && infrastructure.software().orchestrator() != Orchestrator.SWARM) {
-      verdict.failed(FaultCatalogue.kindOf(fault).notOnKubernetes());
+      verdict.failed(
+          OrchestratorProfile.KUBERNETES
+              .refusal(
+                  FaultCatalogue.kindOf(fault).needs().orElseThrow(),
+                  "\"" + FaultCatalogue.kindOf(fault) + "\"")
+              .orElseThrow());
     } else {
       injections.accept(faults.run(fault, id, forNanos));
       verdict.checked(Optional.empty());

@@ -1,9 +1,10 @@
 package dev.swarmsim.simulator.run;
 
-import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.cli.report.Outcome;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodeGroup;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +30,7 @@ public final class SubsetExperiment implements QuorumExperiment {
       throw new IllegalArgumentException(
           "the number of managers must be from 1 to 9, not " + managers);
     }
-    Scenario scenario = managersOnly(managers);
+    ScenarioSpec scenario = managersOnly(managers);
     var outcomes = new ArrayList<Outcome>();
     for (int subset = 0; subset < 1 << managers; subset++) {
       outcomes.add(crash(scenario, managers, subset));
@@ -37,7 +38,7 @@ public final class SubsetExperiment implements QuorumExperiment {
     return List.copyOf(outcomes);
   }
 
-  private Outcome crash(Scenario scenario, int managers, int subset) {
+  private Outcome crash(ScenarioSpec scenario, int managers, int subset) {
     var crashed = new ArrayList<String>();
     var alive = new ArrayList<String>();
     for (int i = 0; i < managers; i++) {
@@ -57,9 +58,9 @@ public final class SubsetExperiment implements QuorumExperiment {
     return new Outcome(crashed, printed.exitCode() == 0);
   }
 
-  private static Scenario managersOnly(int managers) {
-    return Scenario.on(
-            new ClusterPlan(NodeGroup.of(managers), NodeGroup.of(0), NodeGroup.of(0)), "subsets")
+  private static ScenarioSpec managersOnly(int managers) {
+    return ScenarioSpec.on(
+            ClusterLayout.of(NodeGroup.of(managers), NodeGroup.of(0), NodeGroup.of(0)), "subsets")
         .network(new NetworkModel(NetworkModel.standard().delay(), NetworkModel.Wire.DIRECT))
         .build();
   }

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.run;
 import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.check.Violation;
 import dev.swarmsim.simulator.machine.check.CheckFailure;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,11 +13,11 @@ import java.util.function.Function;
 /** A swarm for one run of a scenario, with the checks that the scenario names. */
 final class SwarmOrchestration implements Orchestration {
 
-  private final Scenario scenario;
+  private final ScenarioSpec scenario;
   private final WorldStage stage;
   private final StepContext context;
 
-  SwarmOrchestration(Scenario scenario, RunOptions options, boolean explains) {
+  SwarmOrchestration(ScenarioSpec scenario, RunOptions options, boolean explains) {
     this.scenario = scenario;
     var checks = new LinkedHashSet<String>();
     scenario.expect().checks().forEach(check -> checks.add(check.name()));

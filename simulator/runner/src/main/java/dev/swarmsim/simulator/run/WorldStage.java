@@ -19,6 +19,7 @@ import dev.swarmsim.simulator.run.Stage.Printed;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import dev.swarmsim.simulator.world.Answer;
@@ -63,7 +64,7 @@ public final class WorldStage implements Stage, ClusterStage {
 
   /** Creates a stage with all checks enabled and all machines off. */
   private static WorldStage poweredOff(
-      Scenario scenario, List<NodePlan> nodes, RunOptions options) {
+      ScenarioSpec scenario, List<NodePlan> nodes, RunOptions options) {
     var breaches = new BreachDesk();
     var checks = Checks.allWith(options.customChecks(), breaches::add);
     return new WorldStage(scenario, nodes, options, true, checks, breaches);
@@ -78,7 +79,7 @@ public final class WorldStage implements Stage, ClusterStage {
    */
   @SuppressWarnings("deprecation") // ScenarioRunner.world() returns the deprecated subtype.
   WorldStage(
-      Scenario scenario,
+      ScenarioSpec scenario,
       List<NodePlan> nodes,
       RunOptions options,
       boolean explains,
@@ -121,12 +122,12 @@ public final class WorldStage implements Stage, ClusterStage {
    * Opens a stage with a scenario's cluster, ignoring its steps and expectations. Returns once the
    * swarm has formed.
    */
-  public static WorldStage open(Scenario scenario, long seed) {
+  public static WorldStage open(ScenarioSpec scenario, long seed) {
     return open(scenario, RunOptions.DEFAULT.withSeed(seed));
   }
 
   /** Opens a stage with run options, which may supply different {@link RaftNode}s. */
-  public static WorldStage open(Scenario scenario, RunOptions options) {
+  public static WorldStage open(ScenarioSpec scenario, RunOptions options) {
     return open(scenario, options, 0);
   }
 
@@ -136,7 +137,7 @@ public final class WorldStage implements Stage, ClusterStage {
    *
    * @param beginsNanos start time, in virtual nanoseconds
    */
-  public static WorldStage open(Scenario scenario, RunOptions options, long beginsNanos) {
+  public static WorldStage open(ScenarioSpec scenario, RunOptions options, long beginsNanos) {
     var stage = poweredOff(scenario, scenario.cluster().nodes(), options);
     stage.world.queue().advanceTo(beginsNanos);
     stage.beganNanos = beginsNanos;
@@ -145,7 +146,7 @@ public final class WorldStage implements Stage, ClusterStage {
       // listen.
       stage.breaches.listen(expected -> {});
     }
-    stage.awaitReady(stage.world.infrastructure().software().bootstrap(scenario));
+    stage.awaitReady(stage.world.infrastructure().software().bootstrap(Scenario.of(scenario)));
     stage.breaches.throwing();
     return stage;
   }
@@ -171,7 +172,7 @@ public final class WorldStage implements Stage, ClusterStage {
    * @param scenario supplies the settings; its cluster, steps and expectations are ignored
    */
   public static WorldStage openUnformed(
-      Scenario scenario, List<NodePlan> nodes, RunOptions options) {
+      ScenarioSpec scenario, List<NodePlan> nodes, RunOptions options) {
     var stage = poweredOff(scenario, nodes, options);
     stage.world.boot();
     return stage;
@@ -528,5 +529,26 @@ public final class WorldStage implements Stage, ClusterStage {
   @Override
   public String traceHash() {
     return world.trace().hash();
+  }
+
+  /** Like {@link #open(ScenarioSpec, long)}. */
+  public static WorldStage open(Scenario scenario, long seed) {
+    return open(scenario.toSpec(), seed);
+  }
+
+  /** Like {@link #open(ScenarioSpec, RunOptions)}. */
+  public static WorldStage open(Scenario scenario, RunOptions options) {
+    return open(scenario.toSpec(), options);
+  }
+
+  /** Like {@link #open(ScenarioSpec, RunOptions, long)}. */
+  public static WorldStage open(Scenario scenario, RunOptions options, long beginsNanos) {
+    return open(scenario.toSpec(), options, beginsNanos);
+  }
+
+  /** Like {@link #openUnformed(ScenarioSpec, List, RunOptions)}. */
+  public static WorldStage openUnformed(
+      Scenario scenario, List<NodePlan> nodes, RunOptions options) {
+    return openUnformed(scenario.toSpec(), nodes, options);
   }
 }

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.shrink;
 
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ import java.util.function.Predicate;
  */
 final class CandidateTester {
   /** A scenario that reproduces the symptom, and its result. */
-  record Reproduction(Scenario scenario, Trial.Result ran) {
+  record Reproduction(ScenarioSpec scenario, Trial.Result ran) {
     ScenarioSize size() {
       return ScenarioSize.of(scenario, ran.endNanos());
     }
@@ -37,7 +37,7 @@ final class CandidateTester {
   private static final Trial.Result NOTHING = new Trial.Result(Optional.empty(), true, "", 0);
 
   private final Trial trial;
-  private final ScenarioReader reader;
+  private final ScenarioParser reader;
   private final Symptom symptom;
   private final OrderedExecutor workers;
   private final Listener listener;
@@ -48,7 +48,7 @@ final class CandidateTester {
 
   CandidateTester(
       Trial trial,
-      ScenarioReader reader,
+      ScenarioParser reader,
       OrderedExecutor workers,
       Reproduction first,
       Symptom symptom,
@@ -62,7 +62,7 @@ final class CandidateTester {
   }
 
   /** Returns the smallest scenario so far that reproduces the symptom. */
-  Scenario best() {
+  ScenarioSpec best() {
     return best.scenario();
   }
 
@@ -90,7 +90,7 @@ final class CandidateTester {
    *
    * @return its index
    */
-  OptionalInt improve(List<Scenario> candidates) {
+  OptionalInt improve(List<ScenarioSpec> candidates) {
     List<Optional<Reproduction>> tried = tried(candidates, Optional::isPresent);
     int last = tried.size() - 1;
     if (last < 0 || tried.get(last).isEmpty()) {
@@ -101,14 +101,14 @@ final class CandidateTester {
   }
 
   /** Minimizes a list while the scenario built from it still reproduces the symptom. */
-  <T> void minimize(List<T> items, Function<List<T>, Scenario> maker) {
+  <T> void minimize(List<T> items, Function<List<T>, ScenarioSpec> maker) {
     List<T> unused =
         DeltaDebugging.minimal(
             items, candidates -> improve(candidates.stream().map(maker).toList()));
   }
 
   /** Tries all candidates until the time limit. */
-  List<Optional<Reproduction>> all(List<Scenario> candidates) {
+  List<Optional<Reproduction>> all(List<ScenarioSpec> candidates) {
     return tried(candidates, reproduction -> false);
   }
 
@@ -122,16 +122,16 @@ final class CandidateTester {
   }
 
   private List<Optional<Reproduction>> tried(
-      List<Scenario> candidates, Predicate<Optional<Reproduction>> matches) {
+      List<ScenarioSpec> candidates, Predicate<Optional<Reproduction>> matches) {
     var tasks = new ArrayList<Callable<Optional<Reproduction>>>();
     candidates.forEach(candidate -> tasks.add(() -> tried(candidate)));
     return workers.until(tasks, matches);
   }
 
   /** Returns the reparsed candidate if it reproduces the symptom. */
-  private Optional<Reproduction> tried(Scenario candidate) {
+  private Optional<Reproduction> tried(ScenarioSpec candidate) {
     String text = ScenarioWriter.write(candidate);
-    Optional<Scenario> read = read(text);
+    Optional<ScenarioSpec> read = read(text);
     if (read.isEmpty()) {
       return Optional.empty();
     }
@@ -147,7 +147,7 @@ final class CandidateTester {
     return symptom.shownBy(ran) ? Optional.of(new Reproduction(read.get(), ran)) : Optional.empty();
   }
 
-  private Optional<Scenario> read(String text) {
+  private Optional<ScenarioSpec> read(String text) {
     try {
       return Optional.of(reader.read("candidate", text));
     } catch (ScenarioException notOne) {

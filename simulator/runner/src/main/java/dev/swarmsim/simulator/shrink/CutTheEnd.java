@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.shrink;
 
 import dev.swarmsim.simulator.scenario.ClientsPlan;
 import dev.swarmsim.simulator.scenario.Expectations;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ final class CutTheEnd implements Pass {
   @Override
   public void improve(CandidateTester tester) {
     long failure = tester.reproduction().ran().failure().orElseThrow().timeNanos();
-    Scenario best = tester.best();
+    ScenarioSpec best = tester.best();
     var steps = new ArrayList<Step>();
     for (Step step : best.steps()) {
       if (step.atNanos() <= failure) {
@@ -26,7 +26,7 @@ final class CutTheEnd implements Pass {
         steps.add(step.endNanos() > failure ? ScenarioEdits.lasting(step, Optional.empty()) : step);
       }
     }
-    Scenario early =
+    ScenarioSpec early =
         best.but()
             .steps(steps)
             .workload(until(best.workload(), failure))

@@ -2,16 +2,16 @@ package dev.swarmsim.simulator.shrink;
 
 import dev.swarmsim.raft.RaftConfig;
 import dev.swarmsim.simulator.scenario.Behaviour;
-import dev.swarmsim.simulator.scenario.Behaviours;
 import dev.swarmsim.simulator.scenario.ClockModel;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
+import dev.swarmsim.simulator.scenario.ContainerBehaviours;
 import dev.swarmsim.simulator.scenario.DiskModel;
 import dev.swarmsim.simulator.scenario.Distribution;
 import dev.swarmsim.simulator.scenario.Limits;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodeGroup;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.scenario.Settings;
 import java.util.List;
@@ -32,7 +32,7 @@ final class DefaultSettings implements Pass {
 
   @Override
   public void improve(CandidateTester tester) {
-    attempt(tester, from -> from.but().containers(Behaviours.standard()).build());
+    attempt(tester, from -> from.but().containers(ContainerBehaviours.standard()).build());
     containers(tester);
     files(tester);
     attempt(tester, from -> from.but().clocks(ClockModel.EXACT).build());
@@ -49,23 +49,23 @@ final class DefaultSettings implements Pass {
   }
 
   /** Tries a change if it shortens the file. */
-  private static void attempt(CandidateTester tester, UnaryOperator<Scenario> change) {
-    Scenario changed = change.apply(tester.best());
+  private static void attempt(CandidateTester tester, UnaryOperator<ScenarioSpec> change) {
+    ScenarioSpec changed = change.apply(tester.best());
     int before = ScenarioWriter.write(tester.best()).length();
     if (ScenarioWriter.write(changed).length() < before) {
       tester.improve(List.of(changed));
     }
   }
 
-  private static Scenario withDelay(Scenario from, Distribution delay) {
+  private static ScenarioSpec withDelay(ScenarioSpec from, Distribution delay) {
     return from.but().network(new NetworkModel(delay, from.network().wire())).build();
   }
 
-  private static ClusterPlan plain(ClusterPlan cluster) {
+  private static ClusterLayout plain(ClusterLayout cluster) {
     if (cluster.imported().isPresent()) {
       return cluster.withSpares(NodeGroup.of(0));
     }
-    return new ClusterPlan(
+    return ClusterLayout.of(
             NodeGroup.of(cluster.managers().count()),
             NodeGroup.of(cluster.workers().count()),
             NodeGroup.of(cluster.spares().count()))
@@ -73,7 +73,7 @@ final class DefaultSettings implements Pass {
   }
 
   private static void containers(CandidateTester tester) {
-    Behaviours from = tester.best().containers();
+    ContainerBehaviours from = tester.best().containers();
     for (String image : from.images().keySet()) {
       attempt(tester, best -> containers(best, without(image, best.containers().images()), true));
     }
@@ -82,14 +82,12 @@ final class DefaultSettings implements Pass {
     }
   }
 
-  private static Scenario containers(
-      Scenario from, SortedMap<String, Behaviour> remaining, boolean images) {
-    Behaviours old = from.containers();
+  private static ScenarioSpec containers(
+      ScenarioSpec from, SortedMap<String, Behaviour> remaining, boolean images) {
+    ContainerBehaviours old = from.containers();
     return from.but()
         .containers(
-            images
-                ? new Behaviours(remaining, old.services())
-                : new Behaviours(old.images(), remaining))
+            images ? old.but().images(remaining).build() : old.but().services(remaining).build())
         .build();
   }
 
@@ -150,17 +148,17 @@ final class DefaultSettings implements Pass {
                     docker.taskHistory())));
   }
 
-  private static RaftConfig raft(Scenario from) {
+  private static RaftConfig raft(ScenarioSpec from) {
     return from.settings().raft();
   }
 
-  private static Scenario with(Scenario from, RaftConfig raft) {
+  private static ScenarioSpec with(ScenarioSpec from, RaftConfig raft) {
     Settings old = from.settings();
     return with(
         from, new Settings(raft, old.snapshotEvery(), old.heartbeatNanos(), old.taskHistory()));
   }
 
-  private static Scenario with(Scenario from, Settings settings) {
+  private static ScenarioSpec with(ScenarioSpec from, Settings settings) {
     return from.but().settings(settings).build();
   }
 }

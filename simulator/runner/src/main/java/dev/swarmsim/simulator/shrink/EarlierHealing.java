@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.shrink;
 
 import dev.swarmsim.simulator.scenario.LivenessPlan;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,13 +22,13 @@ final class EarlierHealing implements Pass {
 
   @Override
   public void improve(CandidateTester tester) {
-    Scenario best = tester.best();
+    ScenarioSpec best = tester.best();
     if (best.liveness().isEmpty()) {
       return;
     }
     LivenessPlan plan = best.liveness().get();
     long last = best.steps().stream().mapToLong(Step::atNanos).max().orElse(0);
-    var candidates = new ArrayList<Scenario>();
+    var candidates = new ArrayList<ScenarioSpec>();
     for (long gap : GAPS) {
       if (last + gap < plan.healNanos()) {
         candidates.add(healing(best, plan, last + gap));
@@ -37,9 +37,9 @@ final class EarlierHealing implements Pass {
     tester.improve(candidates);
   }
 
-  private static Scenario healing(Scenario from, LivenessPlan plan, long healNanos) {
+  private static ScenarioSpec healing(ScenarioSpec from, LivenessPlan plan, long healNanos) {
     var earlier = new LivenessPlan(healNanos, plan.core(), plan.withinNanos(), plan.line());
-    Scenario healed = from.but().liveness(Optional.of(earlier)).build();
+    ScenarioSpec healed = from.but().liveness(Optional.of(earlier)).build();
     return ScenarioEdits.endingAfter(healed, earlier.endNanos());
   }
 }

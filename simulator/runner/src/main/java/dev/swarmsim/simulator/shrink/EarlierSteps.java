@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.shrink;
 
 import dev.swarmsim.simulator.scenario.ClientsPlan;
 import dev.swarmsim.simulator.scenario.Expectations;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,10 +24,10 @@ final class EarlierSteps implements Pass {
   @Override
   public void improve(CandidateTester tester) {
     for (int i = 0; i < tester.best().steps().size() && !tester.timedOut(); i++) {
-      Scenario from = tester.best();
+      ScenarioSpec from = tester.best();
       long begin = i == 0 ? 0 : from.steps().get(i - 1).atNanos();
       long at = from.steps().get(i).atNanos();
-      var candidates = new ArrayList<Scenario>();
+      var candidates = new ArrayList<ScenarioSpec>();
       for (long gap : i == 0 ? FIRST_GAPS : GAPS) {
         if (gap < at - begin) {
           candidates.add(earlier(from, at, at - begin - gap));
@@ -38,7 +38,7 @@ final class EarlierSteps implements Pass {
   }
 
   /** Moves everything at or after a time earlier. */
-  private static Scenario earlier(Scenario from, long sinceNanos, long byNanos) {
+  private static ScenarioSpec earlier(ScenarioSpec from, long sinceNanos, long byNanos) {
     Expectations old = from.expect();
     var shift = new Shift(sinceNanos, byNanos);
     List<Step> steps =

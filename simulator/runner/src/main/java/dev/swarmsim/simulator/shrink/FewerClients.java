@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.shrink;
 
 import dev.swarmsim.simulator.scenario.ClientsPlan;
 import dev.swarmsim.simulator.scenario.ClientsPlan.Operation;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Target;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ final class FewerClients implements Pass {
 
   @Override
   public void improve(CandidateTester tester) {
-    Scenario from = tester.best();
+    ScenarioSpec from = tester.best();
     tester.minimize(from.workload(), kept -> with(from, new ArrayList<>(kept)));
     for (int i = 0; i < tester.best().workload().size(); i++) {
       boolean helped = true;
@@ -28,9 +28,9 @@ final class FewerClients implements Pass {
     }
   }
 
-  private static List<Scenario> smaller(Scenario from, int number) {
+  private static List<ScenarioSpec> smaller(ScenarioSpec from, int number) {
     ClientsPlan old = from.workload().get(number);
-    var smaller = new ArrayList<Scenario>();
+    var smaller = new ArrayList<ScenarioSpec>();
     for (ClientsPlan plan : smaller(old)) {
       if (!plan.equals(old)) {
         var workload = new ArrayList<>(from.workload());
@@ -73,7 +73,7 @@ final class FewerClients implements Pass {
     return smaller;
   }
 
-  private static Scenario with(Scenario from, List<ClientsPlan> workload) {
+  private static ScenarioSpec with(ScenarioSpec from, List<ClientsPlan> workload) {
     return from.but().workload(workload).build();
   }
 

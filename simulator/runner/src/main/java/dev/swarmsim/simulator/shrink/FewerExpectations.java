@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.shrink;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,10 +46,10 @@ final class FewerExpectations implements Pass {
 
   /** Names only the failing check, because all checks run if none is named. */
   private static void onlyTheBrokenCheck(CandidateTester tester) {
-    Scenario best = tester.best();
+    ScenarioSpec best = tester.best();
     String line = tester.reproduction().ran().failure().orElseThrow().check();
     Optional<String> broken = RunResult.invariant(line);
-    var candidates = new ArrayList<Scenario>();
+    var candidates = new ArrayList<ScenarioSpec>();
     if (broken.isPresent()) {
       var only = List.of(new Expectations.NamedCheck(broken.get(), 0));
       candidates.add(expecting(best, ScenarioEdits.checking(Expectations.none(), only)));
@@ -61,12 +61,12 @@ final class FewerExpectations implements Pass {
 
   private static <T> void each(
       CandidateTester tester, Function<Expectations, List<T>> items, Maker<T> maker) {
-    Scenario from = tester.best();
+    ScenarioSpec from = tester.best();
     tester.minimize(
         items.apply(from.expect()), kept -> expecting(from, maker.with(from.expect(), kept)));
   }
 
-  private static Scenario expecting(Scenario scenario, Expectations expect) {
+  private static ScenarioSpec expecting(ScenarioSpec scenario, Expectations expect) {
     return scenario.but().expect(expect).verdict(new ExpectedVerdict.Holds()).build();
   }
 

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.shrink;
 
 import dev.swarmsim.simulator.scenario.NodePlan;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -40,10 +40,10 @@ final class FewerNodes implements Pass {
     }
   }
 
-  private List<Scenario> smaller(Scenario from) {
-    var candidates = new ArrayList<Scenario>();
+  private List<ScenarioSpec> smaller(ScenarioSpec from) {
+    var candidates = new ArrayList<ScenarioSpec>();
     for (Set<String> gone : removals(from)) {
-      Scenario less = NodeRemoval.without(from, gone);
+      ScenarioSpec less = NodeRemoval.without(from, gone);
       candidates.add(less);
       LongStream.rangeClosed(1, seeds)
           .filter(seed -> seed != from.seed())
@@ -52,7 +52,7 @@ final class FewerNodes implements Pass {
     return candidates;
   }
 
-  private static List<Set<String>> removals(Scenario from) {
+  private static List<Set<String>> removals(ScenarioSpec from) {
     List<String> managers = named(from, NodePlan.Part.MANAGER);
     List<String> workers = named(from, NodePlan.Part.WORKER);
     List<String> spares = named(from, NodePlan.Part.SPARE);
@@ -78,7 +78,7 @@ final class FewerNodes implements Pass {
     return removals;
   }
 
-  private static List<String> named(Scenario scenario, NodePlan.Part part) {
+  private static List<String> named(ScenarioSpec scenario, NodePlan.Part part) {
     return scenario.cluster().nodes().stream()
         .filter(node -> node.part() == part)
         .map(NodePlan::name)

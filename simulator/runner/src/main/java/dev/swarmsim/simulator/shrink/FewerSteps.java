@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.shrink;
 
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ final class FewerSteps implements Pass {
 
   @Override
   public void improve(CandidateTester tester) {
-    Scenario from = tester.best();
+    ScenarioSpec from = tester.best();
     List<Step> untouched =
         from.steps().stream().filter(step -> ScenarioSize.isCommand(step) != commands).toList();
     List<Step> mine =

@@ -2,12 +2,12 @@ package dev.swarmsim.simulator.shrink;
 
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.HostSetup;
 import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.NodePlan;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.expression.Condition;
@@ -30,11 +30,11 @@ import java.util.regex.Pattern;
 final class NodeRemoval {
   private static final Pattern MACHINE = Pattern.compile("\\b(?:cp|[mwn])[1-9][0-9]*\\b");
 
-  private final Scenario scenario;
-  private final ClusterPlan cluster;
+  private final ScenarioSpec scenario;
+  private final ClusterLayout cluster;
   private final Map<String, String> newNames = new TreeMap<>();
 
-  private NodeRemoval(Scenario scenario, Set<String> gone) {
+  private NodeRemoval(ScenarioSpec scenario, Set<String> gone) {
     this.scenario = scenario;
     var counts = new TreeMap<NodePlan.Part, Integer>();
     var hosts = new TreeMap<String, HostSetup>();
@@ -45,21 +45,22 @@ final class NodeRemoval {
         hosts.put(newNames.get(node.name()), node.host());
       }
     }
-    ClusterPlan old = scenario.cluster();
+    ClusterLayout old = scenario.cluster();
     this.cluster =
-        new ClusterPlan(
+        ClusterLayout.of(
                 group(old.managers(), counts.getOrDefault(NodePlan.Part.MANAGER, 0)),
                 group(old.workers(), counts.getOrDefault(NodePlan.Part.WORKER, 0)),
                 group(old.spares(), counts.getOrDefault(NodePlan.Part.SPARE, 0)))
+            .runBy(old.orchestrator())
             .withHosts(hosts);
   }
 
   /** Returns the scenario without these machines. */
-  static Scenario without(Scenario scenario, Set<String> gone) {
+  static ScenarioSpec without(ScenarioSpec scenario, Set<String> gone) {
     return new NodeRemoval(scenario, gone).scenario();
   }
 
-  private Scenario scenario() {
+  private ScenarioSpec scenario() {
     List<Step> steps = scenario.steps().stream().flatMap(step -> renamed(step).stream()).toList();
     return ScenarioEdits.withSteps(
         scenario.but().cluster(cluster).expect(renamed(scenario.expect())).build(), steps);

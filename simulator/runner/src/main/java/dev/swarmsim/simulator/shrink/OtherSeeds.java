@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.shrink;
 
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -25,8 +25,8 @@ final class OtherSeeds implements Pass {
 
   @Override
   public void improve(CandidateTester tester) {
-    Scenario from = tester.best();
-    List<Scenario> candidates =
+    ScenarioSpec from = tester.best();
+    List<ScenarioSpec> candidates =
         LongStream.rangeClosed(1, seeds)
             .filter(seed -> seed != from.seed())
             .mapToObj(seed -> from.but().seed(seed).build())

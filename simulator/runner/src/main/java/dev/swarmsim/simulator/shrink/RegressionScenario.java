@@ -4,7 +4,7 @@ import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.Durations;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ final class RegressionScenario {
 
   private RegressionScenario() {}
 
-  static Scenario of(CandidateTester.Reproduction shown) {
+  static ScenarioSpec of(CandidateTester.Reproduction shown) {
     Failure failure = shown.ran().failure().orElseThrow();
     Optional<String> check =
         named(failure.check(), shown.scenario()).filter(name -> shown.ran().alone());
@@ -40,7 +40,7 @@ final class RegressionScenario {
   }
 
   /** Returns the name for {@code breaks:}, if the scenario checks nothing else. */
-  private static Optional<String> named(String check, Scenario scenario) {
+  private static Optional<String> named(String check, ScenarioSpec scenario) {
     List<String> checked =
         scenario.expect().checks().stream().map(Expectations.NamedCheck::name).toList();
     if (check.startsWith(ExpectedVerdict.HISTORY + " ")

@@ -5,8 +5,8 @@ import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,16 +28,18 @@ public final class ResolvedScenarios {
    *     matched no node; with those steps; also with {@code when:} kept; unchanged except for
    *     inlined files
    */
-  public static List<Scenario> of(Scenario scenario, WorldTrial.Runs runs, RunOptions options) {
-    Scenario drawn = ScenarioGenerator.concrete(scenario, scenario.seed());
-    Scenario holding = drawn.but().verdict(new ExpectedVerdict.Holds()).build();
+  public static List<ScenarioSpec> of(
+      ScenarioSpec scenario, WorldTrial.Runs runs, RunOptions options) {
+    ScenarioSpec drawn = ScenarioGenerator.concrete(scenario, scenario.seed());
+    ScenarioSpec holding = drawn.but().verdict(new ExpectedVerdict.Holds()).build();
     var seen = new Seen();
     try {
       runs.run(holding, options.withSeed(holding.seed()).watchedBy(seen));
     } catch (IllegalStateException | IllegalArgumentException | NullPointerException expected) {
       // The failure may be a simulator bug; the steps before it are still recorded.
     }
-    Scenario whole = holding.but().files(new ScenarioFiles(seen.files, Optional.empty())).build();
+    ScenarioSpec whole =
+        holding.but().files(new ScenarioFiles(seen.files, Optional.empty())).build();
     return List.of(
         made(whole, seen.begun, false, false),
         made(whole, seen.begun, true, false),
@@ -63,8 +65,11 @@ public final class ResolvedScenarios {
     }
   }
 
-  private static Scenario made(
-      Scenario scenario, Map<String, FaultBegan> begun, boolean keepsUnresolved, boolean waits) {
+  private static ScenarioSpec made(
+      ScenarioSpec scenario,
+      Map<String, FaultBegan> begun,
+      boolean keepsUnresolved,
+      boolean waits) {
     var steps = new ArrayList<Step>();
     for (int i = 0; i < scenario.steps().size(); i++) {
       Step step = scenario.steps().get(i);

@@ -3,8 +3,7 @@ package dev.swarmsim.simulator.shrink;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.LinkFault;
-import dev.swarmsim.simulator.scenario.Scenario;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,7 +17,7 @@ final class ScenarioEdits {
   private ScenarioEdits() {}
 
   /** Replaces the steps, sorting them by time and dropping heals of removed steps. */
-  static Scenario withSteps(Scenario scenario, List<Step> steps) {
+  static ScenarioSpec withSteps(ScenarioSpec scenario, List<Step> steps) {
     var ids = new TreeSet<String>();
     steps.forEach(step -> step.id().ifPresent(ids::add));
     var sorted = new ArrayList<Step>();
@@ -34,13 +33,13 @@ final class ScenarioEdits {
 
   /** Removes one step. */
   @SuppressWarnings("ReferenceEquality") // Distinct steps may be equal.
-  static Scenario without(Scenario scenario, Step step) {
+  static ScenarioSpec without(ScenarioSpec scenario, Step step) {
     return withSteps(scenario, scenario.steps().stream().filter(s -> s != step).toList());
   }
 
   /** Replaces one step. */
   @SuppressWarnings("ReferenceEquality") // Distinct steps may be equal.
-  static Scenario replaced(Scenario scenario, Step step, Step other) {
+  static ScenarioSpec replaced(ScenarioSpec scenario, Step step, Step other) {
     return withSteps(scenario, scenario.steps().stream().map(s -> s == step ? other : s).toList());
   }
 
@@ -50,9 +49,9 @@ final class ScenarioEdits {
    *
    * @param failureNanos when it fails, in virtual nanoseconds
    */
-  static Scenario endingAfter(Scenario scenario, long failureNanos) {
+  static ScenarioSpec endingAfter(ScenarioSpec scenario, long failureNanos) {
     long last = scenario.lastMentionedNanos();
-    long standard = ScenarioReader.standardEndNanos(scenario);
+    long standard = scenario.standardEndNanos();
     long second = 1_000_000_000L;
     long next = Math.max(last, (failureNanos + second) / second * second);
     return scenario.but().endsNanos(standard >= failureNanos ? standard : next).build();

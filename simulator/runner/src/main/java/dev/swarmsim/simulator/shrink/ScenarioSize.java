@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.shrink;
 import dev.swarmsim.simulator.scenario.ClientsPlan;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.text.Durations;
 import java.util.Locale;
@@ -24,7 +25,7 @@ public record ScenarioSize(int faults, int commands, int clients, int nodes, lon
    *
    * @param endNanos when its run ends
    */
-  public static ScenarioSize of(Scenario scenario, long endNanos) {
+  public static ScenarioSize of(ScenarioSpec scenario, long endNanos) {
     int commands = (int) scenario.steps().stream().filter(ScenarioSize::isCommand).count();
     return new ScenarioSize(
         scenario.steps().size() - commands,
@@ -55,5 +56,10 @@ public record ScenarioSize(int faults, int commands, int clients, int nodes, lon
 
   private static String count(int number, String what) {
     return number + " " + what + (number == 1 ? "" : "s");
+  }
+
+  /** Like {@link #of(ScenarioSpec, long)}. */
+  public static ScenarioSize of(Scenario scenario, long endNanos) {
+    return of(scenario.toSpec(), endNanos);
   }
 }

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.shrink;
 
 import dev.swarmsim.simulator.run.Failure;
-import dev.swarmsim.simulator.scenario.Scenario;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import java.util.List;
 import java.util.Optional;
@@ -21,8 +21,8 @@ public final class Shrinker {
   private static final int OTHER_SEEDS = 100;
 
   private final Trial trial;
-  private final Function<Scenario, List<Scenario>> concrete;
-  private final ScenarioReader reader;
+  private final Function<ScenarioSpec, List<ScenarioSpec>> concrete;
+  private final ScenarioParser reader;
   private final OrderedExecutor workers;
   private final Consumer<Progress> listener;
 
@@ -36,7 +36,7 @@ public final class Shrinker {
    * @param best the scenario so far, with its verdict
    */
   public record Progress(
-      String what, ScenarioSize before, ScenarioSize after, int runs, Scenario best) {}
+      String what, ScenarioSize before, ScenarioSize after, int runs, ScenarioSpec best) {}
 
   /**
    * @param trial runs a scenario
@@ -48,8 +48,8 @@ public final class Shrinker {
    */
   public Shrinker(
       Trial trial,
-      Function<Scenario, List<Scenario>> concrete,
-      ScenarioReader reader,
+      Function<ScenarioSpec, List<ScenarioSpec>> concrete,
+      ScenarioParser reader,
       OrderedExecutor workers,
       Consumer<Progress> listener) {
     this.trial = trial;
@@ -64,13 +64,13 @@ public final class Shrinker {
    *
    * @return the result; empty if the scenario does not fail
    */
-  public Optional<ShrinkResult> shrink(Scenario scenario) {
+  public Optional<ShrunkScenario> shrink(ScenarioSpec scenario) {
     Trial.Result ran = trial.run(scenario);
     return ran.failure()
         .map(failure -> shrink(new CandidateTester.Reproduction(scenario, ran), failure));
   }
 
-  private ShrinkResult shrink(CandidateTester.Reproduction first, Failure failure) {
+  private ShrunkScenario shrink(CandidateTester.Reproduction first, Failure failure) {
     var round = new Round();
     var tester =
         new CandidateTester(
@@ -99,7 +99,7 @@ public final class Shrinker {
     }
     round.pass(SwitchWire.standard());
     CandidateTester.Reproduction best = tester.reproduction();
-    return new ShrinkResult(
+    return new ShrunkScenario(
         RegressionScenario.of(best),
         best.ran().failure().orElseThrow(),
         first.size(),

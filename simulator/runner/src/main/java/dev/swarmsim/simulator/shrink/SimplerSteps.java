@@ -4,7 +4,7 @@ import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.Target;
@@ -37,9 +37,9 @@ final class SimplerSteps implements Pass {
   private static void improve(CandidateTester tester, int number) {
     boolean helped = true;
     while (helped && !tester.timedOut() && number < tester.best().steps().size()) {
-      Scenario from = tester.best();
+      ScenarioSpec from = tester.best();
       Step step = from.steps().get(number);
-      List<Scenario> candidates =
+      List<ScenarioSpec> candidates =
           simpler(step).stream()
               .filter(other -> length(other) < length(step))
               .map(other -> ScenarioEdits.replaced(from, step, other))

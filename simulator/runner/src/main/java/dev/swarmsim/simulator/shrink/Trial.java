@@ -1,14 +1,14 @@
 package dev.swarmsim.simulator.shrink;
 
 import dev.swarmsim.simulator.run.Failure;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.Optional;
 
 /** Runs a scenario with its own seed. Must be deterministic and thread-safe. */
 @FunctionalInterface
 public interface Trial {
   /** Runs the scenario. */
-  Result run(Scenario scenario);
+  Result run(ScenarioSpec scenario);
 
   /**
    * The result of a run.

@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.Optional;
 
 /**
@@ -19,7 +19,7 @@ public final class WorldTrial implements Trial {
   @FunctionalInterface
   public interface Runs {
     /** Runs a scenario to its verdict. */
-    RunResult run(Scenario scenario, RunOptions options);
+    RunResult run(ScenarioSpec scenario, RunOptions options);
   }
 
   /**
@@ -31,7 +31,7 @@ public final class WorldTrial implements Trial {
   }
 
   @Override
-  public Result run(Scenario scenario) {
+  public Result run(ScenarioSpec scenario) {
     RunOptions seeded = options.withSeed(scenario.seed());
     try {
       RunResult result = runs.run(scenario, seeded);

@@ -10,9 +10,9 @@ import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRun;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -96,7 +96,7 @@ class KeyValueUnderFaultsTest {
         "expect: {always: [one-task-per-slot]}"
       })
   void expectationThatNeedsASwarmIsRejected(String section) {
-    Scenario scenario = scenario("cluster: {managers: 1, workers: 0}\n" + section);
+    ScenarioSpec scenario = scenario("cluster: {managers: 1, workers: 0}\n" + section);
 
     assertThrows(
         IllegalArgumentException.class,
@@ -108,9 +108,10 @@ class KeyValueUnderFaultsTest {
                 line -> {}));
   }
 
-  static Scenario scenario(String body) {
+  static ScenarioSpec scenario(String body) {
     try {
       return new ScenarioReader(Checks.names(), command -> Optional.empty())
+          .parser()
           .read("kv.yaml", "scenario: 1\nname: kv\nends: 30s\n" + body);
     } catch (ScenarioException invalid) {
       throw new AssertionError(invalid.getMessage(), invalid);

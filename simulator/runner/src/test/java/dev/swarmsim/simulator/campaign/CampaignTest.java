@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.run.Failure;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.scenario.SeedRange;
 import dev.swarmsim.simulator.stored.Build;
@@ -34,8 +34,8 @@ class CampaignTest {
   @TempDir private Path directory;
 
   /** A short scenario that either passes or fails with every seed. */
-  private static Scenario scenario(boolean holds) throws ScenarioException {
-    return ScenarioRunner.reader()
+  private static ScenarioSpec scenario(boolean holds) throws ScenarioException {
+    return Orchestrators.parser()
         .read(
             "quick.yaml",
             """
@@ -62,7 +62,7 @@ class CampaignTest {
     return runs;
   }
 
-  private static Campaign campaign(Scenario scenario, long seeds, Shard shard, StopRules stop) {
+  private static Campaign campaign(ScenarioSpec scenario, long seeds, Shard shard, StopRules stop) {
     return new Campaign(
         List.of(new SeededScenario(scenario, new SeedRange(0, seeds - 1))),
         shard,
@@ -83,7 +83,7 @@ class CampaignTest {
 
   @Test
   void numberOfThreadsAndMachinesChangesNoResult() throws ScenarioException, InterruptedException {
-    Scenario scenario = scenario(true);
+    ScenarioSpec scenario = scenario(true);
 
     List<RunRecord> alone = run(campaign(scenario, 6, Shard.WHOLE, StopRules.NONE), 1);
     List<RunRecord> together = run(campaign(scenario, 6, Shard.WHOLE, StopRules.NONE), 3);
@@ -99,8 +99,8 @@ class CampaignTest {
 
   @Test
   void scenariosHaveTheirOwnSeedsAndAlternate() throws ScenarioException, InterruptedException {
-    Scenario few = scenario(true);
-    Scenario many = few.but().name("many").build();
+    ScenarioSpec few = scenario(true);
+    ScenarioSpec many = few.but().name("many").build();
     var shard = new Shard(1, 2);
     var campaign =
         new Campaign(
@@ -145,8 +145,8 @@ class CampaignTest {
           - {at: 20s, crash: %s, for: 1s}
         ends: 40s
         """;
-    Scenario quiet = ScenarioRunner.reader().read("quiet.yaml", text.formatted("w1"));
-    Scenario crash = ScenarioRunner.reader().read("crash.yaml", text.formatted("m3"));
+    ScenarioSpec quiet = Orchestrators.parser().read("quiet.yaml", text.formatted("w1"));
+    ScenarioSpec crash = Orchestrators.parser().read("crash.yaml", text.formatted("m3"));
 
     RunRecord still = run(campaign(quiet, 1, Shard.WHOLE, StopRules.NONE), 1).getFirst();
     RunRecord moved = run(campaign(crash, 1, Shard.WHOLE, StopRules.NONE), 1).getFirst();
@@ -165,8 +165,8 @@ class CampaignTest {
             (id, config, durable, random, now) ->
                 new RaftNode(
                     id, config, durable, new SplittableRandom(made.incrementAndGet()), now));
-    Scenario elects =
-        ScenarioRunner.reader()
+    ScenarioSpec elects =
+        Orchestrators.parser()
             .read(
                 "elects.yaml",
                 """
@@ -232,7 +232,7 @@ class CampaignTest {
   @Test
   void killedCampaignResumesAfterItsLastResult()
       throws ScenarioException, InterruptedException, IOException {
-    Scenario scenario = scenario(true);
+    ScenarioSpec scenario = scenario(true);
     Path file = directory.resolve("results.jsonl");
     try (ResultLog log = ResultLog.create(file, header(scenario, "1.0"))) {
       for (RunRecord run : run(campaign(scenario, 2, Shard.WHOLE, StopRules.NONE), 1)) {
@@ -271,7 +271,7 @@ class CampaignTest {
   @Test
   void campaignKilledDuringItsHeaderStartsAgain()
       throws ScenarioException, InterruptedException, IOException {
-    Scenario scenario = scenario(true);
+    ScenarioSpec scenario = scenario(true);
     Path file = directory.resolve("results.jsonl");
     List<RunRecord> runs = run(campaign(scenario, 1, Shard.WHOLE, StopRules.NONE), 1);
     for (String begun : List.of("", "{\"schemaVersion\":2,\"swarm")) {
@@ -290,7 +290,7 @@ class CampaignTest {
   @Test
   void anotherBuildWritesAHeaderAboveItsRuns()
       throws ScenarioException, InterruptedException, IOException {
-    Scenario scenario = scenario(true);
+    ScenarioSpec scenario = scenario(true);
     Path file = directory.resolve("results.jsonl");
     List<RunRecord> runs = run(campaign(scenario, 3, Shard.WHOLE, StopRules.NONE), 1);
     try (ResultLog log = ResultLog.create(file, header(scenario, "1.0"))) {
@@ -313,7 +313,7 @@ class CampaignTest {
   @Test
   void scenarioSerializedDifferentlyByAnotherBuildIsTheSame()
       throws ScenarioException, IOException {
-    Scenario scenario = scenario(true);
+    ScenarioSpec scenario = scenario(true);
     String text = "# in another form\n" + ScenarioWriter.write(scenario);
     var source = new LogHeader.Source("quick.yaml", "0", List.of(), Optional.of(text));
     var header = new LogHeader(new Build("0.9", "", "25"), new TreeMap<>(Map.of("quick", source)));
@@ -325,7 +325,7 @@ class CampaignTest {
     assertEquals(2, Files.readAllLines(file).size());
   }
 
-  private static LogHeader header(Scenario scenario, String version) {
+  private static LogHeader header(ScenarioSpec scenario, String version) {
     return new LogHeader(
         new Build(version, "1a2b3c4", "25"),
         new TreeMap<>(Map.of("quick", LogHeader.Source.of("quick.yaml", scenario))));
@@ -340,7 +340,7 @@ class CampaignTest {
   @Test
   @Tag("slow")
   void failuresOfAnEarlierCampaignDoNotEndThisOne() throws ScenarioException, InterruptedException {
-    Scenario breaks = scenario(false);
+    ScenarioSpec breaks = scenario(false);
     var stop = new StopRules(Long.MAX_VALUE, 2, () -> false);
     Campaign rest = campaign(breaks, 5, Shard.WHOLE, stop);
 
@@ -351,7 +351,7 @@ class CampaignTest {
 
   @Test
   void campaignSaysWhatEndedIt() throws ScenarioException, InterruptedException {
-    Scenario breaks = scenario(false);
+    ScenarioSpec breaks = scenario(false);
 
     assertEquals(
         CampaignStopReason.SEEDS, ending(breaks, new StopRules(Long.MAX_VALUE, 2, () -> false)));
@@ -361,7 +361,7 @@ class CampaignTest {
     assertEquals(CampaignStopReason.INTERRUPTED, ending(breaks, new StopRules(0, 1, () -> true)));
   }
 
-  private static CampaignStopReason ending(Scenario scenario, StopRules stop)
+  private static CampaignStopReason ending(ScenarioSpec scenario, StopRules stop)
       throws InterruptedException {
     try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
       return campaign(scenario, 2, Shard.WHOLE, stop).run(thread, 1, run -> {});

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.NetworkModel;
@@ -189,7 +190,7 @@ class ConclusionsTest {
         """
             .formatted(cluster, String.join(", ", steps));
     ScenarioRunner.run(
-        ScenarioRunner.reader().read("conclusions.yaml", text),
+        Orchestrators.parser().read("conclusions.yaml", text),
         RunOptions.DEFAULT
             .withWire(NetworkModel.Wire.DIRECT)
             .explainedBy(recorder)

@@ -10,9 +10,9 @@ import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.NetworkModel;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -253,12 +253,14 @@ class ExplainRecorderTest {
         .anyMatch(event -> event.what().equals(what) && event.why().contains(why));
   }
 
-  private static Scenario read(String cluster, String steps) {
+  private static ScenarioSpec read(String cluster, String steps) {
     String text =
         "scenario: 1\nname: why\nimages: {nginx:bad: {missing: true}}\ncluster: {%s}\nsteps:\n%s  - {at: 3m, heal: all}\n"
             .formatted(cluster, steps);
     try {
-      return new ScenarioReader(Checks.names(), line -> Optional.empty()).read("why", text);
+      return new ScenarioReader(Checks.names(), line -> Optional.empty())
+          .parser()
+          .read("why", text);
     } catch (ScenarioException error) {
       throw new IllegalArgumentException(error.getMessage(), error);
     }

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
-import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.scenario.Action;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.scenario.Step;
 import java.util.List;
@@ -22,20 +22,20 @@ import org.junit.jupiter.api.Test;
 class ScenarioGeneratorTest {
   private static final int SEEDS = 200;
 
-  private static Scenario read(String swarm) throws ScenarioException {
-    return ScenarioRunner.reader()
+  private static ScenarioSpec read(String swarm) throws ScenarioException {
+    return Orchestrators.parser()
         .read(
             "test.yaml",
             "scenario: 1\nname: test\ncluster: {managers: 5, workers: 2}\nswarm: " + swarm + "\n");
   }
 
-  private static List<Step> faults(Scenario scenario) {
+  private static List<Step> faults(ScenarioSpec scenario) {
     return scenario.steps().stream().filter(step -> step.id().orElse("").startsWith("f")).toList();
   }
 
   @Test
   void equalSeedsGenerateEqualStepsAndOtherSeedsDiffer() {
-    Scenario campaign = DefaultCampaign.scenario();
+    ScenarioSpec campaign = DefaultCampaign.spec();
 
     assertEquals(ScenarioGenerator.concrete(campaign, 7), ScenarioGenerator.concrete(campaign, 7));
     assertNotEquals(
@@ -45,17 +45,16 @@ class ScenarioGeneratorTest {
 
   @Test
   void concreteStepsAreUnchanged() throws ScenarioException {
-    Scenario plain =
-        ScenarioRunner.reader().read("t", "scenario: 1\nname: t\ncluster: {managers: 1}\n");
+    ScenarioSpec plain =
+        Orchestrators.parser().read("t", "scenario: 1\nname: t\ncluster: {managers: 1}\n");
 
     assertSame(plain, ScenarioGenerator.concrete(plain, plain.seed()));
-    assertEquals(
-        Optional.empty(), ScenarioGenerator.concrete(DefaultCampaign.scenario(), 1).swarm());
+    assertEquals(Optional.empty(), ScenarioGenerator.concrete(DefaultCampaign.spec(), 1).swarm());
   }
 
   @Test
   void generatedFaultsEndWithinTheSpan() throws ScenarioException {
-    Scenario scenario =
+    ScenarioSpec scenario =
         read("{pick: 3..9, from: [crash, pause, delay, partition], during: 10s..60s, for: 1s..5m}");
 
     for (long seed = 0; seed < SEEDS; seed++) {
@@ -69,11 +68,11 @@ class ScenarioGeneratorTest {
 
   @Test
   void seriesFollowsItsFirstFaultWithItsOwnValues() throws ScenarioException {
-    Scenario scenario =
+    ScenarioSpec scenario =
         read(
             "{from: [{again: {crash: leader, for: 1s..9s}, times: 4, every: 2s..3s}],"
                 + " during: 10s..11s}");
-    Scenario longer =
+    ScenarioSpec longer =
         read(
             "{from: [{again: {crash: leader, for: 1s..9s}, times: 4, every: 20ms..30ms}],"
                 + " during: 10s..11s}");
@@ -105,7 +104,7 @@ class ScenarioGeneratorTest {
 
   @Test
   void quorumBudgetNeverTakesMoreThanAMinority() throws ScenarioException {
-    Scenario scenario =
+    ScenarioSpec scenario =
         read(
             "{pick: 9, from: [{crash: a-live-manager}, {pause: minority}, {kill: majority}],"
                 + " during: 10s..60s, for: 5s..40s, budget: quorum}");
@@ -135,9 +134,9 @@ class ScenarioGeneratorTest {
   @Tag("slow")
   void generatedScenarioRoundTrips() throws ScenarioException {
     for (long seed = 0; seed < 20; seed++) {
-      Scenario drawn = ScenarioGenerator.concrete(DefaultCampaign.scenario(), seed);
+      ScenarioSpec drawn = ScenarioGenerator.concrete(DefaultCampaign.spec(), seed);
 
-      Scenario read = ScenarioRunner.reader().read("drawn", ScenarioWriter.write(drawn));
+      ScenarioSpec read = Orchestrators.parser().read("drawn", ScenarioWriter.write(drawn));
 
       assertEquals(ScenarioWriter.write(drawn), ScenarioWriter.write(read));
       assertEquals(
@@ -148,24 +147,24 @@ class ScenarioGeneratorTest {
 
   @Test
   void generatedScenarioRoundTripsWithAServiceOfOtherSeeds() throws ScenarioException {
-    Scenario scenario =
+    ScenarioSpec scenario =
         read(
             "{from: [pause], during: 10s..20s}\nsteps: [{at: 25s, hang: s3, for: 2s}]\n"
                 + "expect: {at: [{time: 30s, that: 'running(s3) == 0'}]}");
-    Scenario drawn = ScenarioGenerator.concrete(scenario, 1);
+    ScenarioSpec drawn = ScenarioGenerator.concrete(scenario, 1);
 
-    Scenario read =
-        ScenarioRunner.reader().ofChoicesMade().read("drawn", ScenarioWriter.write(drawn));
+    ScenarioSpec read =
+        Orchestrators.parser().ofChoicesMade().read("drawn", ScenarioWriter.write(drawn));
 
     assertEquals(ScenarioWriter.write(drawn), ScenarioWriter.write(read));
   }
 
   @Test
   void planRoundTrips() throws ScenarioException {
-    Scenario campaign = DefaultCampaign.scenario();
+    ScenarioSpec campaign = DefaultCampaign.spec();
     String text = ScenarioWriter.write(campaign);
 
-    Scenario read = ScenarioRunner.reader().read("written", text);
+    ScenarioSpec read = Orchestrators.parser().read("written", text);
 
     assertEquals(text, ScenarioWriter.write(read));
     assertEquals(campaign.swarm().orElseThrow().toString(), read.swarm().orElseThrow().toString());

@@ -2,19 +2,19 @@ package dev.swarmsim.simulator.generate;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import org.junit.jupiter.api.Test;
 
 class StepCacheTest {
-  private static ClusterPlan cluster(int managers) {
-    return new ClusterPlan(NodeGroup.of(managers), NodeGroup.of(0), NodeGroup.of(0));
+  private static ClusterLayout cluster(int managers) {
+    return ClusterLayout.of(NodeGroup.of(managers), NodeGroup.of(0), NodeGroup.of(0));
   }
 
   @Test
   void machineOfAnEarlierClusterIsUnknownInTheNext() throws ScenarioException {
-    ClusterPlan large = cluster(5);
+    ClusterLayout large = cluster(5);
     String step = "{crash: " + large.names().getLast() + "}";
 
     var unused = StepCache.read(large, step);

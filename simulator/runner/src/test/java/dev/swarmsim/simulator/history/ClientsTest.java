@@ -6,12 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.simulator.history.ClientOperation.Outcome;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.NetworkModel;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,9 +48,9 @@ class ClientsTest {
         history: {linearizable: writes}
       """;
 
-  private static Scenario read(String text) {
+  private static ScenarioSpec read(String text) {
     try {
-      return ScenarioRunner.reader().read("test", text);
+      return Orchestrators.parser().read("test", text);
     } catch (ScenarioException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.world.MemberFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,7 +34,7 @@ class DeterminismTest {
 
   @Test
   void twoRunsGiveTheSameTrace() {
-    Scenario scenario = Samples.read(directory, Samples.LEADER_CRASH);
+    ScenarioSpec scenario = Samples.read(directory, Samples.LEADER_CRASH);
 
     var proof = Determinism.prove(scenario, RunOptions.DEFAULT);
 
@@ -45,7 +45,7 @@ class DeterminismTest {
   @Test
   void changedFileIsReportedAtTheFirstAffectedEvent() throws IOException {
     Files.writeString(directory.resolve("greeting.txt"), "hello");
-    Scenario scenario = Samples.read(directory, READS_A_FILE);
+    ScenarioSpec scenario = Samples.read(directory, READS_A_FILE);
 
     Difference found =
         Determinism.check(scenario, RunOptions.DEFAULT.watchedBy(new Rewriter())).orElseThrow();
@@ -64,7 +64,7 @@ class DeterminismTest {
 
   @Test
   void extraRandomDrawIsReported() {
-    Scenario scenario = Samples.read(directory, Samples.LEADER_CRASH);
+    ScenarioSpec scenario = Samples.read(directory, Samples.LEADER_CRASH);
 
     Difference found =
         Determinism.check(scenario, RunOptions.DEFAULT.withMembers(drawsMoreAt(6))).orElseThrow();

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.NetworkModel;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.stored.Checksum;
@@ -41,7 +41,7 @@ class LockTest {
         RunOptions.DEFAULT.withSeed(4711).withWire(NetworkModel.Wire.NETTY).until(70_000_000_000L);
     Recording recording = recorded(Samples.LEADER_CRASH, options);
 
-    Scenario again = Samples.read(directory, ScenarioWriter.write(recording.lock()));
+    ScenarioSpec again = Samples.read(directory, ScenarioWriter.write(recording.lock()));
 
     assertEquals(
         recording.result().traceHash(),
@@ -71,7 +71,7 @@ class LockTest {
     Recording recording =
         RunRecorder.record(
             Samples.read(directory, text), RunOptions.DEFAULT, TraceLevel.LAST, line -> {});
-    Scenario again = Samples.read(directory, ScenarioWriter.write(recording.lock()));
+    ScenarioSpec again = Samples.read(directory, ScenarioWriter.write(recording.lock()));
 
     assertEquals(Optional.of(""), again.files().read("web.env"));
     assertEquals(
@@ -92,7 +92,7 @@ class LockTest {
     Recording recording = recorded(text, RunOptions.DEFAULT);
     Files.delete(directory.resolve("greeting.txt"));
 
-    Scenario again = Samples.read(directory, ScenarioWriter.write(recording.lock()));
+    ScenarioSpec again = Samples.read(directory, ScenarioWriter.write(recording.lock()));
 
     assertEquals(Optional.of("hello"), again.files().read("./greeting.txt"));
     assertEquals(

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.record;
 
-import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -26,11 +26,11 @@ final class Samples {
 
   private Samples() {}
 
-  static Scenario read(Path directory, String text) {
+  static ScenarioSpec read(Path directory, String text) {
     Path file = directory.resolve("sample.yaml");
     try {
       Files.writeString(file, text);
-      return ScenarioRunner.reader().read(file);
+      return Orchestrators.parser().read(file);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (ScenarioException e) {

@@ -11,8 +11,8 @@ import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.Violation;
 import dev.swarmsim.simulator.docker.DockerCli;
 import dev.swarmsim.simulator.record.TraceBuffer;
-import dev.swarmsim.simulator.scenario.Behaviours;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
+import dev.swarmsim.simulator.scenario.ContainerBehaviours;
 import dev.swarmsim.simulator.scenario.DiskModel;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.NetworkModel;
@@ -66,7 +66,7 @@ final class BenchmarkWorld {
   private final List<Violation> breaches = new ArrayList<>();
   private long written;
 
-  private BenchmarkWorld(ClusterPlan cluster, Lane lane, long seed) {
+  private BenchmarkWorld(ClusterLayout cluster, Lane lane, long seed) {
     this.world =
         SimWorld.create(
             new WorldPlan(
@@ -76,7 +76,7 @@ final class BenchmarkWorld {
                 NetworkModel.standard().delay(),
                 lane.wire,
                 DiskModel.standard().sync(),
-                new ScenarioWorkload(Behaviours.standard()),
+                new ScenarioWorkload(ContainerBehaviours.standard()),
                 RaftNode::new),
             new Checks(Checks.names(), breaches::add));
     this.observers = new Observers(world);
@@ -87,7 +87,7 @@ final class BenchmarkWorld {
 
   /** A new world in which the swarm has been formed. */
   static BenchmarkWorld formed(int workers, Lane lane, long seed) {
-    var cluster = new ClusterPlan(NodeGroup.of(5), NodeGroup.of(workers), NodeGroup.of(0));
+    var cluster = ClusterLayout.of(NodeGroup.of(5), NodeGroup.of(workers), NodeGroup.of(0));
     var made = new BenchmarkWorld(cluster, lane, seed);
     made.world.boot();
     CompletableFuture<Void> formed =

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.run;
 import dev.swarmsim.raft.BrokenMembers;
 import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Settings;
 import dev.swarmsim.simulator.world.MemberFactory;
 import java.util.List;
@@ -21,9 +21,13 @@ import java.util.function.LongFunction;
  * @param source plants it where none does
  */
 record CampaignBug(
-    String id, String mutation, Scenario scenario, RunOptions options, Optional<SourceBug> source) {
+    String id,
+    String mutation,
+    ScenarioSpec scenario,
+    RunOptions options,
+    Optional<SourceBug> source) {
   /** Read once: a reader tries out each kind of fault. */
-  private static final Scenario CAMPAIGN = DefaultCampaign.scenario();
+  private static final ScenarioSpec CAMPAIGN = DefaultCampaign.spec();
 
   /** Returns a trial that runs a seed with the bug and names the violated check, if any. */
   @SuppressWarnings("unchecked") // A class object knows no type arguments.
@@ -158,7 +162,7 @@ record CampaignBug(
 
   private static CampaignBug halfRule() {
     Settings settings = CAMPAIGN.settings();
-    Scenario half =
+    ScenarioSpec half =
         CAMPAIGN
             .but()
             .settings(

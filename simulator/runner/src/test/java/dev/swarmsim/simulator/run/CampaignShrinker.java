@@ -2,14 +2,14 @@ package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.shrink.OrderedExecutor;
 import dev.swarmsim.simulator.shrink.ResolvedScenarios;
 import dev.swarmsim.simulator.shrink.ScenarioSize;
 import dev.swarmsim.simulator.shrink.ShrinkDeadline;
-import dev.swarmsim.simulator.shrink.ShrinkResult;
 import dev.swarmsim.simulator.shrink.Shrinker;
+import dev.swarmsim.simulator.shrink.ShrunkScenario;
 import dev.swarmsim.simulator.shrink.WorldTrial;
 import java.util.List;
 import java.util.Locale;
@@ -25,15 +25,15 @@ public final class CampaignShrinker implements BiFunction<Long, Long, List<Strin
   private static final int JOBS = 2;
   private static final double NANOS = 1e9;
 
-  private final Scenario scenario;
+  private final ScenarioSpec scenario;
   private final RunOptions options;
 
   /** For the default campaign, with whatever this class was loaded with. */
   public CampaignShrinker() {
-    this(DefaultCampaign.scenario(), RunOptions.DEFAULT);
+    this(DefaultCampaign.spec(), RunOptions.DEFAULT);
   }
 
-  CampaignShrinker(Scenario scenario, RunOptions options) {
+  CampaignShrinker(ScenarioSpec scenario, RunOptions options) {
     this.scenario = scenario;
     this.options = options;
   }
@@ -42,7 +42,7 @@ public final class CampaignShrinker implements BiFunction<Long, Long, List<Strin
   public List<String> apply(Long seed, Long timeoutNanos) {
     ExecutorService pool = Executors.newFixedThreadPool(JOBS);
     long began = ProcessorTime.nanos();
-    ShrinkResult shrunk = shrunk(ScenarioGenerator.concrete(scenario, seed), timeoutNanos, pool);
+    ShrunkScenario shrunk = shrunk(ScenarioGenerator.concrete(scenario, seed), timeoutNanos, pool);
     double seconds = (ProcessorTime.nanos() - began) / NANOS;
     pool.shutdownNow();
     String row =
@@ -63,12 +63,12 @@ public final class CampaignShrinker implements BiFunction<Long, Long, List<Strin
     return size.toString().replaceFirst(", [^,]*$", "");
   }
 
-  private ShrinkResult shrunk(Scenario failing, long timeoutNanos, ExecutorService pool) {
+  private ShrunkScenario shrunk(ScenarioSpec failing, long timeoutNanos, ExecutorService pool) {
     var limit = ShrinkDeadline.after(ProcessorTime::nanos, timeoutNanos * JOBS, () -> false);
     return new Shrinker(
             new WorldTrial(ScenarioRunner::run, options),
             from -> ResolvedScenarios.of(from, ScenarioRunner::run, options),
-            ScenarioRunner.reader(),
+            Orchestrators.parser(),
             new OrderedExecutor(pool, JOBS, limit),
             progress -> {})
         .shrink(failing)

@@ -1,25 +1,25 @@
 package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.function.LongFunction;
 
 /** Runs a campaign with one seed and names the check that it breaks; empty if it breaks none. */
 public final class CampaignTrial implements LongFunction<String> {
-  private final Scenario scenario;
+  private final ScenarioSpec scenario;
   private final RunOptions options;
 
   /** The default campaign, with whatever this class was loaded with. */
   public CampaignTrial() {
-    this(DefaultCampaign.scenario(), RunOptions.DEFAULT);
+    this(DefaultCampaign.spec(), RunOptions.DEFAULT);
   }
 
-  CampaignTrial(Scenario scenario, RunOptions options) {
+  CampaignTrial(ScenarioSpec scenario, RunOptions options) {
     this.scenario = scenario;
     this.options = options;
   }
 
-  Scenario scenario() {
+  ScenarioSpec scenario() {
     return scenario;
   }
 

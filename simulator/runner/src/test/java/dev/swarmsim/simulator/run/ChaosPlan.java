@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.raft.quorum.QuorumRule;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.Distribution;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodeGroup;
@@ -30,7 +30,7 @@ record ChaosPlan(
     Profile profile,
     NetworkModel.Wire wire,
     Distribution delay,
-    ClusterPlan cluster,
+    ClusterLayout cluster,
     QuorumRule quorumRule,
     List<Step> steps,
     long faultsEndNanos) {
@@ -94,7 +94,7 @@ record ChaosPlan(
         profile,
         seed % NETTY_EVERY == 0 ? NetworkModel.Wire.NETTY : NetworkModel.Wire.DIRECT,
         new Distribution.Exponential(200_000, random.nextBoolean() ? 300_000 : 5_000_000),
-        new ClusterPlan(NodeGroup.of(managers), NodeGroup.of(workers), NodeGroup.of(0)),
+        ClusterLayout.of(NodeGroup.of(managers), NodeGroup.of(workers), NodeGroup.of(0)),
         rule,
         steps.draw(),
         steps.endNanos());

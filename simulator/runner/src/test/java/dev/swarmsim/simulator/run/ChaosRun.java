@@ -10,7 +10,7 @@ import dev.swarmsim.simulator.docker.Workspace;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.explain.ExplainRecorder;
 import dev.swarmsim.simulator.explain.Explanations;
-import dev.swarmsim.simulator.scenario.Behaviours;
+import dev.swarmsim.simulator.scenario.ContainerBehaviours;
 import dev.swarmsim.simulator.scenario.DiskModel;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.world.InitialSwarm;
@@ -65,7 +65,7 @@ final class ChaosRun {
                 plan.delay(),
                 plan.wire(),
                 DiskModel.standard().sync(),
-                new ScenarioWorkload(Behaviours.standard()),
+                new ScenarioWorkload(ContainerBehaviours.standard()),
                 members),
             new Checks(checks, breaches::add));
   }

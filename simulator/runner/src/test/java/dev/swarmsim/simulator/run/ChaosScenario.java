@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.run;
 import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.simulator.scenario.DiskModel;
 import dev.swarmsim.simulator.scenario.NetworkModel;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.concurrent.TimeUnit;
 
 /** Converts a {@link ChaosPlan} to a scenario. */
@@ -13,9 +13,9 @@ public final class ChaosScenario {
   private ChaosScenario() {}
 
   /** Returns the plan of a seed for that many managers, followed by time to recover. */
-  public static Scenario draw(long seed, int managers, QuorumRule rule) {
+  public static ScenarioSpec draw(long seed, int managers, QuorumRule rule) {
     ChaosPlan plan = ChaosPlan.draw(seed, managers, rule);
-    return Scenario.on(plan.cluster(), "chaos-" + seed)
+    return ScenarioSpec.on(plan.cluster(), "chaos-" + seed)
         .seed(seed)
         .settings(plan.settings())
         .network(new NetworkModel(plan.delay(), plan.wire()))

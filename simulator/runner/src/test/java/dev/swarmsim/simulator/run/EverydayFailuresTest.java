@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.scenario.CpuPlatform;
-import dev.swarmsim.simulator.scenario.Orchestrator;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -43,8 +43,8 @@ final class EverydayFailuresTest {
         - {at: 9s, on: n1, docker: run -d --name client --network back alpine sleep 1d}
       """;
 
-  private static Scenario read(String text) throws ScenarioException {
-    return ScenarioRunner.reader()
+  private static ScenarioSpec read(String text) throws ScenarioException {
+    return Orchestrators.parser()
         .read("test.yaml", "scenario: 1\nname: test\nnetwork: {wire: direct}\n" + text);
   }
 
@@ -367,14 +367,14 @@ final class EverydayFailuresTest {
 
   @Test
   void platformsAreWrittenBack() throws ScenarioException {
-    Scenario scenario =
+    ScenarioSpec scenario =
         read(
             """
             cluster: {managers: 1, workers: {count: 2, platform: linux/arm64, host-paths: [/srv]}, nodes: {w2: {platform: amd64}}}
             images:
               app: {platforms: [linux/arm64, linux/amd64], memory: {starts: 1g}}
             """);
-    Scenario again = ScenarioRunner.reader().read("again.yaml", ScenarioWriter.write(scenario));
+    ScenarioSpec again = Orchestrators.parser().read("again.yaml", ScenarioWriter.write(scenario));
     assertEquals(scenario.cluster(), again.cluster());
     assertEquals(scenario.containers(), again.containers());
     assertEquals(
@@ -398,10 +398,10 @@ final class EverydayFailuresTest {
 
   @Test
   void stepOnASwarmFailsWhenTheScenarioIsRunByKubernetes() throws ScenarioException {
-    Scenario scenario =
+    ScenarioSpec scenario =
         read("cluster: {managers: 1, workers: 1}\nsteps: [{at: 20s, mtu: w1, size: 1400}]");
     RunResult result =
-        ScenarioRunner.run(scenario.runBy(Orchestrator.KUBERNETES), RunOptions.DEFAULT);
+        ScenarioRunner.run(scenario.runBy(OrchestratorProfile.KUBERNETES), RunOptions.DEFAULT);
     assertTrue(
         !result.held() && result.toString().contains("is simulated only for Swarm"),
         result::toString);
@@ -411,7 +411,7 @@ final class EverydayFailuresTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void swarmRecoversFromRandomEverydayFailures(long seed) throws ScenarioException {
-    Scenario scenario =
+    ScenarioSpec scenario =
         read(
             """
             cluster: {managers: 3, workers: 3}

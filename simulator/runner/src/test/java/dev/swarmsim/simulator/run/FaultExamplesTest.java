@@ -83,6 +83,6 @@ final class FaultExamplesTest {
             + "network: {wire: direct, model: %s}\n"
                 .formatted(kind.has(Trait.NEEDS_DATAGRAMS) ? "datagram" : "stream")
             + swarm.formatted(kind.example().substring(1));
-    return ScenarioRunner.run(ScenarioRunner.reader().read("example.yaml", text), options);
+    return ScenarioRunner.run(Orchestrators.parser().read("example.yaml", text), options);
   }
 }

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.simulator.scenario.NetworkModel;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,13 +32,13 @@ final class FaultRun implements Observer {
             + String.join("\n  - ", steps)
             + "\n";
     try {
-      return of(ScenarioRunner.reader().read("told.yaml", text));
+      return of(Orchestrators.parser().read("told.yaml", text));
     } catch (ScenarioException wrong) {
       throw new IllegalArgumentException(wrong);
     }
   }
 
-  private static FaultRun of(Scenario scenario) {
+  private static FaultRun of(ScenarioSpec scenario) {
     var run = new FaultRun();
     RunOptions options =
         RunOptions.DEFAULT

@@ -81,6 +81,6 @@ class FirstWordingTest {
   }
 
   private static RunResult run(String text) throws ScenarioException {
-    return ScenarioRunner.run(ScenarioRunner.reader().read("test.yaml", text), RunOptions.DEFAULT);
+    return ScenarioRunner.run(Orchestrators.parser().read("test.yaml", text), RunOptions.DEFAULT);
   }
 }

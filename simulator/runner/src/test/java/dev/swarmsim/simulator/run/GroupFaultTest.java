@@ -42,7 +42,7 @@ final class GroupFaultTest {
       var seen = new Seen();
       seen.result =
           ScenarioRunner.run(
-              ScenarioRunner.reader().read("groups.yaml", text + expect + "\n"),
+              Orchestrators.parser().read("groups.yaml", text + expect + "\n"),
               RunOptions.DEFAULT.watchedBy(seen));
       assertTrue(seen.result.held(), seen.result.toString());
       return seen;

@@ -1,18 +1,18 @@
 package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.function.LongFunction;
 
 /** Runs a seed of the campaign for Kubernetes, and returns the check that fails, if any. */
 public final class KubeCampaignTrial implements LongFunction<String> {
 
-  private final Scenario scenario;
+  private final ScenarioSpec scenario;
 
   public KubeCampaignTrial() throws ScenarioException {
     scenario =
-        ScenarioRunner.reader().read(DefaultCampaign.KUBERNETES, DefaultCampaign.kubernetesText());
+        Orchestrators.parser().read(DefaultCampaign.KUBERNETES, DefaultCampaign.kubernetesText());
   }
 
   @Override

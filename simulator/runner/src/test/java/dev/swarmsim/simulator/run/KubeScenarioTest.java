@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.explain.NoSuchSubjectException;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -22,8 +22,8 @@ class KubeScenarioTest {
 
   /** Runs steps on one control plane and two workers, and returns the log. Each step must pass. */
   private static String run(String rest) throws ScenarioException {
-    Scenario scenario =
-        ScenarioRunner.reader()
+    ScenarioSpec scenario =
+        Orchestrators.parser()
             .read(
                 "test",
                 "scenario: 1\n"
@@ -124,8 +124,8 @@ class KubeScenarioTest {
 
   @Test
   void unknownSubjectGetsASuggestion() throws ScenarioException {
-    Scenario scenario =
-        ScenarioRunner.reader()
+    ScenarioSpec scenario =
+        Orchestrators.parser()
             .read(
                 "test",
                 "scenario: 1\nname: test\ncluster: {orchestrator: kubernetes, managers: 1}\n");
@@ -153,8 +153,8 @@ class KubeScenarioTest {
   @ParameterizedTest
   @ValueSource(strings = {"refuse: managers", "delay: managers, by: 3s"})
   void obstructedMembersNeedNoLeader(String fault) throws ScenarioException {
-    Scenario scenario =
-        ScenarioRunner.reader()
+    ScenarioSpec scenario =
+        Orchestrators.parser()
             .read(
                 "test",
                 """

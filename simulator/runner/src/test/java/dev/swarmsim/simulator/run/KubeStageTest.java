@@ -9,9 +9,10 @@ import dev.swarmsim.kubernetes.api.ApiResult;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -22,11 +23,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that Kubernetes keeps a deployment running under faults, and repeats with its seed. */
 class KubeStageTest {
-  private static final ScenarioReader READER =
-      new ScenarioReader(List.of(), line -> Optional.empty());
+  private static final ScenarioParser READER =
+      new ScenarioReader(List.of(), line -> Optional.empty()).parser();
   private static final int REPLICAS = 6;
 
-  private Scenario scenario;
+  private ScenarioSpec scenario;
   private KubeStage stage;
 
   @Test

@@ -11,7 +11,7 @@ class LateResponseTest {
   @Test
   void lateResponseIsLoggedUnderItsCommand() throws ScenarioException {
     var scenario =
-        ScenarioRunner.reader()
+        Orchestrators.parser()
             .read(
                 "late.yaml",
                 """

@@ -7,8 +7,8 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.schema.SchemaField;
 import dev.swarmsim.kubernetes.schema.SchemaType;
 import dev.swarmsim.kubernetes.table.KindColumns;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
@@ -73,8 +73,8 @@ class OddObjectsTest {
   @MethodSource("seeds")
   void acceptedObjectsStopNothing(long seed) throws ScenarioException {
     var random = new SplittableRandom(seed);
-    Scenario scenario =
-        ScenarioRunner.reader()
+    ScenarioSpec scenario =
+        Orchestrators.parser()
             .read("odd.yaml", "{scenario: 1, name: odd, cluster: {managers: 1, workers: 2}}");
     KubeStage stage = KubeStage.open(scenario, RunOptions.DEFAULT.withSeed(seed), 0, true);
     // A client that writes any status can violate invariants, as in a real cluster.

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.node.Machine;
 import java.util.ArrayList;
@@ -58,8 +58,8 @@ final class QuietTimeTest {
           "firewall: m1, port: 2377, for: 6m",
           "on: m1, docker: node update --availability drain w2");
 
-  private static Scenario read(String text) throws ScenarioException {
-    return ScenarioRunner.reader().read("test.yaml", "scenario: 1\nname: quiet\n" + text);
+  private static ScenarioSpec read(String text) throws ScenarioException {
+    return Orchestrators.parser().read("test.yaml", "scenario: 1\nname: quiet\n" + text);
   }
 
   private static RunResult holds(String text) throws ScenarioException {
@@ -242,7 +242,7 @@ final class QuietTimeTest {
 
   @Test
   void skipStopsWhereTheRunStops() throws ScenarioException {
-    Scenario scenario = read("cluster: {managers: 1}\nsteps: [{at: 1m, skip: 90d}]");
+    ScenarioSpec scenario = read("cluster: {managers: 1}\nsteps: [{at: 1m, skip: 90d}]");
 
     assertEquals(
         50 * HOUR_NANOS,

@@ -47,6 +47,7 @@ final class RandomWorkload {
       var scenario =
           new ScenarioReader(
                   Checks.names(), line -> DockerCli.validate(DockerCommandLine.parse(line)))
+              .parser()
               .read("unrest", SWARM);
       var options = RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT);
       this.stage = WorldStage.open(scenario, options);

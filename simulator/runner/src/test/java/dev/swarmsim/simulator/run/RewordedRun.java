@@ -33,7 +33,7 @@ public final class RewordedRun implements Callable<List<String>> {
     var printed = Stream.<String>builder();
     RunResult result =
         ScenarioRunner.run(
-            ScenarioRunner.reader().read("reworded.yaml", SCENARIO),
+            Orchestrators.parser().read("reworded.yaml", SCENARIO),
             RunOptions.DEFAULT
                 .withWire(NetworkModel.Wire.DIRECT)
                 .watchedBy(clients)

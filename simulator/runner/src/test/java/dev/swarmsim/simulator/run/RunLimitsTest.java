@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.scenario.Limits;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +28,7 @@ class RunLimitsTest {
 
   @Test
   void stageThatFormsTooSlowlySaysHowFarItGot() throws ScenarioException {
-    Scenario slow = read("cluster: {managers: 1, workers: 2}\nnetwork: {delay: 50s}");
+    ScenarioSpec slow = read("cluster: {managers: 1, workers: 2}\nnetwork: {delay: 50s}");
 
     var error = assertThrows(SwarmFormationException.class, () -> WorldStage.open(slow, 1));
 
@@ -37,7 +37,7 @@ class RunLimitsTest {
 
   @Test
   void crashDuringSwarmInitFailsTheRunWithAReason() throws ScenarioException {
-    Scenario early = read("cluster: {managers: 3}\nsteps: [{at: 1ms, crash: m1}]");
+    ScenarioSpec early = read("cluster: {managers: 3}\nsteps: [{at: 1ms, crash: m1}]");
 
     RunResult result = ScenarioRunner.run(early, RunOptions.DEFAULT);
 
@@ -47,7 +47,8 @@ class RunLimitsTest {
 
   @Test
   void runThatEndsWhileNodesAreJoiningSaysSo() throws ScenarioException {
-    Scenario slow = read("cluster: {managers: 1, workers: 2}\nnetwork: {delay: 50s}\nends: 90s");
+    ScenarioSpec slow =
+        read("cluster: {managers: 1, workers: 2}\nnetwork: {delay: 50s}\nends: 90s");
     var log = new StringBuilder();
 
     var unused =
@@ -56,7 +57,7 @@ class RunLimitsTest {
     assertTrue(log.toString().contains("did not form: 1 of 3 nodes were ready"), log::toString);
   }
 
-  private static Scenario read(String rest) throws ScenarioException {
-    return ScenarioRunner.reader().read("test", "scenario: 1\nname: test\n" + rest);
+  private static ScenarioSpec read(String rest) throws ScenarioException {
+    return Orchestrators.parser().read("test", "scenario: 1\nname: test\n" + rest);
   }
 }

@@ -10,15 +10,15 @@ import dev.swarmsim.scheduler.store.Transaction;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.LivenessPlan;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.shrink.DirectExecutor;
 import dev.swarmsim.simulator.shrink.OrderedExecutor;
 import dev.swarmsim.simulator.shrink.ResolvedScenarios;
 import dev.swarmsim.simulator.shrink.ShrinkDeadline;
-import dev.swarmsim.simulator.shrink.ShrinkResult;
 import dev.swarmsim.simulator.shrink.Shrinker;
+import dev.swarmsim.simulator.shrink.ShrunkScenario;
 import dev.swarmsim.simulator.shrink.Trial;
 import dev.swarmsim.simulator.shrink.WorldTrial;
 import java.util.Optional;
@@ -49,8 +49,8 @@ class ShrinkPlantedBugsTest {
   }
 
   /** A busy scenario in which a swarm loses a worker, among many other faults. */
-  static Scenario aWorkerIsLost() throws ScenarioException {
-    return ScenarioRunner.reader()
+  static ScenarioSpec aWorkerIsLost() throws ScenarioException {
+    return Orchestrators.parser()
         .read(
             "story",
             """
@@ -77,7 +77,7 @@ class ShrinkPlantedBugsTest {
             """);
   }
 
-  private static ShrinkResult shrunk(Scenario scenario, RunOptions options) {
+  private static ShrunkScenario shrunk(ScenarioSpec scenario, RunOptions options) {
     var trial = new WorldTrial(ScenarioRunner::run, options);
     var runs = new AtomicLong();
     Trial counted =
@@ -91,25 +91,25 @@ class ShrinkPlantedBugsTest {
     return new Shrinker(
             counted,
             from -> ResolvedScenarios.of(from, ScenarioRunner::run, options),
-            ScenarioRunner.reader(),
+            Orchestrators.parser(),
             workers,
             progress -> {})
         .shrink(scenario)
         .orElseThrow();
   }
 
-  private static void assertShrinks(String check, Scenario scenario, RunOptions options)
+  private static void assertShrinks(String check, ScenarioSpec scenario, RunOptions options)
       throws ScenarioException {
     assertShrinks(new ExpectedVerdict.Breaks(check), shrunk(scenario, options), options);
   }
 
   private static void assertShrinks(
-      ExpectedVerdict verdict, ShrinkResult shrunk, RunOptions options) throws ScenarioException {
+      ExpectedVerdict verdict, ShrunkScenario shrunk, RunOptions options) throws ScenarioException {
     String text = ScenarioWriter.write(shrunk.scenario());
     assertEquals(verdict, shrunk.scenario().verdict(), text);
     assertTrue(shrunk.after().faults() <= A_HANDFUL, text);
     assertTrue(shrunk.steady(), text);
-    Scenario kept = ScenarioRunner.reader().read("kept.yaml", text);
+    ScenarioSpec kept = Orchestrators.parser().read("kept.yaml", text);
     assertTrue(ScenarioRunner.run(kept, options).held(), text);
   }
 
@@ -137,7 +137,7 @@ class ShrinkPlantedBugsTest {
     LivenessPlan soon =
         new LivenessPlan(150 * SECOND, LivenessPlan.Core.RANDOM_MAJORITY, 60 * SECOND, 0);
     Expectations safe =
-        ScenarioRunner.reader()
+        Orchestrators.parser()
             .read(
                 "safe",
                 """
@@ -147,7 +147,7 @@ class ShrinkPlantedBugsTest {
                 expect: {always: [one-leader-per-term]}
                 """)
             .expect();
-    Scenario original =
+    ScenarioSpec original =
         aWorkerIsLost()
             .but()
             .expect(safe)
@@ -155,7 +155,7 @@ class ShrinkPlantedBugsTest {
             .endsNanos(220 * SECOND)
             .build();
 
-    ShrinkResult shrunk = shrunk(original, lostRestart());
+    ShrunkScenario shrunk = shrunk(original, lostRestart());
 
     assertEquals("liveness", shrunk.failure().check());
     assertShrinks(new ExpectedVerdict.Fails(shrunk.failure().signature()), shrunk, lostRestart());

@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.snakeyaml.engine.v2.events.Event;
 
 /** Simulated managers with Docker's settings and the given election rules. */
 final class SimulatedManagers implements ElectingGroup {
@@ -18,7 +19,7 @@ final class SimulatedManagers implements ElectingGroup {
             .formatted(managers, rules);
     var options = RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT);
     try {
-      stage = WorldStage.open(ScenarioRunner.reader().read("elections", text), options);
+      stage = WorldStage.open(Orchestrators.parser().read("elections", text), options);
     } catch (ScenarioException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }

@@ -5,8 +5,8 @@ import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.check.Violation;
 import dev.swarmsim.simulator.docker.DockerCli;
 import dev.swarmsim.simulator.docker.DockerResult;
-import dev.swarmsim.simulator.scenario.Behaviours;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
+import dev.swarmsim.simulator.scenario.ContainerBehaviours;
 import dev.swarmsim.simulator.scenario.DiskModel;
 import dev.swarmsim.simulator.scenario.Distribution;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
@@ -30,7 +30,7 @@ final class SwarmTrial {
   private final SimWorld world;
 
   private SwarmTrial(SwarmBug bug) {
-    var cluster = new ClusterPlan(NodeGroup.of(1), NodeGroup.of(2), NodeGroup.of(0));
+    var cluster = ClusterLayout.of(NodeGroup.of(1), NodeGroup.of(2), NodeGroup.of(0));
     this.world =
         SimWorld.create(
             new WorldPlan(
@@ -40,7 +40,7 @@ final class SwarmTrial {
                 new Distribution.Fixed(1_000_000),
                 NetworkModel.Wire.DIRECT,
                 DiskModel.standard().sync(),
-                new ScenarioWorkload(Behaviours.standard()),
+                new ScenarioWorkload(ContainerBehaviours.standard()),
                 RaftNode::new,
                 bug.loops()),
             new Checks(Checks.names(), breaches::add));

@@ -12,9 +12,9 @@ import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.docker.DockerCli;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.NetworkModel;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.world.SimWorld;
 import java.util.List;
 import java.util.Map;
@@ -55,9 +55,10 @@ final class TimedSwarm {
         """
             .formatted(cluster);
     try {
-      Scenario scenario =
+      ScenarioSpec scenario =
           new ScenarioReader(
                   Checks.names(), line -> DockerCli.validate(DockerCommandLine.parse(line)))
+              .parser()
               .read("timing", text);
       var options = RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT);
       return new TimedSwarm(WorldStage.open(scenario, options), seed);

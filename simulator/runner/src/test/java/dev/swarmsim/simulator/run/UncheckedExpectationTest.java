@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -139,8 +139,8 @@ final class UncheckedExpectationTest {
 
   @Test
   void servedStepReportsAMismatchThatComesLater() throws ScenarioException {
-    Scenario scenario =
-        ScenarioRunner.reader()
+    ScenarioSpec scenario =
+        Orchestrators.parser()
             .read(
                 "late",
                 "{scenario: 1, name: late, cluster: {managers: 1}, steps: [{at: 1s, on: m1, docker:"

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.net.SimNetwork;
-import dev.swarmsim.simulator.scenario.Behaviours;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
+import dev.swarmsim.simulator.scenario.ContainerBehaviours;
 import dev.swarmsim.simulator.scenario.DiskModel;
 import dev.swarmsim.simulator.scenario.Distribution;
 import dev.swarmsim.simulator.scenario.NetworkModel;
@@ -28,12 +28,12 @@ class UnusedLinksTest {
       SimWorld.create(
           new WorldPlan(
               1,
-              new ClusterPlan(NodeGroup.of(1), NodeGroup.of(3), NodeGroup.of(0)).nodes(),
+              ClusterLayout.of(NodeGroup.of(1), NodeGroup.of(3), NodeGroup.of(0)).nodes(),
               Settings.docker(),
               new Distribution.Fixed(0),
               NetworkModel.Wire.DIRECT,
               DiskModel.standard().sync(),
-              new ScenarioWorkload(Behaviours.standard()),
+              new ScenarioWorkload(ContainerBehaviours.standard()),
               RaftNode::new),
           new Checks(List.of(), violation -> {}));
   private final SimNetwork network = world.network();

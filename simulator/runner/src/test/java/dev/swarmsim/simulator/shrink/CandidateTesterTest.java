@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.run.Failure;
-import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.run.Orchestrators;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class CandidateTesterTest {
-  private final Scenario original =
+  private final ScenarioSpec original =
       SmallScenarios.of(
           "cluster: {managers: 3}",
           "steps:",
@@ -26,8 +26,8 @@ class CandidateTesterTest {
   void firstFailingCandidateBecomesTheBest() {
     var trial = new FakeTrial(scenario -> SmallScenarios.has(scenario, "crash: m2"));
     CandidateTester bench = SmallScenarios.bench(original, trial);
-    Scenario second = ScenarioEdits.without(original, original.steps().get(0));
-    Scenario third = ScenarioEdits.without(original, original.steps().get(2));
+    ScenarioSpec second = ScenarioEdits.without(original, original.steps().get(0));
+    ScenarioSpec third = ScenarioEdits.without(original, original.steps().get(2));
 
     OptionalInt found =
         bench.improve(List.of(original.but().steps(List.of()).build(), second, third));
@@ -40,7 +40,7 @@ class CandidateTesterTest {
   void candidateIsNotTriedTwice() {
     var trial = new FakeTrial(scenario -> SmallScenarios.has(scenario, "crash: m2"));
     CandidateTester bench = SmallScenarios.bench(original, trial);
-    Scenario less = original.but().steps(List.of()).build();
+    ScenarioSpec less = original.but().steps(List.of()).build();
 
     bench.improve(List.of(less));
     bench.improve(List.of(less, less));
@@ -54,7 +54,7 @@ class CandidateTesterTest {
   void unwritableCandidateIsNeverTried() {
     var trial = new FakeTrial(scenario -> true);
     CandidateTester bench = SmallScenarios.bench(original, trial);
-    Scenario healsNothing = original.but().steps(List.of(original.steps().get(2))).build();
+    ScenarioSpec healsNothing = original.but().steps(List.of(original.steps().get(2))).build();
 
     assertTrue(bench.improve(List.of(healsNothing)).isEmpty());
     assertEquals(1, trial.runs());
@@ -91,12 +91,12 @@ class CandidateTesterTest {
     var bench =
         new CandidateTester(
             trial,
-            ScenarioRunner.reader(),
+            Orchestrators.parser(),
             new OrderedExecutor(new DirectExecutor(), 1, limit),
             new CandidateTester.Reproduction(original, ran),
             Symptom.of(ran.failure().orElseThrow()),
             (before, after) -> {});
-    List<Scenario> candidates =
+    List<ScenarioSpec> candidates =
         List.of(
             ScenarioEdits.without(original, original.steps().get(0)),
             ScenarioEdits.without(original, original.steps().get(1)),

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.shrink;
 
 import dev.swarmsim.simulator.run.Failure;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.scenario.Step;
 import java.util.ArrayList;
@@ -13,10 +13,10 @@ import java.util.function.Predicate;
 final class FakeTrial implements Trial {
   private static final long SECOND = 1_000_000_000L;
 
-  private final Predicate<Scenario> fails;
+  private final Predicate<ScenarioSpec> fails;
   private final List<String> tried = new ArrayList<>();
 
-  FakeTrial(Predicate<Scenario> fails) {
+  FakeTrial(Predicate<ScenarioSpec> fails) {
     this.fails = fails;
   }
 
@@ -31,7 +31,7 @@ final class FakeTrial implements Trial {
   }
 
   @Override
-  public Result run(Scenario scenario) {
+  public Result run(ScenarioSpec scenario) {
     tried.add(ScenarioWriter.write(scenario));
     if (!fails.test(scenario)) {
       return new Result(Optional.empty(), true, "well", scenario.endsNanos());

@@ -2,10 +2,10 @@ package dev.swarmsim.simulator.shrink;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.scenario.NodePlan;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 class NodeRemovalSetupTest {
   @Test
   void renumberedMachineKeepsItsSetup() throws ScenarioException {
-    Scenario scenario =
-        ScenarioRunner.reader()
+    ScenarioSpec scenario =
+        Orchestrators.parser()
             .read(
                 "test",
                 """

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.run.Failure;
-import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.run.Orchestrators;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -13,19 +13,19 @@ import org.junit.jupiter.api.Test;
 
 /** Tests each pass alone, on scenarios that fail if they contain certain steps. */
 class PassesTest {
-  private static String steps(Pass pass, Scenario original, Predicate<Scenario> fails) {
+  private static String steps(Pass pass, ScenarioSpec original, Predicate<ScenarioSpec> fails) {
     String text = text(pass, original, fails);
     int from = text.indexOf("steps:\n");
     return from < 0 ? "" : text.substring(from + "steps:\n".length());
   }
 
-  private static String text(Pass pass, Scenario original, Predicate<Scenario> fails) {
+  private static String text(Pass pass, ScenarioSpec original, Predicate<ScenarioSpec> fails) {
     CandidateTester bench = SmallScenarios.bench(original, new FakeTrial(fails));
     pass.improve(bench);
     return ScenarioWriter.write(bench.best());
   }
 
-  private static final Scenario SCENARIO =
+  private static final ScenarioSpec SCENARIO =
       SmallScenarios.of(
           "cluster: {managers: 5, workers: {count: 3, zones: [a, b]}}",
           "settings: {tick: 100ms, task-history: 3, pre-vote: true}",
@@ -65,7 +65,7 @@ class PassesTest {
 
   @Test
   void coreHealsSoonerAndKeepsItsLivenessDeadline() {
-    Scenario original =
+    ScenarioSpec original =
         SmallScenarios.of(
             "cluster: {managers: 3}",
             "steps:",
@@ -83,7 +83,7 @@ class PassesTest {
 
   @Test
   void healIsRemovedWithItsFault() {
-    Scenario left = ScenarioEdits.without(SCENARIO, SCENARIO.steps().get(1));
+    ScenarioSpec left = ScenarioEdits.without(SCENARIO, SCENARIO.steps().get(1));
 
     assertEquals(4, left.steps().size());
   }
@@ -110,7 +110,7 @@ class PassesTest {
 
   @Test
   void gapsBetweenStepsAreClosed() {
-    Scenario original =
+    ScenarioSpec original =
         SmallScenarios.of(
             "cluster: {managers: 3}",
             "ends: 10m",
@@ -137,7 +137,7 @@ class PassesTest {
 
   @Test
   void stepsAfterTheFailureAreRemoved() {
-    Scenario original =
+    ScenarioSpec original =
         SmallScenarios.of(
             "cluster: {managers: 3}",
             "ends: 10m",
@@ -152,7 +152,7 @@ class PassesTest {
     var bench =
         new CandidateTester(
             trial,
-            ScenarioRunner.reader(),
+            Orchestrators.parser(),
             DirectExecutor.workers(),
             new CandidateTester.Reproduction(original, ran),
             Symptom.of(ran.failure().orElseThrow()),
@@ -177,7 +177,7 @@ class PassesTest {
 
   @Test
   void irrelevantMachinesAreRemovedAndTheRestRenumbered() {
-    Scenario original =
+    ScenarioSpec original =
         SmallScenarios.of(
             "cluster: {managers: 5, workers: 3}",
             "steps:",
@@ -234,7 +234,7 @@ class PassesTest {
 
   @Test
   void onlyTheViolatedCheckIsKept() {
-    Scenario original =
+    ScenarioSpec original =
         SmallScenarios.of(
             "cluster: {managers: 3}",
             "expect:",
@@ -248,7 +248,7 @@ class PassesTest {
 
   @Test
   void clientActivityIsMinimized() {
-    Scenario original =
+    ScenarioSpec original =
         SmallScenarios.of(
             "cluster: {managers: 3}",
             "workload:",
@@ -273,7 +273,7 @@ class PassesTest {
 
   @Test
   void seedThatFailsEarliestIsKept() {
-    Scenario original = SmallScenarios.of("cluster: {managers: 3}", "seed: 500", "ends: 10m");
+    ScenarioSpec original = SmallScenarios.of("cluster: {managers: 3}", "seed: 500", "ends: 10m");
     Trial trial =
         scenario -> {
           long nanos = Math.abs(scenario.seed() - 17) * 1_000_000_000L;
@@ -284,7 +284,7 @@ class PassesTest {
     var bench =
         new CandidateTester(
             trial,
-            ScenarioRunner.reader(),
+            Orchestrators.parser(),
             DirectExecutor.workers(),
             new CandidateTester.Reproduction(original, ran),
             Symptom.of(ran.failure().orElseThrow()),

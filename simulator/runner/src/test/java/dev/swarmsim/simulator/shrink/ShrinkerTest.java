@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.run.Failure;
-import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class ShrinkerTest {
-  private static final Scenario SCENARIO =
+  private static final ScenarioSpec SCENARIO =
       SmallScenarios.of(
           "cluster: {managers: 5, workers: 2}",
           "steps:",
@@ -29,18 +29,18 @@ class ShrinkerTest {
 
   private final List<Shrinker.Progress> reports = new ArrayList<>();
 
-  private Optional<ShrinkResult> shrink(Trial trial, OrderedExecutor workers) {
-    return new Shrinker(trial, List::of, ScenarioRunner.reader(), workers, reports::add)
+  private Optional<ShrunkScenario> shrink(Trial trial, OrderedExecutor workers) {
+    return new Shrinker(trial, List::of, Orchestrators.parser(), workers, reports::add)
         .shrink(SCENARIO);
   }
 
-  private static boolean fails(Scenario scenario) {
+  private static boolean fails(ScenarioSpec scenario) {
     return SmallScenarios.has(scenario, "isolate") && SmallScenarios.has(scenario, "crash: m");
   }
 
   @Test
   void resultDescribesAndExpectsTheFailure() {
-    ShrinkResult shrunk =
+    ShrunkScenario shrunk =
         shrink(new FakeTrial(ShrinkerTest::fails), DirectExecutor.workers()).orElseThrow();
 
     assertEquals(
@@ -66,7 +66,7 @@ class ShrinkerTest {
 
   @Test
   void everyIntermediateResultIsReportedAndFails() {
-    Optional<ShrinkResult> unused =
+    Optional<ShrunkScenario> unused =
         shrink(new FakeTrial(ShrinkerTest::fails), DirectExecutor.workers());
 
     assertTrue(reports.size() > 5);
@@ -77,9 +77,9 @@ class ShrinkerTest {
 
   @Test
   void equalScenariosShrinkToEqualResults() {
-    ShrinkResult one =
+    ShrunkScenario one =
         shrink(new FakeTrial(ShrinkerTest::fails), DirectExecutor.workers()).orElseThrow();
-    ShrinkResult two =
+    ShrunkScenario two =
         shrink(new FakeTrial(ShrinkerTest::fails), DirectExecutor.workers()).orElseThrow();
 
     assertEquals(one, two);
@@ -103,7 +103,7 @@ class ShrinkerTest {
               return fails(scenario);
             });
 
-    ShrinkResult shrunk = shrink(trial, workers).orElseThrow();
+    ShrunkScenario shrunk = shrink(trial, workers).orElseThrow();
 
     assertFalse(shrunk.finished());
     assertTrue(fails(shrunk.scenario()));
@@ -116,7 +116,7 @@ class ShrinkerTest {
     var trial = new FakeTrial(ShrinkerTest::fails);
     var limit = new ShrinkDeadline(() -> 0, Long.MAX_VALUE, () -> trial.runs() > 20);
 
-    ShrinkResult shrunk =
+    ShrunkScenario shrunk =
         shrink(trial, new OrderedExecutor(new DirectExecutor(), 1, limit)).orElseThrow();
 
     assertFalse(shrunk.finished());

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.shrink;
 
-import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.scenario.Step;
 
@@ -10,20 +10,20 @@ import dev.swarmsim.simulator.scenario.Step;
 final class SmallScenarios {
   private SmallScenarios() {}
 
-  static Scenario of(String... lines) {
+  static ScenarioSpec of(String... lines) {
     return read("scenario: 1\nname: story\n" + String.join("\n", lines) + "\n");
   }
 
-  static Scenario read(String text) {
+  static ScenarioSpec read(String text) {
     try {
-      return ScenarioRunner.reader().read("story.yaml", text);
+      return Orchestrators.parser().read("story.yaml", text);
     } catch (ScenarioException e) {
       throw new IllegalArgumentException(e);
     }
   }
 
   /** Returns whether a scenario has a step with that text, at any time. */
-  static boolean has(Scenario scenario, String step) {
+  static boolean has(ScenarioSpec scenario, String step) {
     return scenario.steps().stream().anyMatch(s -> doing(s).contains(step));
   }
 
@@ -32,11 +32,11 @@ final class SmallScenarios {
   }
 
   /** Returns a tester with a failing scenario. */
-  static CandidateTester bench(Scenario scenario, FakeTrial trial) {
+  static CandidateTester bench(ScenarioSpec scenario, FakeTrial trial) {
     Trial.Result ran = trial.run(scenario);
     return new CandidateTester(
         trial,
-        ScenarioRunner.reader(),
+        Orchestrators.parser(),
         DirectExecutor.workers(),
         new CandidateTester.Reproduction(scenario, ran),
         Symptom.of(ran.failure().orElseThrow()),

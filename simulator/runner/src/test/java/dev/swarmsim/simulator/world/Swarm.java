@@ -13,10 +13,10 @@ import dev.swarmsim.simulator.run.Stage;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.NetworkModel;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -48,7 +48,7 @@ final class Swarm {
   }
 
   static Swarm of(String cluster, ScenarioFiles files) {
-    Scenario scenario = read("steps: []\n", cluster).but().files(files).build();
+    ScenarioSpec scenario = read("steps: []\n", cluster).but().files(files).build();
     return new Swarm(
         WorldStage.open(
             scenario, RunOptions.DEFAULT.withSeed(1).withWire(NetworkModel.Wire.DIRECT)));
@@ -56,7 +56,7 @@ final class Swarm {
 
   /** Runs a scenario with several seeds; it must pass with each. */
   static void holds(String cluster, String stepsAndExpectations) {
-    Scenario scenario = read(stepsAndExpectations, cluster);
+    ScenarioSpec scenario = read(stepsAndExpectations, cluster);
     for (long seed = 1; seed <= SEEDS; seed++) {
       RunResult result =
           ScenarioRunner.run(
@@ -69,11 +69,12 @@ final class Swarm {
     }
   }
 
-  private static Scenario read(String rest, String cluster) {
+  private static ScenarioSpec read(String rest, String cluster) {
     String text = "scenario: 1\nname: test\ncluster: {" + cluster + "}\n" + rest;
     try {
       return new ScenarioReader(
               Checks.names(), line -> DockerCli.validate(DockerCommandLine.parse(line)))
+          .parser()
           .read("test", text);
     } catch (ScenarioException e) {
       throw new IllegalArgumentException(e.getMessage(), e);

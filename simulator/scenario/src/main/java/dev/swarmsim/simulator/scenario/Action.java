@@ -28,10 +28,14 @@ public sealed interface Action
     return false;
   }
 
-  /** A command line of a client, and what it must print. See {@link Docker} for its parts. */
-  sealed interface Command extends Action permits Docker, Kubectl {
+  /**
+   * A command line of a client, and what it must print. See {@link Docker} for its parts.
+   *
+   * <p>Later releases add cases, so a switch needs a default.
+   */
+  sealed interface Command extends Action permits Docker, Kubectl, OtherClient {
 
-    /** Returns {@code docker} or {@code kubectl}. */
+    /** Returns the name of the client, such as {@code docker} or {@code kubectl}. */
     String program();
 
     Target on();
@@ -74,6 +78,39 @@ public sealed interface Action
           .matcher(command())
           .replaceAll(
               name -> Matcher.quoteReplacement(kept.getOrDefault(name.group(1), name.group())));
+    }
+  }
+
+  /** Runs a command of the client of a plug-in against one node. */
+  record OtherClient(
+      String program,
+      Target on,
+      String command,
+      List<String> shows,
+      List<String> lacks,
+      Optional<String> refused,
+      Optional<Integer> exit,
+      Optional<String> as)
+      implements Command {
+    public OtherClient {
+      shows = List.copyOf(shows);
+      lacks = List.copyOf(lacks);
+    }
+
+    @Override
+    public OtherClient with(Target node, String line) {
+      return new OtherClient(program, node, line, shows, lacks, refused, exit, as);
+    }
+
+    @Override
+    public OtherClient expectingNothing() {
+      return new OtherClient(
+          program, on, command, List.of(), List.of(), Optional.empty(), Optional.empty(), as);
+    }
+
+    @Override
+    public String toString() {
+      return program + " " + command;
     }
   }
 
@@ -255,7 +292,12 @@ public sealed interface Action
    * @param nanos the length of the period, in virtual nanoseconds
    */
   record Skip(long nanos) implements Action {
-    /** Why Kubernetes has no such step. */
+    /**
+     * Why Kubernetes has no such step.
+     *
+     * @deprecated pass {@link Capability#QUIET_TIME} to {@link OrchestratorProfile#refusal}
+     */
+    @Deprecated
     public static final String NEEDS_SWARM =
         "skip works only on a swarm, because Kubernetes writes its leases every few seconds and is"
             + " never quiet; remove the step to play the time in full";

@@ -35,6 +35,7 @@ final class BehaviourReader {
 
   private final Problems problems;
   private final Scalars scalars;
+  private final SortedMap<String, List<CpuPlatform>> builtFor = new TreeMap<>();
 
   BehaviourReader(Problems problems) {
     this.problems = problems;
@@ -54,16 +55,24 @@ final class BehaviourReader {
                     .ifPresent(
                         found -> {
                           behaviours.put(name, behaviour(found));
-                          platforms(found, what)
-                              .forEach(
-                                  platform ->
-                                      behaviours.put(
-                                          Behaviours.platformKey(name, platform),
-                                          Behaviour.standard()));
+                          List<CpuPlatform> built = platforms(found, what);
+                          if (!built.isEmpty()) {
+                            builtFor.put(name, built);
+                          }
                         });
               }
             });
     return behaviours;
+  }
+
+  /** Reads {@code images:} and {@code services:}. */
+  ContainerBehaviours containers(Section top) {
+    return ContainerBehaviours.standard()
+        .but()
+        .images(behaviours(top.get("images"), "images"))
+        .services(behaviours(top.get("services"), "services"))
+        .platforms(builtFor)
+        .build();
   }
 
   private List<CpuPlatform> platforms(Section section, String what) {

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.scenario;
 
 import dev.swarmsim.simulator.text.ByteSizes;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -14,20 +15,18 @@ final class BehaviourWriter {
   private BehaviourWriter() {}
 
   /** Formats the section with one line per name; empty if there are none. */
-  static String section(String key, SortedMap<String, Behaviour> behaviours) {
-    if (behaviours.keySet().stream().allMatch(Behaviours::isPlatformKey)) {
+  static String section(
+      String key,
+      SortedMap<String, Behaviour> behaviours,
+      Map<String, List<CpuPlatform>> builtFor) {
+    if (behaviours.isEmpty()) {
       return "";
     }
     var text = new StringBuilder(key).append(":\n");
     behaviours.forEach(
         (name, behaviour) -> {
-          if (Behaviours.isPlatformKey(name)) {
-            return;
-          }
           List<String> platforms =
-              Behaviours.platformsUnder(behaviours, name).stream()
-                  .map(CpuPlatform::toString)
-                  .toList();
+              builtFor.getOrDefault(name, List.of()).stream().map(CpuPlatform::toString).toList();
           String start = "  " + YamlScalars.key(name) + ": ";
           text.append(start)
               .append(behaviour(behaviour).texts("platforms", platforms).wrapped(start.length()))

@@ -1,14 +1,13 @@
 package dev.swarmsim.simulator.scenario;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
- * Container behaviours by image and by service.
+ * Container behaviours by image and by service. Its successor is {@link ContainerBehaviours}.
  *
  * @param images by image as the file names it, with or without a tag
  * @param services by service; these take precedence
@@ -16,8 +15,8 @@ import java.util.stream.Stream;
 public record Behaviours(
     SortedMap<String, Behaviour> images, SortedMap<String, Behaviour> services) {
   /**
-   * Separates an image from its platforms in an extra key of {@link #images}, since a released
-   * record gains no component. No image name contains it.
+   * Separates an image from a platform in an extra key of {@link #images}, as this record was
+   * released. {@link #toContainerBehaviours} removes these keys, so no other code sees them.
    */
   private static final String BUILT_FOR = " for ";
 
@@ -39,66 +38,41 @@ public record Behaviours(
    *     docker.io/library/} may be left out on either side
    */
   public Behaviour of(String service, String image) {
-    Behaviour byService = services.get(service);
-    if (byService != null) {
-      return byService;
-    }
-    String name = familiar(image);
-    Behaviour best = byImage(name);
-    if (best == null) {
-      best = byImage(withoutTag(name));
-    }
-    return best == null ? Behaviour.standard() : best;
+    return toContainerBehaviours().of(service, image);
   }
 
   /** Returns the platforms that an image is built for; empty for all. */
   public List<CpuPlatform> platforms(String image) {
-    String name = familiar(image);
-    return Stream.of(name, withoutTag(name))
-        .flatMap(spelling -> images.keySet().stream().filter(key -> familiar(key).equals(spelling)))
-        .map(key -> platformsUnder(images, key))
-        .filter(platforms -> !platforms.isEmpty())
-        .findFirst()
-        .orElse(List.of());
+    return toContainerBehaviours().platforms(image);
   }
 
-  /** Returns the extra key that gives an image one of its platforms. */
-  static String platformKey(String image, CpuPlatform platform) {
-    return image + BUILT_FOR + platform;
-  }
-
-  static boolean isPlatformKey(String key) {
-    return Stream.of(CpuPlatform.values()).anyMatch(platform -> key.endsWith(BUILT_FOR + platform));
-  }
-
-  static List<CpuPlatform> platformsUnder(Map<String, Behaviour> images, String key) {
-    return Stream.of(CpuPlatform.values())
-        .filter(platform -> images.containsKey(platformKey(key, platform)))
-        .toList();
-  }
-
-  private Behaviour byImage(String name) {
-    for (var entry : images.entrySet()) {
-      if (familiar(entry.getKey()).equals(name)) {
-        return entry.getValue();
+  /** Returns the same behaviours as their successor. */
+  public ContainerBehaviours toContainerBehaviours() {
+    var plain = new TreeMap<>(images);
+    var platforms = new TreeMap<String, List<CpuPlatform>>();
+    for (String image : images.keySet()) {
+      for (CpuPlatform platform : CpuPlatform.values()) {
+        if (plain.remove(image + BUILT_FOR + platform) != null) {
+          platforms.computeIfAbsent(image, unused -> new ArrayList<>()).add(platform);
+        }
       }
     }
-    return null;
+    return ContainerBehaviours.standard()
+        .but()
+        .images(plain)
+        .services(services)
+        .platforms(platforms)
+        .build();
   }
 
-  private static String familiar(String image) {
-    int digest = image.indexOf('@');
-    String name = digest < 0 ? image : image.substring(0, digest);
-    for (String prefix : new String[] {"docker.io/library/", "docker.io/"}) {
-      if (name.startsWith(prefix)) {
-        return name.substring(prefix.length());
-      }
-    }
-    return name;
-  }
-
-  private static String withoutTag(String image) {
-    int colon = image.lastIndexOf(':');
-    return colon > image.lastIndexOf('/') ? image.substring(0, colon) : image;
+  static Behaviours of(ContainerBehaviours successor) {
+    var images = new TreeMap<>(successor.images());
+    successor
+        .platforms()
+        .forEach(
+            (image, built) ->
+                built.forEach(
+                    platform -> images.put(image + BUILT_FOR + platform, Behaviour.standard())));
+    return new Behaviours(images, successor.services());
   }
 }

@@ -1,12 +1,11 @@
 package dev.swarmsim.simulator.scenario;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * The machines at the start.
+ * The machines at the start. Its successor is {@link ClusterLayout}.
  *
  * @param managers m1, m2, ..., or under Kubernetes cp1, cp2, ...: at least one
  * @param workers w1, w2, ...
@@ -14,30 +13,46 @@ import java.util.Optional;
  */
 public record ClusterPlan(NodeGroup managers, NodeGroup workers, NodeGroup spares) {
   /** The largest number of managers that a scenario file or a session can have. */
-  public static final int MAX_MANAGERS = 99;
-
-  /** Each node takes a /24 from 10.244.0.0 to the end of 10.0.0.0/8. */
-  private static final int MAX_KUBERNETES_NODES = 3000;
+  public static final int MAX_MANAGERS = ClusterLayout.MAX_MANAGERS;
 
   /**
-   * The Engine label of the managers' group that names the orchestrator, since a released record
-   * gains no component. No machine and no file has it.
+   * The Engine label of the managers in which this record keeps its orchestrator, as it was
+   * released. {@link #toLayout} removes it, so no other code sees it.
    */
-  static final String ORCHESTRATOR_LABEL = "dev.swarmsim.orchestrator";
+  private static final String ORCHESTRATOR_LABEL = "dev.swarmsim.orchestrator";
 
   /**
    * Returns the cluster of a swarm file. Its machines keep their names, and their number is fixed.
    */
   public static ClusterPlan of(ImportedCluster swarm) {
+    return of(ClusterLayout.of(swarm));
+  }
+
+  static ClusterPlan of(ClusterLayout layout) {
+    OrchestratorProfile orchestrator = layout.orchestrator();
+    if (Orchestrator.named(orchestrator.name()).isEmpty()) {
+      throw new IllegalArgumentException(
+          "a Scenario cannot have the orchestrator %s; use a ScenarioSpec, as from ScenarioReader.readSpec"
+              .formatted(orchestrator));
+    }
+    Optional<String> label =
+        Optional.of(orchestrator.name()).filter(name -> !orchestrator.isDefault());
     return new ClusterPlan(
-        NodeGroup.of(swarm, NodePlan.Part.MANAGER),
-        NodeGroup.of(swarm, NodePlan.Part.WORKER),
-        NodeGroup.of(0));
+        layout.managers().withEngineLabel(ORCHESTRATOR_LABEL, label),
+        layout.workers(),
+        layout.spares());
+  }
+
+  /** Returns the same cluster as its successor. */
+  public ClusterLayout toLayout() {
+    return ClusterLayout.of(
+            managers.withEngineLabel(ORCHESTRATOR_LABEL, Optional.empty()), workers, spares)
+        .runBy(orchestrator().toProfile());
   }
 
   /** Returns the swarm file that the managers and workers come from, if any. */
   public Optional<ImportedCluster> imported() {
-    return managers.host().origin();
+    return toLayout().imported();
   }
 
   /** Returns what runs on the machines. */
@@ -48,32 +63,12 @@ public record ClusterPlan(NodeGroup managers, NodeGroup workers, NodeGroup spare
 
   /** Returns the same machines with another orchestrator. */
   public ClusterPlan runBy(Orchestrator other) {
-    return new ClusterPlan(
-        managers.withEngineLabel(
-            ORCHESTRATOR_LABEL,
-            Optional.of(other)
-                .filter(one -> one != Orchestrator.SWARM)
-                .map(Orchestrator::toString)),
-        workers,
-        spares);
+    return of(toLayout().runBy(other.toProfile()));
   }
 
   /** Returns why the orchestrator cannot run on these machines. */
   public Optional<String> problem() {
-    int machines = managers.count() + workers.count();
-    if (orchestrator() == Orchestrator.SWARM) {
-      return Optional.empty();
-    } else if (imported().isPresent() || spares.count() > 0) {
-      return Optional.of(
-          "Kubernetes runs only on managers and workers; omit spare nodes and imported clusters");
-    } else if (nodes().stream().anyMatch(node -> node.host().platform() != CpuPlatform.AMD64)) {
-      return Optional.of(
-          "\"platform\" is simulated only for Swarm; every node of Kubernetes is linux/amd64");
-    }
-    return Optional.of(
-            "Kubernetes can have at most %d nodes, not %d"
-                .formatted(MAX_KUBERNETES_NODES, machines))
-        .filter(problem -> machines > MAX_KUBERNETES_NODES);
+    return toLayout().problem();
   }
 
   /** Returns this cluster with other spare machines. */
@@ -83,38 +78,16 @@ public record ClusterPlan(NodeGroup managers, NodeGroup workers, NodeGroup spare
 
   /** Returns every machine: managers, workers, spare ones. */
   public List<NodePlan> nodes() {
-    var nodes = new ArrayList<NodePlan>();
-    add(nodes, orchestrator().managerPrefix(), NodePlan.Part.MANAGER, managers);
-    add(nodes, "w", NodePlan.Part.WORKER, workers);
-    add(nodes, "n", NodePlan.Part.SPARE, spares);
-    return List.copyOf(nodes);
+    return toLayout().nodes();
   }
 
   /** Returns the names of {@link #nodes()}. */
   public List<String> names() {
-    return nodes().stream().map(NodePlan::name).toList();
+    return toLayout().names();
   }
 
   /** Returns this cluster with setups by machine name; all other machines get their group's. */
   public ClusterPlan withHosts(Map<String, HostSetup> setups) {
-    return new ClusterPlan(
-        managers.withHosts(orchestrator().managerPrefix(), setups),
-        workers.withHosts("w", setups),
-        spares.withHosts("n", setups));
-  }
-
-  NodeGroup group(NodePlan.Part part) {
-    return switch (part) {
-      case MANAGER -> managers;
-      case WORKER -> workers;
-      case SPARE -> spares;
-    };
-  }
-
-  private static void add(
-      List<NodePlan> nodes, String prefix, NodePlan.Part part, NodeGroup group) {
-    for (int i = 1; i <= group.count(); i++) {
-      nodes.add(group.node(prefix, part, i));
-    }
+    return of(toLayout().withHosts(setups));
   }
 }

@@ -25,8 +25,10 @@ final class ClusterReader {
   private final Scalars scalars;
   private final HostSetupReader hosts;
   private final SwarmFileReader swarmFiles;
+  private final Dialects dialects;
 
-  ClusterReader(SwarmFileReader swarmFiles, Problems problems) {
+  ClusterReader(SwarmFileReader swarmFiles, Dialects dialects, Problems problems) {
+    this.dialects = dialects;
     this.swarmFiles = swarmFiles;
     this.problems = problems;
     this.scalars = new Scalars(problems);
@@ -39,7 +41,7 @@ final class ClusterReader {
    * @param plan the machines; empty if the section is invalid
    * @param rule the quorum rule
    */
-  record Cluster(Optional<ClusterPlan> plan, QuorumRule rule) {}
+  record Cluster(Optional<ClusterLayout> plan, QuorumRule rule) {}
 
   Cluster read(Optional<Node> node) {
     Optional<Section> section = node.flatMap(n -> Section.of(n, "cluster", KEYS, problems));
@@ -49,30 +51,36 @@ final class ClusterReader {
             .flatMap(n -> scalars.oneOf(n, "quorum-rule", List.of("majority", "half")))
             .filter("half"::equals)
             .isPresent();
-    Optional<ClusterPlan> plan = section.flatMap(this::plan);
-    plan.flatMap(ClusterPlan::problem)
+    Optional<ClusterLayout> plan = section.flatMap(this::plan);
+    plan.flatMap(ClusterLayout::problem)
         .ifPresent(problem -> problems.add(section.orElseThrow().node(), problem));
     return new Cluster(plan, half ? QuorumRule.HALF : QuorumRule.MAJORITY);
   }
 
-  private Optional<Orchestrator> orchestrator(Section section) {
+  private Optional<OrchestratorProfile> orchestrator(Section section) {
     if (!section.has("orchestrator")) {
-      return Optional.of(Orchestrator.SWARM);
+      return Optional.of(dialects.profiles().getFirst());
     }
     Node node = section.get("orchestrator").orElseThrow();
     return scalars
         .text(node, "orchestrator")
         .flatMap(
             word ->
-                Orchestrator.named(word)
+                dialects
+                    .named(word)
                     .or(
                         () ->
                             scalars
-                                .oneOf(node, "orchestrator", List.of("swarm", "kubernetes"))
-                                .flatMap(Orchestrator::named)));
+                                .oneOf(
+                                    node,
+                                    "orchestrator",
+                                    dialects.profiles().stream()
+                                        .map(OrchestratorProfile::name)
+                                        .toList())
+                                .flatMap(dialects::named)));
   }
 
-  private Optional<ClusterPlan> imported(Section section, Node from) {
+  private Optional<ClusterLayout> imported(Section section, Node from) {
     for (String key : List.of("managers", "workers", "nodes")) {
       if (section.has(key)) {
         problems.add(
@@ -82,9 +90,9 @@ final class ClusterReader {
       }
     }
     Optional<NodeGroup> spares = optionalGroup(section, "spare");
-    Optional<ClusterPlan> plan =
-        swarmFiles.read(from).map(ClusterPlan::of).flatMap(read -> spares.map(read::withSpares));
-    List<String> names = plan.map(ClusterPlan::names).orElse(List.of());
+    Optional<ClusterLayout> plan =
+        swarmFiles.read(from).map(ClusterLayout::of).flatMap(read -> spares.map(read::withSpares));
+    List<String> names = plan.map(ClusterLayout::names).orElse(List.of());
     if (names.stream().distinct().count() < names.size()) {
       problems.add(
           section.keyNode("spare"),
@@ -93,8 +101,8 @@ final class ClusterReader {
     return plan;
   }
 
-  private Optional<ClusterPlan> plan(Section section) {
-    Optional<Orchestrator> orchestrator = orchestrator(section);
+  private Optional<ClusterLayout> plan(Section section) {
+    Optional<OrchestratorProfile> orchestrator = orchestrator(section);
     if (section.has("from")) {
       return imported(section, section.get("from").orElseThrow())
           .flatMap(plan -> orchestrator.map(plan::runBy));
@@ -104,17 +112,17 @@ final class ClusterReader {
     Optional<NodeGroup> managers =
         section
             .need("managers", "cluster", problems)
-            .flatMap(n -> group(n, "managers", least, ClusterPlan.MAX_MANAGERS));
+            .flatMap(n -> group(n, "managers", least, ClusterLayout.MAX_MANAGERS));
     Optional<NodeGroup> workers = optionalGroup(section, "workers");
     Optional<NodeGroup> spares = optionalGroup(section, "spare");
     return managers.isPresent() && workers.isPresent() && spares.isPresent()
         ? orchestrator
-            .map(new ClusterPlan(managers.get(), workers.get(), spares.get())::runBy)
+            .map(ClusterLayout.of(managers.get(), workers.get(), spares.get())::runBy)
             .map(plan -> withNodes(section, plan))
         : Optional.empty();
   }
 
-  private ClusterPlan withNodes(Section section, ClusterPlan groups) {
+  private ClusterLayout withNodes(Section section, ClusterLayout groups) {
     return section
         .get("nodes")
         .flatMap(n -> Section.open(n, "nodes", problems))

@@ -23,16 +23,19 @@ public sealed interface ContainerFault extends Fault {
             .key(tasks, Die::tasks)
             .key(code, Die::code)
             .random("{die: $SERVICE, code: 0..3}")
+            .needs(Capability.CONTAINERS)
             .help("the running containers of a service or slot exit", "{die: web.1, code: 3}"),
         FaultKind.of("unhealthy", Unhealthy.class, v -> new Unhealthy(v.get(tasks)))
             .key(tasks, Unhealthy::tasks)
             .traits(LASTS)
             .random("{unhealthy: $SERVICE}")
+            .needs(Capability.CONTAINERS)
             .help("the health checks of running containers fail", "{unhealthy: web.1, for: 20s}"),
         FaultKind.of("hang", Hang.class, v -> new Hang(v.get(tasks)))
             .key(tasks, Hang::tasks)
             .traits(LASTS)
             .random("{hang: $SERVICE}")
+            .needs(Capability.CONTAINERS)
             .help(
                 "running containers hang: health checks fail and signals are ignored",
                 "{hang: web, for: 1m}"),
@@ -41,6 +44,7 @@ public sealed interface ContainerFault extends Fault {
             .key(on, RegistryDown::target)
             .traits(LASTS)
             .random("{registry: down, on: {any: [all, workers, a-live-worker]}}")
+            .needs(Capability.CONTAINERS)
             .help(
                 "the registry is unreachable, so missing images cannot be pulled",
                 "{registry: down, on: workers, for: 1m}"));

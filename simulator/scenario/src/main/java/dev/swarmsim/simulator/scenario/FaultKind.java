@@ -54,6 +54,7 @@ public final class FaultKind<F extends Fault> {
   private final List<Rule> rules;
   private final Set<Trait> traits;
   private final Optional<String> randomForm;
+  private final Optional<Capability> needs;
   private final String help;
   private final String example;
 
@@ -66,6 +67,7 @@ public final class FaultKind<F extends Fault> {
     this.rules = List.copyOf(row.rules);
     this.traits = row.traits.clone();
     this.randomForm = row.randomForm;
+    this.needs = row.needs;
     this.help = help;
     this.example = example;
   }
@@ -96,12 +98,17 @@ public final class FaultKind<F extends Fault> {
     return traits.contains(trait);
   }
 
-  /** Returns whether this kind is simulated only for Swarm. */
-  boolean needsSwarm() {
-    return SiteFault.class.isAssignableFrom(type);
+  /** Returns what an orchestrator must have for this kind; empty if every one can have it. */
+  public Optional<Capability> needs() {
+    return needs;
   }
 
-  /** Returns the error for a {@link SiteFault} on Kubernetes. */
+  /**
+   * Returns the error for a kind that Kubernetes does not have.
+   *
+   * @deprecated pass {@link #needs} to {@link OrchestratorProfile#refusal}
+   */
+  @Deprecated
   public String notOnKubernetes() {
     return "\"%s\" is simulated only for Swarm, and this cluster runs Kubernetes".formatted(name);
   }
@@ -209,6 +216,7 @@ public final class FaultKind<F extends Fault> {
     private final EnumSet<Trait> traits = EnumSet.noneOf(Trait.class);
     private Predicate<F> filter = fault -> true;
     private Optional<String> randomForm = Optional.empty();
+    private Optional<Capability> needs = Optional.empty();
 
     private Builder(String name, Class<F> type, Function<FaultValues, F> constructor) {
       this.name = name;
@@ -234,6 +242,12 @@ public final class FaultKind<F extends Fault> {
     /** Adds a rule across several keys, with the error message for a step that breaks it. */
     Builder<F> require(Predicate<FaultValues> rule, String message) {
       rules.add(new Rule(rule, message));
+      return this;
+    }
+
+    /** Restricts the row to orchestrators with a capability. */
+    Builder<F> needs(Capability capability) {
+      needs = Optional.of(capability);
       return this;
     }
 

@@ -48,16 +48,7 @@ final class FaultReader {
     if (kind.has(Trait.NEEDS_DATAGRAMS)) {
       datagramFaults.add(step.keyNode(kind.name()));
     }
-    if (kind.needsSwarm()
-        && targets
-            .cluster()
-            .filter(plan -> plan.orchestrator() != Orchestrator.SWARM)
-            .isPresent()) {
-      problems.add(
-          step.keyNode(kind.name()),
-          kind.notOnKubernetes() + "; remove the fault, or the key \"orchestrator\"");
-      return Optional.empty();
-    }
+
     boolean valid =
         !kind.has(Trait.NEEDS_DURATION) || step.need("for", kind.name(), problems).isPresent();
     FaultValues values = FaultValues.EMPTY;
@@ -134,13 +125,17 @@ final class FaultReader {
     return Optional.of(id);
   }
 
+  /** Returns whether the orchestrator has what a key of a step needs, and reports it if not. */
+  boolean supports(Capability needed, Section step, String key) {
+    Optional<String> refusal =
+        targets.cluster().flatMap(plan -> plan.orchestrator().refusal(needed, "\"" + key + "\""));
+    refusal.ifPresent(text -> problems.add(step.keyNode(key), text));
+    return refusal.isEmpty();
+  }
+
   /** Reads the name of a process. */
   Optional<KubeProgram> program(ValueFormat.Field field) {
-    if (targets.cluster().filter(plan -> plan.orchestrator() == Orchestrator.SWARM).isPresent()) {
-      problems.add(
-          field.node(),
-          "a node of a swarm has only one process, its daemon; only Kubernetes has a choice of"
-              + " \"process\"");
+    if (!supports(Capability.SEVERAL_PROCESSES, field.step(), field.name())) {
       return Optional.empty();
     }
     return scalars

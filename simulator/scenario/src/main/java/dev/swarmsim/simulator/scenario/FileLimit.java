@@ -57,7 +57,7 @@ public enum FileLimit {
 
   /** Reads a file in UTF-8, or in UTF-16 with a byte order mark. */
   public String readText(Path file) throws IOException {
-    return ScenarioReader.decoded(read(file));
+    return ScenarioParser.decoded(read(file));
   }
 
   /** Returns the error for input that is too large. */

@@ -61,7 +61,7 @@ final class HostSetupReader {
   }
 
   /** Returns the cluster with the setups that {@code nodes:} gives to single machines. */
-  ClusterPlan readNodes(Section nodes, ClusterPlan cluster) {
+  ClusterLayout readNodes(Section nodes, ClusterLayout cluster) {
     var setups = new LinkedHashMap<String, HostSetup>();
     cluster.nodes().forEach(node -> setups.put(node.name(), node.host()));
     for (String key : nodes.keys()) {
@@ -73,7 +73,7 @@ final class HostSetupReader {
         problems.add(nodes.keyNode(key), "the cluster has no machine \"" + name + "\"");
       }
     }
-    ClusterPlan result = cluster.withHosts(setups);
+    ClusterLayout result = cluster.withHosts(setups);
     reportSharedAddresses(nodes, result);
     return result;
   }
@@ -87,14 +87,18 @@ final class HostSetupReader {
         .orElse(setup);
   }
 
-  private void reportSharedAddresses(Section nodes, ClusterPlan cluster) {
+  private void reportSharedAddresses(Section nodes, ClusterLayout cluster) {
     Map<String, String> owners = new HashMap<>();
     for (NodePlan node : cluster.nodes()) {
       String owner = owners.putIfAbsent(node.ip(), node.name());
       if (owner != null) {
         String given = node.host().ip().isPresent() ? node.name() : owner;
         problems.add(
-            nodes.keyNode(nodes.has(given) ? given : Orchestrator.SWARM.nodeName(given)),
+            nodes.keyNode(
+                nodes.keys().stream()
+                    .filter(key -> cluster.orchestrator().nodeName(key).equals(given))
+                    .findFirst()
+                    .orElse(given)),
             "%s and %s both have the address %s".formatted(owner, node.name(), node.ip()));
       }
     }

@@ -8,7 +8,7 @@ final class HostSetupWriter {
   private HostSetupWriter() {}
 
   /** Returns {@code nodes:}: the machines that differ from their group. */
-  static FlowMap nodes(ClusterPlan cluster) {
+  static FlowMap nodes(ClusterLayout cluster) {
     var nodes = new FlowMap();
     for (NodePlan node : cluster.nodes()) {
       HostSetup inherited = cluster.group(node.part()).host();

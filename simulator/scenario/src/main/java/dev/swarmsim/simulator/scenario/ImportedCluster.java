@@ -15,8 +15,15 @@ public interface ImportedCluster {
   List<String> serviceNames();
 
   /** Returns a scenario in which this swarm runs for a minute, without steps. */
+  default ScenarioSpec spec(String name) {
+    return ScenarioSpec.on(ClusterLayout.of(this), name)
+        .endsNanos(TimeUnit.MINUTES.toNanos(1))
+        .build();
+  }
+
+  /** Like {@link #spec}, as the released record. */
   default Scenario scenario(String name) {
-    return Scenario.on(ClusterPlan.of(this), name).endsNanos(TimeUnit.MINUTES.toNanos(1)).build();
+    return Scenario.of(spec(name));
   }
 
   /** Parser of swarm files. */

@@ -163,6 +163,7 @@ public sealed interface LinkFault extends Fault {
         .key(probability, Garble::chance)
         .traits(LASTS, HEALABLE, NEEDS_DATAGRAMS)
         .random("{" + how + ": $NODES, chance: log:0.01..0.9}")
+        .needs(Capability.DATAGRAMS)
         .help(
             help + "; needs network: {model: datagram}",
             "{" + how + ": m1, chance: 0.1, for: 20s}");

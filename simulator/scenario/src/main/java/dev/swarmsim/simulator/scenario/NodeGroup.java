@@ -126,15 +126,14 @@ public record NodeGroup(
     if (!zones.isEmpty()) {
       all.put("zone", zones.get((i - 1) % zones.size()));
     }
-    var ofEngine = new TreeMap<>(engineLabels);
-    ofEngine.remove(ClusterPlan.ORCHESTRATOR_LABEL);
+
     return new NodePlan(
         prefix + i,
         part,
         nanoCpus,
         memoryBytes,
         all,
-        ofEngine,
+        engineLabels,
         hostOverrides.getOrDefault(i, host));
   }
 }

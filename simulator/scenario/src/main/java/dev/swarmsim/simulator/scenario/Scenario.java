@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * A parsed scenario: a cluster, its steps, and the expectations. The same seed and program version
- * always give the same run.
+ * always give the same run. Its successor is {@link ScenarioSpec}.
  *
  * @param name short, as in {@code quorum-loss}
  * @param about what it shows, in a sentence or two; may be empty
@@ -48,7 +48,7 @@ public record Scenario(
     ExpectedVerdict verdict,
     Limits limits) {
   /** The seed of a file without {@code seed:}. */
-  public static final long DEFAULT_SEED = 42;
+  public static final long DEFAULT_SEED = ScenarioSpec.DEFAULT_SEED;
 
   public Scenario {
     workload = List.copyOf(workload);
@@ -57,12 +57,12 @@ public record Scenario(
 
   /** Returns a builder for a scenario on this cluster, with defaults and no steps. */
   public static ScenarioBuilder on(ClusterPlan cluster, String name) {
-    return new ScenarioBuilder(name, cluster);
+    return new ScenarioBuilder(ScenarioSpec.on(cluster.toLayout(), name));
   }
 
   /** Returns a builder initialized from this scenario. */
   public ScenarioBuilder but() {
-    return new ScenarioBuilder(this);
+    return new ScenarioBuilder(toSpec().but());
   }
 
   /** Returns what runs on the machines. */
@@ -75,39 +75,64 @@ public record Scenario(
    * another one, the settings, random choices and expectations are left out.
    */
   public Scenario runBy(Orchestrator other) {
-    if (other == orchestrator()) {
-      return this;
-    }
-    Settings standard = Settings.docker();
-    return on(cluster.runBy(other), name)
-        .about(about)
-        .seed(seed)
-        .endsNanos(endsNanos)
-        .settings(
-            new Settings(
-                standard.raft().withQuorumRule(settings.raft().quorumRule()),
-                standard.snapshotEvery(),
-                standard.heartbeatNanos(),
-                standard.taskHistory()))
-        .network(network)
-        .disk(disk)
-        .clocks(clocks)
-        .containers(containers)
-        .files(files)
-        .steps(
-            steps.stream()
-                .map(step -> step.doing(ActionTargets.named(step.action(), other::nodeName)))
-                .toList())
-        .limits(limits)
-        .build();
+    return of(toSpec().runBy(other.toProfile()));
   }
 
   /** Returns the latest time that the scenario mentions, in virtual nanoseconds from the start. */
   public long lastMentionedNanos() {
-    long last = steps.stream().mapToLong(Step::endNanos).max().orElse(0);
-    last = Math.max(last, workload.stream().mapToLong(ClientsPlan::toNanos).max().orElse(0));
-    last = Math.max(last, swarm.map(SwarmPlan::toNanos).orElse(0L));
-    last = Math.max(last, liveness.map(LivenessPlan::endNanos).orElse(0L));
-    return Math.max(last, expect.lastNanos());
+    return toSpec().lastMentionedNanos();
+  }
+
+  /** Returns the same scenario as its successor. */
+  public ScenarioSpec toSpec() {
+    return ScenarioSpec.on(cluster.toLayout(), name)
+        .about(about)
+        .seed(seed)
+        .campaignSeeds(campaignSeeds)
+        .endsNanos(endsNanos)
+        .settings(settings)
+        .network(network)
+        .disk(disk)
+        .clocks(clocks)
+        .containers(containers.toContainerBehaviours())
+        .files(files)
+        .workload(workload)
+        .steps(steps)
+        .swarm(swarm)
+        .liveness(liveness)
+        .expect(expect)
+        .verdict(verdict)
+        .limits(limits)
+        .build();
+  }
+
+  /**
+   * Converts a successor back, for the methods that have always returned this record.
+   *
+   * <p>Internal: not a supported API.
+   *
+   * @throws IllegalArgumentException if its orchestrator is not built in
+   */
+  public static Scenario of(ScenarioSpec spec) {
+    return new Scenario(
+        spec.name(),
+        spec.about(),
+        spec.seed(),
+        spec.campaignSeeds(),
+        spec.endsNanos(),
+        ClusterPlan.of(spec.cluster()),
+        spec.settings(),
+        spec.network(),
+        spec.disk(),
+        spec.clocks(),
+        Behaviours.of(spec.containers()),
+        spec.files(),
+        spec.workload(),
+        spec.steps(),
+        spec.swarm(),
+        spec.liveness(),
+        spec.expect(),
+        spec.verdict(),
+        spec.limits());
   }
 }

@@ -3,49 +3,60 @@ package dev.swarmsim.simulator.scenario;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * The vocabulary of scenario files, for the reader, {@code swarmsim list} and the reference page.
  */
 public final class ScenarioCatalogue {
+  private static final List<String> COMMAND_OPTIONS =
+      List.of("on", "shows", "lacks", "refused", "exit", "as");
+
   private static final List<ActionEntry> COMMANDS =
       List.of(
           new ActionEntry(
               "docker",
               "runs a docker command on a node",
               "{at: 30s, on: m1, docker: service ls, shows: web}",
-              List.of("on", "shows", "lacks", "refused", "exit", "as")),
+              COMMAND_OPTIONS,
+              Optional.of(Capability.CONTAINERS)),
           new ActionEntry(
               "kubectl",
               "runs a kubectl command against a node's API server, by default that of any live one",
               "{at: 30s, kubectl: get pods, shows: web}",
-              List.of("on", "shows", "lacks", "refused", "exit", "as")),
+              COMMAND_OPTIONS,
+              Optional.of(Capability.KUBERNETES_API)),
           new ActionEntry(
               "explain",
               "explains the state of a task or service, the elections, or what disturbs the nodes",
               "{at: 60s, explain: web.3, shows: node w1 is down}",
-              List.of("shows")),
+              List.of("shows"),
+              Optional.empty()),
           new ActionEntry(
               "request",
               "opens connections to a published port of a node",
               "{at: 60s, on: w1, request: 8080, times: 6, shows: [web.1, web.2]}",
-              List.of("on", "times", "shows", "lacks")),
+              List.of("on", "times", "shows", "lacks"),
+              Optional.of(Capability.CONTAINERS)),
           new ActionEntry(
               "resolve",
               "resolves a name inside a running container",
               "{at: 60s, on: w1, resolve: tasks.web, from: api, shows: 10.0.1.3}",
-              List.of("on", "from", "shows", "lacks")),
+              List.of("on", "from", "shows", "lacks"),
+              Optional.of(Capability.CONTAINERS)),
           new ActionEntry(
               "shuffle",
               "continues with other random timings, and another order where Docker's is random",
               "{at: 30s, shuffle: 2}",
-              List.of()),
+              List.of(),
+              Optional.empty()),
           new ActionEntry(
               "skip",
               "lets the quiet parts of a period pass quickly, on a swarm",
               "{at: 1m, skip: 90d}",
-              List.of()));
+              List.of(),
+              Optional.of(Capability.QUIET_TIME)));
 
   private static final List<ActionEntry> ACTIONS =
       Stream.concat(
@@ -87,9 +98,19 @@ public final class ScenarioCatalogue {
    * @param description one line
    * @param example a step
    * @param options the keys that belong to it, besides {@code at} and {@code id}
+   * @param needs what an orchestrator must have for it; empty if every one can run it
    */
   public record ActionEntry(
-      String name, String description, String example, List<String> options) {}
+      String name,
+      String description,
+      String example,
+      List<String> options,
+      Optional<Capability> needs) {
+    /** Returns whether its value is a command line of a client. */
+    boolean isCommand() {
+      return options.equals(COMMAND_OPTIONS);
+    }
+  }
 
   /**
    * A name and its description.
@@ -104,13 +125,43 @@ public final class ScenarioCatalogue {
     return ACTIONS;
   }
 
+  /** Returns all commands and faults, and the step for the client of a plug-in. */
+  static List<ActionEntry> actions(OrchestratorProfile orchestrator) {
+    String client = orchestrator.client();
+    if (ACTION_NAMES.contains(client)) {
+      return ACTIONS;
+    }
+    var own =
+        new ActionEntry(client, "runs a command on a node", "", COMMAND_OPTIONS, Optional.empty());
+    return Stream.concat(Stream.of(own), ACTIONS.stream()).toList();
+  }
+
+  /** Returns what an orchestrator must have for an action; empty if every one can run it. */
+  public static Optional<Capability> needs(Action action) {
+    return switch (action) {
+      case Action.Docker docker -> Optional.of(Capability.CONTAINERS);
+      case Action.Request request -> Optional.of(Capability.CONTAINERS);
+      case Action.Resolve lookup -> Optional.of(Capability.CONTAINERS);
+      case Action.Kubectl kubectl -> Optional.of(Capability.KUBERNETES_API);
+      case Action.Skip skip -> Optional.of(Capability.QUIET_TIME);
+      case NodeFault.OfProcesses fault when fault.only().isPresent() ->
+          Optional.of(Capability.SEVERAL_PROCESSES);
+      case Fault fault -> FaultCatalogue.kindOf(fault).needs();
+      default -> Optional.empty();
+    };
+  }
+
   private static ActionEntry entry(FaultKind<?> kind) {
     var options = new ArrayList<>(kind.options().stream().map(FaultKey::name).toList());
     if (kind.has(FaultKind.Trait.LASTS)) {
       options.add("for");
     }
     return new ActionEntry(
-        kind.name(), kind.help(), "{at: 30s, " + kind.example().substring(1), List.copyOf(options));
+        kind.name(),
+        kind.help(),
+        "{at: 30s, " + kind.example().substring(1),
+        List.copyOf(options),
+        kind.needs());
   }
 
   /** Returns the forms of targets. */

@@ -35,7 +35,7 @@ public final class ScenarioDocument {
           "files");
 
   private final Problems problems;
-  private final Scenario scenario;
+  private final ScenarioSpec scenario;
   private final StepActionReader actions;
   private final DocumentValue top;
 
@@ -47,7 +47,7 @@ public final class ScenarioDocument {
    * @throws ScenarioException if the text is not a mapping with the key {@code format}
    */
   public ScenarioDocument(
-      ScenarioReader reader, String format, List<String> ownKeys, String file, String text)
+      ScenarioParser reader, String format, List<String> ownKeys, String file, String text)
       throws ScenarioException {
     problems = new Problems(file, text);
     Optional<Node> tree =
@@ -73,14 +73,16 @@ public final class ScenarioDocument {
     scenario = reader.scenario(swarmPart(section, format), Optional.empty(), problems);
     // After an error the cluster may be a placeholder, against which every node name would be
     // wrong.
-    Optional<ClusterPlan> cluster = Optional.of(scenario.cluster()).filter(plan -> problems.none());
-    actions = new StepActionReader(new TargetReader(cluster, problems), reader::dialect, problems);
+    Optional<ClusterLayout> cluster =
+        Optional.of(scenario.cluster()).filter(plan -> problems.none());
+    actions =
+        new StepActionReader(new TargetReader(cluster, problems), reader.dialects(), problems);
     top = new DocumentValue(section.node(), "the " + format, actions, problems);
   }
 
   /** Returns the text of a file, with the size limit and the encodings of a scenario file. */
   public static String text(Path file) throws IOException {
-    return ScenarioReader.decoded(FileLimit.SCENARIO.read(file));
+    return ScenarioParser.decoded(FileLimit.SCENARIO.read(file));
   }
 
   private Section swarmPart(Section whole, String format) {
@@ -103,9 +105,9 @@ public final class ScenarioDocument {
     return Section.open(part, format, problems).orElseThrow();
   }
 
-  /** Returns whether the cluster is known to be a swarm; after an error it may not be. */
-  public boolean isSwarm() {
-    return problems.none() && scenario.orchestrator() == Orchestrator.SWARM;
+  /** Returns the cluster's orchestrator; empty after an error, when it may be another one. */
+  public Optional<OrchestratorProfile> orchestrator() {
+    return Optional.of(scenario.orchestrator()).filter(known -> problems.none());
   }
 
   /** Returns the top-level mapping. */
@@ -119,7 +121,7 @@ public final class ScenarioDocument {
    * @return the swarm, as a scenario without steps
    * @throws ScenarioException if any error was found
    */
-  public Scenario finish() throws ScenarioException {
+  public ScenarioSpec finish() throws ScenarioException {
     actions.faults().checkNetwork(scenario.network());
     if (!problems.none()) {
       throw problems.exception();

@@ -1,20 +1,11 @@
 package dev.swarmsim.simulator.scenario;
 
-import dev.swarmsim.simulator.scenario.expression.Vocabulary;
-import dev.swarmsim.simulator.text.Durations;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
-import org.snakeyaml.engine.v2.nodes.Node;
-import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /**
  * Parses and validates scenario files, reporting all errors together.
@@ -23,67 +14,55 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
  * on nothing else but the text.
  */
 public final class ScenarioReader {
-  private static final List<String> KEYS =
-      List.of(
-          "scenario",
-          "name",
-          "about",
-          "seed",
-          "seeds",
-          "ends",
-          "cluster",
-          "settings",
-          "network",
-          "disk",
-          "clocks",
-          "images",
-          "services",
-          "files",
-          "workload",
-          "steps",
-          "random",
-          "swarm",
-          "liveness",
-          "expect",
-          "verdict",
-          "limits",
-          SwarmFileReader.EMBEDDED);
-  private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,62}");
-  private static final Pattern SEED = Pattern.compile("0x[0-9a-fA-F]{1,16}|-?[0-9]{1,18}");
-  private static final long END_MARGIN_NANOS = 10_000_000_000L;
+  private final ScenarioParser parser;
 
-  private final Function<Orchestrator, Dialect> dialects;
-  private final boolean choicesMade;
-  private final ImportedCluster.Parser swarmFiles;
+  private record BuiltIn(Dialect swarm, Supplier<Dialect> kubernetes) implements Dialects {
+    @Override
+    public List<OrchestratorProfile> profiles() {
+      return List.of(OrchestratorProfile.SWARM, OrchestratorProfile.KUBERNETES);
+    }
+
+    @Override
+    public Dialect of(OrchestratorProfile orchestrator) {
+      return orchestrator.isDefault() ? swarm : kubernetes.get();
+    }
+  }
 
   /**
+   * Creates a reader that accepts any kubectl command.
+   *
    * @param knownChecks the names that {@code always:} may list, the likeliest first
    * @param dockerCheck returns the error in a docker command line, or empty; the line lacks the
    *     word docker and may contain {@code $NAME}
    */
   public ScenarioReader(List<String> knownChecks, Function<String, Optional<String>> dockerCheck) {
     this(
-        swarmOnly(new Dialect(knownChecks, dockerCheck)),
-        false,
-        text -> {
-          throw new IllegalArgumentException(
-              "this reader opens no swarm files; use ScenarioRunner.reader()");
-        });
+        new ScenarioParser(
+            new BuiltIn(
+                new Dialect(knownChecks, dockerCheck),
+                () -> new Dialect(knownChecks, line -> Optional.empty())),
+            text -> {
+              throw new IllegalArgumentException(
+                  "this reader opens no swarm files; use ScenarioRunner.reader()");
+            }));
   }
 
-  /** Accepts any kubectl command. */
-  private static Function<Orchestrator, Dialect> swarmOnly(Dialect swarm) {
-    return one ->
-        one == Orchestrator.SWARM ? swarm : new Dialect(swarm.checks(), line -> Optional.empty());
+  /**
+   * Creates a reader that delegates to a parser.
+   *
+   * <p>Internal: not a supported API.
+   */
+  public ScenarioReader(ScenarioParser parser) {
+    this.parser = parser;
   }
 
-  private ScenarioReader(
-      Function<Orchestrator, Dialect> dialects,
-      boolean choicesMade,
-      ImportedCluster.Parser swarmFiles) {
-    this.swarmFiles = swarmFiles;
-    this.dialects = dialects;
-    this.choicesMade = choicesMade;
+  /**
+   * Returns the parser to which it delegates.
+   *
+   * <p>Internal: not a supported API.
+   */
+  public ScenarioParser parser() {
+    return parser;
   }
 
   /**
@@ -91,12 +70,12 @@ public final class ScenarioReader {
    * only other seeds create.
    */
   public ScenarioReader ofChoicesMade() {
-    return new ScenarioReader(dialects, true, swarmFiles);
+    return new ScenarioReader(parser.ofChoicesMade());
   }
 
   /** Returns a reader that also opens swarm files, alone or as {@code cluster: {from: FILE}}. */
-  public ScenarioReader withSwarmFiles(ImportedCluster.Parser parser) {
-    return new ScenarioReader(dialects, choicesMade, parser);
+  public ScenarioReader withSwarmFiles(ImportedCluster.Parser swarmFiles) {
+    return new ScenarioReader(parser.with(parser.dialects(), swarmFiles));
   }
 
   /**
@@ -107,14 +86,8 @@ public final class ScenarioReader {
    * @param kubernetes called only for a scenario that needs it
    */
   public ScenarioReader withKubernetes(Supplier<Dialect> kubernetes) {
-    return new ScenarioReader(
-        one -> one == Orchestrator.KUBERNETES ? kubernetes.get() : dialects.apply(one),
-        choicesMade,
-        swarmFiles);
-  }
-
-  Dialect dialect(Orchestrator orchestrator) {
-    return dialects.apply(orchestrator);
+    var both = new BuiltIn(parser.dialects().of(OrchestratorProfile.SWARM), kubernetes);
+    return new ScenarioReader(parser.with(both, parser.swarmFiles()));
   }
 
   /**
@@ -123,18 +96,8 @@ public final class ScenarioReader {
    * @throws IOException if the file cannot be read
    * @throws ScenarioException if it is not a scenario
    */
-  public Scenario read(Path file) throws IOException, ScenarioException {
-    return read(
-        file.toString(),
-        decoded(FileLimit.ofScenario(file).read(file)),
-        Optional.of(file.toAbsolutePath().getParent()));
-  }
-
-  /** Decodes UTF-8, or UTF-16 as written by PowerShell's {@code >}. */
-  static String decoded(byte[] bytes) {
-    char first = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
-    boolean utf16 = first == '\ufeff' || first == '\ufffe';
-    return new String(bytes, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+  public ScenarioSpec readSpec(Path file) throws IOException, ScenarioException {
+    return parser.read(file);
   }
 
   /**
@@ -143,42 +106,18 @@ public final class ScenarioReader {
    * @param file the file name for error messages
    * @throws ScenarioException if it is not a scenario
    */
+  public ScenarioSpec readSpec(String file, String text) throws ScenarioException {
+    return parser.read(file, text);
+  }
+
+  /** Like {@link #readSpec(Path)}, for a scenario of a built-in orchestrator. */
+  public Scenario read(Path file) throws IOException, ScenarioException {
+    return Scenario.of(readSpec(file));
+  }
+
+  /** Like {@link #readSpec(String, String)}, for a scenario of a built-in orchestrator. */
   public Scenario read(String file, String text) throws ScenarioException {
-    return read(file, text, Optional.empty());
-  }
-
-  private Scenario read(String file, String text, Optional<Path> directory)
-      throws ScenarioException {
-    if (SwarmFileReader.isSwarmFile(file, text)) {
-      return SwarmFileReader.scenario(swarmFiles, file, text)
-          .but()
-          .files(new ScenarioFiles(new TreeMap<>(), directory))
-          .build();
-    }
-    var problems = new Problems(file, text);
-    Optional<Scenario> scenario =
-        YamlTree.compose(file, text, problems)
-            .filter(tree -> !rejectLesson(tree, problems))
-            .flatMap(tree -> Section.of(tree, "a scenario", KEYS, problems))
-            .map(section -> scenario(section, directory, problems));
-    if (scenario.isEmpty() || !problems.none()) {
-      throw problems.exception();
-    }
-    return scenario.get();
-  }
-
-  /** Reports a lesson file with one error, instead of one for each of its keys. */
-  private static boolean rejectLesson(Node tree, Problems problems) {
-    boolean lesson =
-        Section.open(tree, "", new Problems("", ""))
-            .filter(top -> top.has("lesson") && !top.has("scenario"))
-            .isPresent();
-    if (lesson) {
-      problems.add(
-          tree,
-          "this is a lesson, not a scenario; use it with swarmsim lesson, demo or serve --lesson");
-    }
-    return lesson;
+    return Scenario.of(readSpec(file, text));
   }
 
   /**
@@ -190,195 +129,24 @@ public final class ScenarioReader {
    * @param atNanos the time to give the step, in virtual nanoseconds
    * @throws ScenarioException if it is not a step
    */
+  public Step step(ClusterLayout cluster, String text, String id, long atNanos)
+      throws ScenarioException {
+    return parser.step(cluster, text, id, atNanos);
+  }
+
+  /** Like {@link #step(ClusterLayout, String, String, long)}. */
   public Step step(ClusterPlan cluster, String text, String id, long atNanos)
       throws ScenarioException {
-    return step(cluster, text, id, atNanos, "an interactive step runs immediately");
-  }
-
-  /**
-   * Reads a step that must not have a time.
-   *
-   * @param why the explanation to show if it has one
-   */
-  Step step(ClusterPlan cluster, String text, String id, long atNanos, String why)
-      throws ScenarioException {
-    String whole = text.isBlank() ? "{}" : text.strip();
-    var problems = new Problems("this step", whole);
-    var actions =
-        new StepActionReader(new TargetReader(Optional.of(cluster), problems), dialects, problems);
-    Optional<Step> step =
-        YamlTree.compose("this step", whole, problems)
-            .flatMap(tree -> new StepsReader(actions, problems).untimed(tree, why));
-    if (step.isEmpty() || !problems.none()) {
-      throw problems.exception();
-    }
-    Step read = step.get();
-    return new Step(Optional.of(id), atNanos, read.action(), read.forNanos(), 0);
-  }
-
-  Scenario scenario(Section top, Optional<Path> directory, Problems problems) {
-    var scalars = new Scalars(problems);
-    top.need("scenario", "the file", problems)
-        .ifPresent(node -> scalars.oneOf(node, "the format version", List.of("1")));
-    ClusterReader.Cluster cluster =
-        new ClusterReader(
-                new SwarmFileReader(
-                    swarmFiles, directory, top.get(SwarmFileReader.EMBEDDED), problems),
-                problems)
-            .read(top.need("cluster", "the file", problems));
-    var actions =
-        new StepActionReader(new TargetReader(cluster.plan(), problems), dialects, problems);
-    List<Step> steps =
-        top.get("steps").map(new StepsReader(actions, problems)::steps).orElse(List.of());
-    // An invalid step may be the one that creates a service, so accept any name then.
-    boolean anyService = choicesMade || !problems.none() || top.has("swarm") || top.has("random");
-    Optional<List<String>> services =
-        anyService ? Optional.empty() : mentionedServices(cluster.plan(), steps);
-    Optional<Vocabulary> vocabulary =
-        cluster.plan().map(plan -> new Vocabulary(plan.names(), services));
-    vocabulary.ifPresent(actions.faults()::checkServices);
-    ClusterPlan plan = cluster.plan().orElse(new ClusterPlan(group(1), group(0), group(0)));
-    var expectReader =
-        new ExpectReader(dialect(plan.orchestrator()).checks(), vocabulary, steps, problems);
-    Expectations expect =
-        top.get("expect").map(expectReader::expectations).orElse(Expectations.none());
-    var settings = new SettingsReader(problems);
-    NetworkModel network = settings.network(top.get("network"));
-    actions.faults().checkNetwork(network);
-    var behaviours = new BehaviourReader(problems);
-    var clients = new WorkloadReader(new TargetReader(cluster.plan(), problems), problems);
-    List<ClientsPlan> workload = top.get("workload").map(clients::workload).orElse(List.of());
-    String name =
-        top.need("name", "the file", problems)
-            .flatMap(n -> scalars.text(n, "name", NAME, "lowercase letters, digits and -"))
-            .orElse("");
-    if (plan.orchestrator() == Orchestrator.KUBERNETES) {
-      SwarmOnlyKeys.report(top, problems);
-    }
-    var swarmReader = new SwarmReader(plan, this, problems);
-    Optional<SwarmPlan> swarm = swarmReader.random(top);
-    Optional<LivenessPlan> liveness = top.get("liveness").flatMap(swarmReader::liveness);
-    Scenario scenario =
-        Scenario.on(plan, name)
-            .about(Scalars.or(top, "about", "", n -> scalars.text(n, "about")).strip())
-            .seed(Scalars.or(top, "seed", Scenario.DEFAULT_SEED, n -> seed(n, scalars)))
-            .campaignSeeds(top.get("seeds").flatMap(n -> seeds(n, problems)))
-            .settings(settings.settings(top.get("settings"), cluster.rule()))
-            .network(network)
-            .disk(settings.disk(top.get("disk")))
-            .clocks(new ClockReader(problems).model(top.get("clocks")))
-            .containers(
-                new Behaviours(
-                    behaviours.behaviours(top.get("images"), "images"),
-                    behaviours.behaviours(top.get("services"), "services")))
-            .files(files(top, directory, problems))
-            .workload(workload)
-            .steps(steps)
-            .swarm(swarm)
-            .liveness(liveness)
-            .limits(limits(top, problems))
-            .expect(expect)
-            .verdict(
-                top.get("verdict")
-                    .map(n -> expectReader.verdict(n, expect, top.has("liveness")))
-                    .orElse(new ExpectedVerdict.Holds()))
-            .build();
-    return scenario.but().endsNanos(ends(top, scenario, problems)).build();
-  }
-
-  private static Optional<SeedRange> seeds(Node node, Problems problems) {
-    Optional<String> text = new Scalars(problems).text(node, "seeds");
-    Optional<SeedRange> seeds = text.flatMap(SeedRange::parse);
-    if (text.isPresent() && seeds.isEmpty()) {
-      problems.add(node, "seeds must be a range of whole numbers, as in 0..9999");
-    }
-    return seeds;
-  }
-
-  private static Limits limits(Section top, Problems problems) {
-    return top.get("limits")
-        .flatMap(n -> Section.of(n, "limits", List.of("events"), problems))
-        .flatMap(section -> section.need("events", "limits", problems))
-        .flatMap(n -> new Scalars(problems).number(n, "events", 1, 1_000_000_000_000L))
-        .map(Limits::new)
-        .orElse(Limits.STANDARD);
-  }
-
-  private static ScenarioFiles files(Section top, Optional<Path> directory, Problems problems) {
-    var inline = new TreeMap<String, String>();
-    top.get("files")
-        .flatMap(node -> Section.open(node, "files", problems))
-        .ifPresent(
-            section -> {
-              for (String path : section.keys()) {
-                section
-                    .get(path)
-                    .flatMap(node -> fileText(node, path, problems))
-                    .ifPresent(text -> inline.put(path, text));
-              }
-            });
-    return new ScenarioFiles(inline, directory);
-  }
-
-  /** Reads the content of an inline file, which may be empty. */
-  private static Optional<String> fileText(Node node, String path, Problems problems) {
-    return node instanceof ScalarNode scalar && scalar.getValue().isBlank()
-        ? Optional.of(scalar.getValue())
-        : new Scalars(problems).text(node, "\"" + path + "\"");
-  }
-
-  private static NodeGroup group(int count) {
-    return NodeGroup.of(count);
-  }
-
-  private static Optional<Long> seed(Node node, Scalars scalars) {
-    return scalars
-        .text(node, "seed", SEED, "a whole number, or 0x and hexadecimal digits")
-        .map(
-            text ->
-                text.startsWith("0x")
-                    ? Long.parseUnsignedLong(text.substring(2), 16)
-                    : Long.parseLong(text));
-  }
-
-  /** Reads {@code ends:}, or returns the default end. */
-  private static long ends(Section top, Scenario scenario, Problems problems) {
-    long last = scenario.lastMentionedNanos();
-    Optional<Long> ends =
-        top.get("ends").flatMap(n -> new Scalars(problems).positiveDuration(n, "ends"));
-    if (ends.isPresent() && ends.get() < last) {
-      problems.add(
-          top.get("ends").orElseThrow(),
-          "the scenario ends before its last step or expectation, which is at "
-              + Durations.format(last));
-    }
-    return ends.orElse(standardEndNanos(scenario));
+    return step(cluster.toLayout(), text, id, atNanos);
   }
 
   /** Returns the end of a scenario without {@code ends:}, in virtual nanoseconds. */
-  public static long standardEndNanos(Scenario scenario) {
-    return scenario.lastMentionedNanos() + END_MARGIN_NANOS;
+  public static long standardEndNanos(ScenarioSpec scenario) {
+    return scenario.standardEndNanos();
   }
 
-  /**
-   * Returns the imported services and the words of all docker commands, which include every service
-   * name; empty if a stack file may define more.
-   */
-  private static Optional<List<String>> mentionedServices(
-      Optional<ClusterPlan> cluster, List<Step> steps) {
-    var words = new TreeSet<String>();
-    cluster.flatMap(ClusterPlan::imported).ifPresent(swarm -> words.addAll(swarm.serviceNames()));
-    for (Step step : steps) {
-      if (step.action() instanceof Action.Kubectl) {
-        // A manifest may define any name, and controllers derive others.
-        return Optional.empty();
-      } else if (step.action() instanceof Action.Docker docker) {
-        if (docker.command().startsWith("stack ")) {
-          return Optional.empty();
-        }
-        words.addAll(List.of(docker.command().split("[\\s=\"']+")));
-      }
-    }
-    return Optional.of(List.copyOf(words));
+  /** Like {@link #standardEndNanos(ScenarioSpec)}. */
+  public static long standardEndNanos(Scenario scenario) {
+    return standardEndNanos(scenario.toSpec());
   }
 }

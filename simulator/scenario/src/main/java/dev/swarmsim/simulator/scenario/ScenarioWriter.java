@@ -6,7 +6,7 @@ import java.util.Map;
 /**
  * Writes a scenario as readable YAML: one line per step, defaults omitted.
  *
- * <p>{@link ScenarioReader} reads it back to an equal scenario, except for line numbers and the
+ * <p>{@link ScenarioParser} reads it back to an equal scenario, except for line numbers and the
  * file directory: only {@link ScenarioFiles#inline()} files are written. Raft settings without a
  * key, and decimals beyond the ninth of a probability or factor, are lost. Equal scenarios give
  * equal texts.
@@ -16,14 +16,14 @@ public final class ScenarioWriter {
   private static final int FILE_INDENT = 4;
 
   private final StringBuilder text = new StringBuilder("scenario: 1\n");
-  private final Scenario scenario;
+  private final ScenarioSpec scenario;
 
-  private ScenarioWriter(Scenario scenario) {
+  private ScenarioWriter(ScenarioSpec scenario) {
     this.scenario = scenario;
   }
 
   /** Returns the file content, ending with a line feed. */
-  public static String write(Scenario scenario) {
+  public static String write(ScenarioSpec scenario) {
     return new ScenarioWriter(scenario).write();
   }
 
@@ -42,11 +42,11 @@ public final class ScenarioWriter {
     if (!scenario.about().isEmpty()) {
       line("about", YamlScalars.prose(scenario.about(), "about: ".length()));
     }
-    if (scenario.seed() != Scenario.DEFAULT_SEED) {
+    if (scenario.seed() != ScenarioSpec.DEFAULT_SEED) {
       line("seed", seed(scenario.seed()));
     }
     scenario.campaignSeeds().ifPresent(seeds -> line("seeds", seeds.toString()));
-    long standardEnd = ScenarioReader.standardEndNanos(scenario);
+    long standardEnd = scenario.standardEndNanos();
     if (scenario.endsNanos() != standardEnd) {
       line("ends", Durations.format(scenario.endsNanos()));
     }
@@ -57,8 +57,10 @@ public final class ScenarioWriter {
     section("network", SettingsWriter.network(scenario.network()));
     section("disk", SettingsWriter.disk(scenario.disk()));
     section("clocks", SettingsWriter.clocks(scenario.clocks()));
-    text.append(BehaviourWriter.section("images", scenario.containers().images()));
-    text.append(BehaviourWriter.section("services", scenario.containers().services()));
+    text.append(
+        BehaviourWriter.section(
+            "images", scenario.containers().images(), scenario.containers().platforms()));
+    text.append(BehaviourWriter.section("services", scenario.containers().services(), Map.of()));
     files();
     workload();
     steps();
@@ -66,9 +68,7 @@ public final class ScenarioWriter {
         .swarm()
         .ifPresent(
             swarm ->
-                line(
-                    scenario.orchestrator() == Orchestrator.SWARM ? "swarm" : "random",
-                    swarm.toString()));
+                line(scenario.orchestrator().isDefault() ? "swarm" : "random", swarm.toString()));
     scenario.liveness().ifPresent(liveness -> line("liveness", liveness.toString()));
     text.append(new ExpectWriter(scenario.steps()).section(scenario.expect()));
     text.append(ExpectWriter.verdict(scenario.verdict()));

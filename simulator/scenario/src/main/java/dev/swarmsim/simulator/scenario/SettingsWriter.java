@@ -13,24 +13,21 @@ final class SettingsWriter {
 
   private SettingsWriter() {}
 
-  static FlowMap cluster(ClusterPlan plan, QuorumRule rule) {
+  static FlowMap cluster(ClusterLayout plan, QuorumRule rule) {
     return machines(plan)
         .unless(rule == QuorumRule.MAJORITY, "quorum-rule", rule.name().toLowerCase(Locale.ROOT));
   }
 
-  private static FlowMap machines(ClusterPlan plan) {
+  private static FlowMap machines(ClusterLayout plan) {
     if (plan.imported().isPresent()) {
       FlowMap map = new FlowMap().put("from", SwarmFileReader.EMBEDDED);
       group(map, "spare", plan.spares());
       return map;
     }
-    ClusterPlan groups = plan.withHosts(Map.of()).runBy(Orchestrator.SWARM);
+    ClusterLayout groups = plan.withHosts(Map.of());
     FlowMap map =
         new FlowMap()
-            .unless(
-                plan.orchestrator() == Orchestrator.SWARM,
-                "orchestrator",
-                plan.orchestrator().toString())
+            .unless(plan.orchestrator().isDefault(), "orchestrator", plan.orchestrator().toString())
             .put("managers", group(groups.managers()));
     group(map, "workers", groups.workers());
     group(map, "spare", groups.spares());

@@ -50,6 +50,7 @@ public sealed interface SiteFault extends Fault {
             .random(
                 "{any: [{firewall: $NODES, port: 2377}, {firewall: {any: [all, workers,"
                     + " a-live-worker, leader]}, port: {any: [7946, 4789]}}]}")
+            .needs(Capability.FIREWALLS)
             .help(
                 "drops the packets to one port of these nodes. Swarm needs 2377, 7946 and 4789",
                 "{firewall: workers, port: 4789, for: 1m}"),
@@ -59,6 +60,7 @@ public sealed interface SiteFault extends Fault {
             .key(to, Mtu::to)
             .traits(LASTS, HEALABLE)
             .random("{mtu: {any: [all, workers, a-live-worker]}, size: {any: [1280, 1420, 1450]}}")
+            .needs(Capability.FIREWALLS)
             .help(
                 "the paths of these nodes drop larger packets of overlay networks, as a VPN does",
                 "{mtu: all, size: 1420}"),
@@ -67,6 +69,7 @@ public sealed interface SiteFault extends Fault {
             .key(on, NfsDown::target)
             .traits(LASTS, HEALABLE)
             .random("{nfs: down, on: {any: [all, all, a-live-worker]}}")
+            .needs(Capability.REMOTE_SERVERS)
             .help(
                 "NFS servers are down: their volumes cannot be mounted, and containers that have"
                     + " one hang",
@@ -76,6 +79,7 @@ public sealed interface SiteFault extends Fault {
             .key(on, CollectorDown::target)
             .traits(LASTS, HEALABLE)
             .random("{log-collector: down, on: {any: [all, all, a-live-worker]}}")
+            .needs(Capability.REMOTE_SERVERS)
             .help(
                 "the servers of log drivers are down, so containers that connect to one do not"
                     + " start",
@@ -83,6 +87,7 @@ public sealed interface SiteFault extends Fault {
         FaultKind.of("backup", Backup.class, v -> new Backup(v.get(machine), v.get(name)))
             .key(machine, Backup::target)
             .key(name, Backup::name)
+            .needs(Capability.BACKUPS)
             .help(
                 "copies a manager's /var/lib/docker/swarm to a place outside the swarm",
                 "{backup: m1, name: monday}"),
@@ -90,6 +95,7 @@ public sealed interface SiteFault extends Fault {
             .key(machine, Restore::target)
             .key(name, Restore::name)
             .traits(PERMANENT)
+            .needs(Capability.BACKUPS)
             .help(
                 "replaces a machine's /var/lib/docker/swarm with a backup, and restarts its daemon"
                     + " if that runs",

@@ -4,7 +4,6 @@ import dev.swarmsim.simulator.scenario.expression.Vocabulary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -18,11 +17,10 @@ final class StepActionReader {
   private final Scalars scalars;
   private final TargetReader targets;
   private final FaultReader faults;
-  private final Function<Orchestrator, Dialect> dialects;
+  private final Dialects dialects;
   private final List<String> kept = new ArrayList<>();
 
-  StepActionReader(
-      TargetReader targets, Function<Orchestrator, Dialect> dialects, Problems problems) {
+  StepActionReader(TargetReader targets, Dialects dialects, Problems problems) {
     this.problems = problems;
     this.scalars = new Scalars(problems);
     this.targets = targets;
@@ -40,12 +38,26 @@ final class StepActionReader {
     return faults;
   }
 
-  /** Reads a step's action; {@code name} must be one of {@link ScenarioCatalogue#actions()}. */
-  Optional<Action> action(Section step, String name) {
+  /**
+   * Returns the actions of the language, and the orchestrator's own client if that is none of them.
+   */
+  List<ScenarioCatalogue.ActionEntry> entries() {
+    return targets
+        .cluster()
+        .map(plan -> ScenarioCatalogue.actions(plan.orchestrator()))
+        .orElse(ScenarioCatalogue.actions());
+  }
+
+  /** Reads a step's action. */
+  Optional<Action> action(Section step, ScenarioCatalogue.ActionEntry entry) {
+    String name = entry.name();
+    if (entry.needs().filter(needed -> !faults.supports(needed, step, name)).isPresent()) {
+      return Optional.empty();
+    }
     Node value = step.get(name).orElseThrow();
     return switch (name) {
-      case "docker" -> command(step, Orchestrator.SWARM, on(step, "a docker step"));
-      case "kubectl" -> kubectl(step);
+      case "docker" -> command(step, name, on(step, "a docker step"));
+
       case "explain" ->
           scalars
               .text(value, name)
@@ -53,38 +65,22 @@ final class StepActionReader {
       case "request" -> request(step, value);
       case "resolve" -> resolve(step, value);
       case "shuffle" -> scalars.integer(value, name, 0, 1_000_000).map(Action.Shuffle::new);
-      case "skip" -> skip(step, value);
-      default -> faults.fault(step, FaultCatalogue.named(name).orElseThrow());
+      case "skip" -> scalars.positiveDuration(value, name).map(Action.Skip::new);
+      default ->
+          FaultCatalogue.named(name).isPresent()
+              ? faults.fault(step, FaultCatalogue.named(name).get())
+              : command(
+                  step,
+                  name,
+                  step.has("on") ? on(step, name) : Optional.of(Target.Group.A_LIVE_MANAGER));
     };
   }
 
-  private Optional<Action> skip(Section step, Node value) {
-    if (targets.cluster().filter(plan -> plan.orchestrator() != Orchestrator.SWARM).isPresent()) {
-      problems.add(step.keyNode("skip"), Action.Skip.NEEDS_SWARM);
-      return Optional.empty();
-    }
-    return scalars.positiveDuration(value, "skip").map(Action.Skip::new);
-  }
-
-  private Optional<Action> kubectl(Section step) {
-    if (targets.cluster().filter(plan -> plan.orchestrator() == Orchestrator.SWARM).isPresent()) {
-      problems.add(
-          step.keyNode("kubectl"),
-          "kubectl needs Kubernetes, and this cluster is a swarm; add \"orchestrator: kubernetes\""
-              + " to its cluster");
-      return Optional.empty();
-    }
-    return command(
-        step,
-        Orchestrator.KUBERNETES,
-        step.has("on") ? on(step, "kubectl") : Optional.of(Target.Group.A_LIVE_MANAGER));
-  }
-
   /** Reads a step for an orchestrator's client. */
-  private Optional<Action> command(Section step, Orchestrator of, Optional<Target> on) {
-    Node value = step.get(of.client()).orElseThrow();
+  private Optional<Action> command(Section step, String client, Optional<Target> on) {
+    Node value = step.get(client).orElseThrow();
     Optional<String> line =
-        scalars.text(value, of.client()).map(text -> text.strip().replaceAll("\\s*\\R\\s*", " "));
+        scalars.text(value, client).map(text -> text.strip().replaceAll("\\s*\\R\\s*", " "));
     if (line.isEmpty()) {
       return Optional.empty();
     }
@@ -95,10 +91,13 @@ final class StepActionReader {
     Optional<Integer> exit = step.get("exit").flatMap(n -> scalars.integer(n, "exit", 0, 255));
     Optional<String> as = step.get("as").flatMap(this::keptName);
     Action.Command action =
-        of == Orchestrator.SWARM
-            ? new Action.Docker(node, line.get(), shows, lacks, refused, exit, as)
-            : new Action.Kubectl(node, line.get(), shows, lacks, refused, exit, as);
-    checkCommand(value, action, dialects.apply(of));
+        switch (client) {
+          case "docker" -> new Action.Docker(node, line.get(), shows, lacks, refused, exit, as);
+          case "kubectl" -> new Action.Kubectl(node, line.get(), shows, lacks, refused, exit, as);
+          default ->
+              new Action.OtherClient(client, node, line.get(), shows, lacks, refused, exit, as);
+        };
+    checkCommand(value, action);
     as.ifPresent(kept::add);
     return on.map(target -> action);
   }
@@ -139,7 +138,7 @@ final class StepActionReader {
     return step.need("on", what, problems).flatMap(n -> targets.one(n, "on"));
   }
 
-  private void checkCommand(Node value, Action.Command action, Dialect dialect) {
+  private void checkCommand(Node value, Action.Command action) {
     if (action.command().startsWith(action.program() + " ")) {
       problems.add(
           value,
@@ -153,7 +152,9 @@ final class StepActionReader {
         return;
       }
     }
-    dialect.commandCheck().apply(action.command()).ifPresent(reason -> problems.add(value, reason));
+    dialects
+        .validate(action.program(), action.command())
+        .ifPresent(reason -> problems.add(value, reason));
   }
 
   private Optional<String> keptName(Node node) {

@@ -29,7 +29,7 @@ final class StepActionWriter {
 
   private static void command(Action.Command command, FlowMap step) {
     boolean anyServer =
-        command instanceof Action.Kubectl && command.on() == Target.Group.A_LIVE_MANAGER;
+        !(command instanceof Action.Docker) && command.on() == Target.Group.A_LIVE_MANAGER;
     step.unless(anyServer, "on", target(command.on()))
         .text(command.program(), command.command())
         .texts("shows", command.shows())

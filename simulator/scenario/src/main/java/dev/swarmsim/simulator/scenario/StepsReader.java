@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.scenario;
 
 import dev.swarmsim.simulator.text.Durations;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,12 +24,14 @@ final class StepsReader {
   private final ConditionReader conditions;
   private final List<Step> steps = new ArrayList<>();
   private final Map<String, Integer> ids = new TreeMap<>();
+  private final Map<String, ScenarioCatalogue.ActionEntry> known = new LinkedHashMap<>();
   private long lastNanos;
 
   StepsReader(StepActionReader actions, Problems problems) {
     this.problems = problems;
     this.scalars = new Scalars(problems);
     this.actions = actions;
+    actions.entries().forEach(entry -> known.put(entry.name(), entry));
     this.conditions = new ConditionReader(actions.vocabulary(), problems);
   }
 
@@ -74,12 +77,12 @@ final class StepsReader {
   private void step(Section step, Optional<Long> at, Optional<Trigger> when) {
     Optional<String> id = step.get("id").flatMap(this::id);
     Optional<Long> lasts = step.get("for").flatMap(n -> scalars.positiveDuration(n, "for"));
-    Optional<String> name = actionName(step);
-    if (name.isEmpty()) {
+    Optional<ScenarioCatalogue.ActionEntry> entry = actionName(step).map(known::get);
+    if (entry.isEmpty()) {
       return;
     }
-    checkKeys(step, name.get());
-    Optional<Action> action = actions.action(step, name.get());
+    checkKeys(step, entry.get());
+    Optional<Action> action = actions.action(step, entry.get());
     if (action.isEmpty() || at.isEmpty()) {
       return;
     }
@@ -126,7 +129,7 @@ final class StepsReader {
 
   /** Returns the key that names the step's action. */
   private Optional<String> actionName(Section step) {
-    List<String> found = step.keys().stream().filter(ScenarioCatalogue::isAction).toList();
+    List<String> found = step.keys().stream().filter(known::containsKey).toList();
     if (found.size() > 1) {
       problems.add(
           step.keyNode(found.get(1)),
@@ -144,24 +147,24 @@ final class StepsReader {
     if (unknown.isEmpty()) {
       problems.add(
           step.node(),
-          "this step has no action; expected one of "
-              + String.join(", ", ScenarioCatalogue.actionNames()));
+          "this step has no action; expected one of " + String.join(", ", known.keySet()));
     }
     for (String key : unknown) {
       problems.unknownOf(
-          step.keyNode(key), "unknown fault \"" + key + "\"", key, ScenarioCatalogue.actionNames());
+          step.keyNode(key), "unknown fault \"" + key + "\"", key, List.copyOf(known.keySet()));
     }
     return Optional.empty();
   }
 
-  private void checkKeys(Section step, String action) {
+  private void checkKeys(Section step, ScenarioCatalogue.ActionEntry entry) {
+    String action = entry.name();
     var allowed = new ArrayList<>(List.of("at", "when", "id", "may-fail"));
-    allowed.addAll(ScenarioCatalogue.options(action));
+    allowed.addAll(entry.options());
     for (String key : step.keys()) {
       if (allowed.contains(key) || key.equals(action)) {
         continue;
       }
-      if (isSplitCommand(step, key, action)) {
+      if (isSplitCommand(step, key, entry)) {
         problems.add(
             step.keyNode(key),
             "\"%s\" is not a key; a %s command with a comma or \": \" must be quoted"
@@ -174,8 +177,9 @@ final class StepsReader {
   }
 
   /** Detects an unquoted command that YAML split at a comma, leaving a key without a value. */
-  private static boolean isSplitCommand(Section step, String key, String action) {
-    return (action.equals("docker") || action.equals("kubectl"))
+  private static boolean isSplitCommand(
+      Section step, String key, ScenarioCatalogue.ActionEntry action) {
+    return action.isCommand()
         && step.node() instanceof MappingNode
         && step.get(key).orElseThrow() instanceof ScalarNode value
         && value.getTag().equals(Tag.NULL);

@@ -30,64 +30,6 @@ final class SwarmCatalogue {
 
   private static final Map<String, String> FAULTS = randomForms();
 
-  /** Command templates by name; NODE is replaced with a random machine. */
-  private static final Map<String, List<String>> COMMANDS =
-      new TreeMap<>(
-          Map.of(
-              "create",
-              List.of(
-                  "service create --detach --name s{0..4} --replicas {0..4} nginx",
-                  "service create --detach --name s{0..4} --mode global nginx",
-                  "service create --detach --name s{0..4} --replicas {1..6} --reserve-memory"
-                      + " {1..4}gb nginx",
-                  "service create --detach --name s{0..4} --replicas {1..2} -p {80..81}:80 nginx",
-                  "service create --detach --name s{0..4} --replicas {1..2} -p 80 nginx",
-                  "service create --detach --name s{0..4} --replicas {1..2} -p"
-                      + " mode=host,published={80..81},target=80 nginx",
-                  "service create --detach --name s{0..4} --replicas {1..2} --restart-delay 1s"
-                      + " alpine sleep {1..9}"),
-              "scale",
-              List.of("service scale --detach s{0..4}={0..5}"),
-              "rm",
-              List.of("service rm s{0..4}"),
-              "update",
-              List.of(
-                  "service update --detach --image nginx:{a|b|c} s{0..4}",
-                  "service update --detach --force s{0..4}",
-                  "service update --detach --update-parallelism {0..2} --update-order"
-                      + " {start-first|stop-first} --image nginx:{a|b|c} s{0..4}"),
-              "drain",
-              List.of("node update --availability {drain|drain|pause|active|active|active} NODE"),
-              "promote",
-              List.of("node promote NODE"),
-              "demote",
-              List.of("node demote NODE")));
-
-  /** The same for kubectl. */
-  private static final Map<String, List<String>> KUBECTL =
-      new TreeMap<>(
-          Map.of(
-              "create", List.of("create deployment s{0..4} --image nginx --replicas {0..6}"),
-              "expose",
-                  List.of(
-                      "expose deployment s{0..4} --port 80 --type"
-                          + " {ClusterIP|NodePort|LoadBalancer}",
-                      "delete service s{0..4} --wait=false"),
-              "scale", List.of("scale deployment s{0..4} --replicas {0..8}"),
-              "rm",
-                  List.of(
-                      "delete deployment s{0..4} --wait=false",
-                      "delete pods -l app=s{0..4} --wait=false"),
-              "update",
-                  List.of(
-                      "set image deployment/s{0..4} nginx=nginx:{a|b|c}",
-                      "rollout restart deployment/s{0..4}",
-                      "rollout undo deployment/s{0..4}"),
-              "drain",
-                  List.of(
-                      "drain NODE --ignore-daemonsets --timeout 30s",
-                      "{cordon|uncordon|uncordon} NODE")));
-
   private SwarmCatalogue() {}
 
   private static Map<String, String> randomForms() {
@@ -110,14 +52,6 @@ final class SwarmCatalogue {
     return List.copyOf(FAULTS.keySet());
   }
 
-  static List<String> commands(Orchestrator orchestrator) {
-    return List.copyOf(templates(orchestrator).keySet());
-  }
-
-  private static Map<String, List<String>> templates(Orchestrator orchestrator) {
-    return orchestrator == Orchestrator.SWARM ? COMMANDS : KUBECTL;
-  }
-
   /** Returns the YAML template for a fault name. */
   static String fault(String word) {
     return FAULTS
@@ -128,13 +62,13 @@ final class SwarmCatalogue {
   }
 
   /** Returns the template for a command name: a choice of its variants. */
-  static Template command(String word, ClusterPlan cluster) {
+  static Template command(String word, ClusterLayout cluster) {
     List<String> nodes = cluster.names();
     String node = "{" + String.join("|", nodes) + "}";
     // With one machine there is nothing to choose.
     String any = nodes.size() == 1 ? nodes.getFirst() : node;
     return new Template.Any(
-        templates(cluster.orchestrator()).get(word).stream()
+        cluster.orchestrator().randomCommands().get(word).stream()
             .<Template>map(text -> new Template.Text(text.replace("NODE", any)))
             .toList());
   }

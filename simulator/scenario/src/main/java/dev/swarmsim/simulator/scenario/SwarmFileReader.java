@@ -31,7 +31,7 @@ record SwarmFileReader(
   }
 
   /** Reads a swarm file as a scenario without steps, named after the file. */
-  static Scenario scenario(ImportedCluster.Parser parser, String file, String text)
+  static ScenarioSpec scenario(ImportedCluster.Parser parser, String file, String text)
       throws ScenarioException {
     String name =
         file.replaceFirst(".*[/\\\\]", "")
@@ -42,7 +42,7 @@ record SwarmFileReader(
     try {
       return parser
           .parse(text)
-          .scenario(name.isEmpty() || name.length() > MAX_NAME_LENGTH ? EMBEDDED : name);
+          .spec(name.isEmpty() || name.length() > MAX_NAME_LENGTH ? EMBEDDED : name);
     } catch (IllegalArgumentException invalid) {
       var problems = new Problems(file, text);
       problems.add(1, 1, 1, invalid.getMessage(), Optional.empty());

@@ -21,8 +21,8 @@ final class SwarmReader {
       List.of("pick", "from", "during", "for", "budget", "operations", "commands", "vary");
   private static final int TRIES = 12;
 
-  private final ClusterPlan cluster;
-  private final ScenarioReader steps;
+  private final ClusterLayout cluster;
+  private final ScenarioParser steps;
 
   private final Problems problems;
   private final Scalars scalars;
@@ -31,7 +31,7 @@ final class SwarmReader {
   /**
    * @param steps validates drawn steps
    */
-  SwarmReader(ClusterPlan cluster, ScenarioReader steps, Problems problems) {
+  SwarmReader(ClusterLayout cluster, ScenarioParser steps, Problems problems) {
 
     this.cluster = cluster;
     this.steps = steps;
@@ -41,7 +41,7 @@ final class SwarmReader {
     this.templates = new TemplateReader(managers(cluster), problems);
   }
 
-  private static List<String> managers(ClusterPlan cluster) {
+  private static List<String> managers(ClusterLayout cluster) {
     return cluster.nodes().stream()
         .filter(node -> node.part() == NodePlan.Part.MANAGER)
         .map(NodePlan::name)
@@ -253,8 +253,8 @@ final class SwarmReader {
 
   /** Reads a command name, or a command line with placeholders. */
   private Optional<SwarmPlan.Kind> command(Node item, String text) {
-    Orchestrator orchestrator = cluster.orchestrator();
-    List<String> known = SwarmCatalogue.commands(orchestrator);
+    OrchestratorProfile orchestrator = cluster.orchestrator();
+    List<String> known = List.copyOf(orchestrator.randomCommands().keySet());
     if (!text.contains(" ")) {
       if (!known.contains(text)) {
         problems.add(
@@ -269,7 +269,7 @@ final class SwarmReader {
     var template = new Template.Text(text);
     for (int seed = 1; seed <= TRIES; seed++) {
       String drawn = template.filled(new RandomStreams(seed).stream("try"));
-      Optional<String> error = steps.dialect(orchestrator).commandCheck().apply(drawn);
+      Optional<String> error = steps.dialects().validate(orchestrator.client(), drawn);
       if (error.isPresent()) {
         problems.add(item, "%s %s: %s".formatted(orchestrator.client(), drawn, error.get()));
         break;
@@ -293,7 +293,7 @@ final class SwarmReader {
   }
 
   private void validate(Node node, Template.Keys vary) {
-    Scenario any = Scenario.on(cluster, "any").build();
+    ScenarioSpec any = ScenarioSpec.on(cluster, "any").build();
     for (int seed = 1; seed <= TRIES; seed++) {
       var own = new Problems("vary", "");
       Variation.of(any, vary, new RandomStreams(seed).stream("try"), own);

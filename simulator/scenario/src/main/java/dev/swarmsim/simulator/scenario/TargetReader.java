@@ -16,21 +16,21 @@ final class TargetReader {
 
   private final Problems problems;
   private final Scalars scalars;
-  private final Optional<ClusterPlan> cluster;
+  private final Optional<ClusterLayout> cluster;
   private final List<String> nodes;
 
   /**
    * @param cluster the cluster; empty if it is invalid, in which case any name is accepted
    */
-  TargetReader(Optional<ClusterPlan> cluster, Problems problems) {
+  TargetReader(Optional<ClusterLayout> cluster, Problems problems) {
     this.problems = problems;
     this.scalars = new Scalars(problems);
     this.cluster = cluster;
-    this.nodes = cluster.map(ClusterPlan::names).orElse(List.of());
+    this.nodes = cluster.map(ClusterLayout::names).orElse(List.of());
   }
 
   /** Returns the cluster; empty if it could not be read. */
-  Optional<ClusterPlan> cluster() {
+  Optional<ClusterLayout> cluster() {
     return cluster;
   }
 
@@ -113,7 +113,7 @@ final class TargetReader {
   }
 
   /** Summarizes the node names: {@code m1..m3, w1..w4}. */
-  static String summary(ClusterPlan cluster) {
+  static String summary(ClusterLayout cluster) {
     if (cluster.imported().isPresent()) {
       List<String> names = cluster.names();
       return names.size() <= MAX_LISTED

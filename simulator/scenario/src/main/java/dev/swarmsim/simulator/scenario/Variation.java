@@ -16,17 +16,17 @@ public final class Variation {
    *
    * @throws IllegalArgumentException if a drawn value is invalid
    */
-  public static Scenario of(Scenario scenario, Template.Keys vary, RandomGenerator random) {
+  public static ScenarioSpec of(ScenarioSpec scenario, Template.Keys vary, RandomGenerator random) {
     var problems = new Problems("vary", "");
-    Scenario varied = of(scenario, vary, random, problems);
+    ScenarioSpec varied = of(scenario, vary, random, problems);
     if (!problems.none()) {
       throw new IllegalArgumentException(problems.exception().problems().getFirst().message());
     }
     return varied;
   }
 
-  static Scenario of(
-      Scenario scenario, Template.Keys vary, RandomGenerator random, Problems problems) {
+  static ScenarioSpec of(
+      ScenarioSpec scenario, Template.Keys vary, RandomGenerator random, Problems problems) {
     Optional<Section> drawn =
         YamlTree.compose("vary", vary.draw(random), problems)
             .flatMap(tree -> Section.of(tree, "vary", KEYS, problems));
@@ -36,19 +36,22 @@ public final class Variation {
     Section section = drawn.get();
     var scalars = new Scalars(problems);
     var settings = new SettingsReader(problems);
-    ClusterPlan plan = scenario.cluster();
+    ClusterLayout plan = scenario.cluster();
     if (plan.imported().isPresent() && (section.has("managers") || section.has("workers"))) {
       problems.add(section.node(), "the number of nodes of an imported swarm cannot vary");
       return scenario;
     }
-    ScenarioBuilder varied =
+    ScenarioSpec.Builder varied =
         scenario
             .but()
             .cluster(
-                new ClusterPlan(
-                    plan.managers().times(count(section, "managers", 1, plan.managers(), scalars)),
-                    plan.workers().times(count(section, "workers", 0, plan.workers(), scalars)),
-                    plan.spares()));
+                plan.but()
+                    .managers(
+                        plan.managers()
+                            .times(count(section, "managers", 1, plan.managers(), scalars)))
+                    .workers(
+                        plan.workers().times(count(section, "workers", 0, plan.workers(), scalars)))
+                    .build());
     section
         .get("settings")
         .ifPresent(

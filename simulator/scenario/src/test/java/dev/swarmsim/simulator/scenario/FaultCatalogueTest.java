@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 final class FaultCatalogueTest {
-  private static final ClusterPlan CLUSTER =
-      new ClusterPlan(NodeGroup.of(5), NodeGroup.of(2), NodeGroup.of(0));
+  private static final ClusterLayout CLUSTER =
+      ClusterLayout.of(NodeGroup.of(5), NodeGroup.of(2), NodeGroup.of(0));
 
   static List<FaultKind<?>> kinds() {
     return FaultCatalogue.kinds();

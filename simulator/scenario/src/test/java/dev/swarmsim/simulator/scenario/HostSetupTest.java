@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Addresses, plugins, generic resources and host paths in scenario files. */
 class HostSetupTest {
-  private static final ScenarioReader READER =
-      new ScenarioReader(List.of(), line -> Optional.empty());
+  private static final ScenarioParser READER =
+      new ScenarioReader(List.of(), line -> Optional.empty()).parser();
 
   @Test
   void defaultAddressesAreValidAndUniqueUpToTheLimit() throws ScenarioException {
@@ -30,7 +30,7 @@ class HostSetupTest {
 
   @Test
   void machineOverridesItsGroupAndSurvivesWriting() throws ScenarioException {
-    Scenario scenario =
+    ScenarioSpec scenario =
         read(
             "managers: 1, workers: {count: 2, plugins: [synology, acme/log-ship:2], host-paths:"
                 + " /nfs, generic-resources: {fpga: 1}}, nodes: {m1: {host-paths: []}, w2: {ip:"
@@ -66,7 +66,7 @@ class HostSetupTest {
     assertTrue(error.getMessage().contains(message), error::getMessage);
   }
 
-  private static Scenario read(String cluster) throws ScenarioException {
+  private static ScenarioSpec read(String cluster) throws ScenarioException {
     return READER.read("test", "scenario: 1\nname: test\ncluster: {" + cluster + "}\n");
   }
 }

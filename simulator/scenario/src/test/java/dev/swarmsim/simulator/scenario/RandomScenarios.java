@@ -31,15 +31,15 @@ final class RandomScenarios {
     this.behaviours = new RandomBehaviours(random, texts);
   }
 
-  Scenario scenario() {
-    var cluster = new ClusterPlan(group(1), group(0), group(0));
+  ScenarioSpec scenario() {
+    var cluster = ClusterLayout.of(group(1), group(0), group(0));
     List<Step> steps = new RandomSteps(random, texts, cluster.names()).steps();
     Expectations expect = expect(cluster, steps);
     List<ClientsPlan> workload = texts.several(this::clients);
-    Scenario open =
-        Scenario.on(cluster, texts.word())
+    ScenarioSpec open =
+        ScenarioSpec.on(cluster, texts.word())
             .about(sometimes(() -> texts.text().strip()).orElse(""))
-            .seed(random.nextBoolean() ? Scenario.DEFAULT_SEED : random.nextLong())
+            .seed(random.nextBoolean() ? ScenarioSpec.DEFAULT_SEED : random.nextLong())
             .settings(settings())
             .network(
                 new NetworkModel(
@@ -50,14 +50,19 @@ final class RandomScenarios {
                     ? ClockModel.EXACT
                     : new ClockModel(-random.nextInt(100), random.nextInt(1, 300)))
             .disk(new DiskModel(sometimes(texts::distribution).orElse(DiskModel.standard().sync())))
-            .containers(new Behaviours(behaviours.named(), behaviours.named()))
+            .containers(
+                ContainerBehaviours.standard()
+                    .but()
+                    .images(behaviours.named())
+                    .services(behaviours.named())
+                    .build())
             .files(files())
             .workload(workload)
             .steps(steps)
             .expect(expect)
             .verdict(verdict(expect))
             .build();
-    long standardEnd = ScenarioReader.standardEndNanos(open);
+    long standardEnd = open.standardEndNanos();
     long earliest = Math.max(1, open.lastMentionedNanos());
     return open.but()
         .endsNanos(random.nextBoolean() ? standardEnd : earliest + texts.duration())
@@ -109,7 +114,7 @@ final class RandomScenarios {
     return new ScenarioFiles(files, Optional.empty());
   }
 
-  private Expectations expect(ClusterPlan cluster, List<Step> steps) {
+  private Expectations expect(ClusterLayout cluster, List<Step> steps) {
     var vocabulary = new Vocabulary(cluster.names(), Optional.empty());
     Supplier<Condition> that =
         () -> condition(CONDITIONS.get(random.nextInt(CONDITIONS.size())), vocabulary);

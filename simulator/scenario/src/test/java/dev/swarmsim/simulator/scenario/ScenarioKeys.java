@@ -311,16 +311,18 @@ final class ScenarioKeys {
               either(
                       words(
                           Stream.of(Orchestrator.values())
-                              .flatMap(one -> SwarmCatalogue.commands(one).stream())
+                              .flatMap(one -> one.toProfile().randomCommands().keySet().stream())
                               .distinct()
                               .toArray(String[]::new)),
                       TEXT)
                   .list(),
               "the commands to draw from, which run on a live manager: lines for docker or kubectl,"
                   + " or the names "
-                  + FormatTables.code(SwarmCatalogue.commands(Orchestrator.SWARM))
+                  + FormatTables.code(
+                      List.copyOf(OrchestratorProfile.SWARM.randomCommands().keySet()))
                   + "; on Kubernetes "
-                  + FormatTables.code(SwarmCatalogue.commands(Orchestrator.KUBERNETES))),
+                  + FormatTables.code(
+                      List.copyOf(OrchestratorProfile.KUBERNETES.randomCommands().keySet()))),
           optional(
               "vary", VARIATION.value(), "parts of the scenario that are drawn for each seed"));
 

@@ -26,7 +26,7 @@ final class ScenarioReaderTest {
 
   @Test
   void exampleOfThePageCanBeRead() throws ScenarioException {
-    Scenario scenario = read(ScenarioTexts.QUORUM_LOSS);
+    ScenarioSpec scenario = read(ScenarioTexts.QUORUM_LOSS);
 
     assertEquals("quorum-loss", scenario.name());
     assertEquals(List.of("m1", "m2", "m3", "w1", "w2", "w3", "w4"), scenario.cluster().names());
@@ -69,14 +69,14 @@ final class ScenarioReaderTest {
 
   @Test
   void omittedSettingsHaveTheirDefaults() throws ScenarioException {
-    Scenario scenario = read(withLines());
+    ScenarioSpec scenario = read(withLines());
 
     assertEquals(42, scenario.seed());
     assertEquals(10 * SECOND, scenario.endsNanos());
     assertEquals(Settings.docker(), scenario.settings());
     assertEquals(NetworkModel.standard(), scenario.network());
     assertEquals(DiskModel.standard(), scenario.disk());
-    assertEquals(Behaviours.standard(), scenario.containers());
+    assertEquals(ContainerBehaviours.standard(), scenario.containers());
     assertEquals(Expectations.none(), scenario.expect());
   }
 
@@ -95,7 +95,7 @@ final class ScenarioReaderTest {
 
   @Test
   void groupOfMachinesCanHaveSizesZonesAndLabels() throws ScenarioException {
-    Scenario scenario =
+    ScenarioSpec scenario =
         read(
             """
             scenario: 1
@@ -115,7 +115,7 @@ final class ScenarioReaderTest {
 
   @Test
   void spareNodesAreInNoSwarmYetAndCanJoinWithAKeptToken() throws ScenarioException {
-    Scenario scenario =
+    ScenarioSpec scenario =
         read(
             withSteps(
                 "{at: 10s, on: m1, docker: swarm join-token -q worker, as: TOKEN}",
@@ -129,7 +129,7 @@ final class ScenarioReaderTest {
 
   @Test
   void swarmSettingsCanBeChanged() throws ScenarioException {
-    Scenario scenario =
+    ScenarioSpec scenario =
         read(
             """
             scenario: 1
@@ -162,7 +162,7 @@ final class ScenarioReaderTest {
 
   @Test
   void imagesAndServicesDefineContainerBehaviour() throws ScenarioException {
-    Scenario scenario =
+    ScenarioSpec scenario =
         read(
             """
             scenario: 1
@@ -176,7 +176,7 @@ final class ScenarioReaderTest {
               batch: {exits: {after: {min: 1s, exp: 5s}}}
             """);
 
-    Behaviours containers = scenario.containers();
+    ContainerBehaviours containers = scenario.containers();
     assertEquals(
         new Distribution.Fixed(2 * SECOND),
         containers.of("web", "nginx:1.27@sha256:0a").image().pull());
@@ -194,7 +194,7 @@ final class ScenarioReaderTest {
 
   @Test
   void everyActionCanBeWritten() throws ScenarioException {
-    Scenario scenario =
+    ScenarioSpec scenario =
         read(
             withSteps(
                 "{at: 1s, crash: leader, for: 5s}",
@@ -235,7 +235,7 @@ final class ScenarioReaderTest {
 
   @Test
   void manualStepRunsNow() throws ScenarioException {
-    ClusterPlan cluster = read(withSteps("{at: 1s, crash: m1}")).cluster();
+    ClusterLayout cluster = read(withSteps("{at: 1s, crash: m1}")).cluster();
 
     for (String key : List.of("at", "when")) {
       String text = "{crash: leader, " + key + ": 5s}";
@@ -277,7 +277,7 @@ final class ScenarioReaderTest {
 
   @Test
   void expectationsMayReferToStepsByTheirId() throws ScenarioException {
-    Scenario scenario =
+    ScenarioSpec scenario =
         read(
             withSteps("{at: 30s, id: loss, crash: leader}", "{at: 60s, id: back, restart: all}")
                 + """
@@ -303,7 +303,7 @@ final class ScenarioReaderTest {
 
   @Test
   void scenarioMayExpectThatARuleBreaks() throws ScenarioException {
-    Scenario scenario =
+    ScenarioSpec scenario =
         read(
             withLines(
                 "expect: {always: [one-leader-per-term]}",

@@ -41,16 +41,17 @@ final class ScenarioTexts {
   private ScenarioTexts() {}
 
   /** A reader that knows Raft's checks and rejects docker commands that begin with «frobnicate». */
-  static ScenarioReader reader() {
+  static ScenarioParser reader() {
     return new ScenarioReader(
-        CHECKS,
-        command ->
-            command.startsWith("frobnicate")
-                ? Optional.of("docker: 'frobnicate' is not a docker command.")
-                : Optional.empty());
+            CHECKS,
+            command ->
+                command.startsWith("frobnicate")
+                    ? Optional.of("docker: 'frobnicate' is not a docker command.")
+                    : Optional.empty())
+        .parser();
   }
 
-  static Scenario read(String text) throws ScenarioException {
+  static ScenarioSpec read(String text) throws ScenarioException {
     return reader().read("test.yml", text);
   }
 

@@ -8,8 +8,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 
 final class ScenarioWriterProperties {
-  private static final ScenarioReader READER =
-      new ScenarioReader(CheckNames.SOME, command -> Optional.empty());
+  private static final ScenarioParser READER =
+      new ScenarioReader(CheckNames.SOME, command -> Optional.empty()).parser();
 
   @Property(tries = 1_000, seed = "20260102")
   @Tag("slow")
@@ -19,7 +19,7 @@ final class ScenarioWriterProperties {
 
   @Property(tries = 100, seed = "20260102")
   void everyScenarioRoundTrips(@ForAll long seed) throws ScenarioException {
-    Scenario scenario = new RandomScenarios(seed).scenario();
+    ScenarioSpec scenario = new RandomScenarios(seed).scenario();
 
     String written = ScenarioWriter.write(scenario);
 

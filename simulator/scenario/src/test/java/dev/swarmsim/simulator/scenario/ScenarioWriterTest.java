@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 final class ScenarioWriterTest {
-  private static final ScenarioReader READER =
-      new ScenarioReader(CheckNames.SOME, command -> Optional.empty());
+  private static final ScenarioParser READER =
+      new ScenarioReader(CheckNames.SOME, command -> Optional.empty()).parser();
 
   @TestFactory
   Stream<DynamicTest> everyShippedScenarioRoundTrips() throws IOException {
@@ -31,7 +31,7 @@ final class ScenarioWriterTest {
   }
 
   private static void assertSame(Path file) throws IOException, ScenarioException {
-    Scenario scenario = READER.read(file);
+    ScenarioSpec scenario = READER.read(file);
 
     String written = ScenarioWriter.write(scenario);
 
@@ -44,7 +44,7 @@ final class ScenarioWriterTest {
 
   @Test
   void fileHasOneLinePerStepAndNoDefaults() throws ScenarioException {
-    Scenario scenario =
+    ScenarioSpec scenario =
         READER.read(
             "test.yaml",
             """
@@ -95,7 +95,7 @@ final class ScenarioWriterTest {
 
   @Test
   void longStepIsWrapped() throws ScenarioException {
-    Scenario scenario = READER.read("test.yaml", ScenarioTexts.QUORUM_LOSS);
+    ScenarioSpec scenario = READER.read("test.yaml", ScenarioTexts.QUORUM_LOSS);
 
     assertTrue(
         ScenarioWriter.write(scenario)
@@ -109,7 +109,7 @@ final class ScenarioWriterTest {
 
   @Test
   void singleStepIsOneLine() throws ScenarioException {
-    Scenario scenario = READER.read("test.yaml", ScenarioTexts.QUORUM_LOSS);
+    ScenarioSpec scenario = READER.read("test.yaml", ScenarioTexts.QUORUM_LOSS);
 
     assertEquals(
         "{at: 1m30s, id: loss, crash: [leader, one-follower]}",

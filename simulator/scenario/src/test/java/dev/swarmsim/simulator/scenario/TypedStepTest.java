@@ -62,8 +62,8 @@ class TypedStepTest {
   @ValueSource(
       strings = {"crash m2 m3", "partition m1,w1 m2,m3", "heal", "pause m1 --for 20s", "docker ps"})
   void stepIsWrittenAsItIsTyped(String typed) throws ScenarioException {
-    var reader = new ScenarioReader(List.of(), line -> Optional.empty());
-    ClusterPlan cluster =
+    var reader = new ScenarioReader(List.of(), line -> Optional.empty()).parser();
+    ClusterLayout cluster =
         reader.read("", "{scenario: 1, name: a, cluster: {managers: 3, workers: 1}}").cluster();
 
     Step step = reader.step(cluster, TypedStep.yaml(typed, MACHINES, "m1"), "typed", 0);

@@ -11,7 +11,7 @@ import java.util.Optional;
 final class WithoutPositions {
   private WithoutPositions() {}
 
-  static Scenario of(Scenario scenario) {
+  static ScenarioSpec of(ScenarioSpec scenario) {
     return scenario
         .but()
         .files(new ScenarioFiles(scenario.files().inline(), Optional.empty()))

@@ -19,6 +19,7 @@ import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.SiteFault;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import dev.swarmsim.simulator.world.node.Machine;
@@ -50,7 +51,8 @@ final class SwarmSoftware implements ClusterSoftware {
 
   /** A cluster without managers forms no swarm. */
   @Override
-  public Bootstrap bootstrap(Scenario scenario) {
+  public Bootstrap bootstrap(Scenario released) {
+    ScenarioSpec scenario = released.toSpec();
     Optional<SwarmFile> imported = SwarmFile.of(scenario);
     if (imported.isPresent()) {
       return new ImportedSwarm(world, imported.get());

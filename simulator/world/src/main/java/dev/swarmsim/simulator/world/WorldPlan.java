@@ -14,6 +14,7 @@ import dev.swarmsim.simulator.scenario.Distribution;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Settings;
 import dev.swarmsim.simulator.time.EventQueue;
 import dev.swarmsim.simulator.time.RandomStreams;
@@ -94,7 +95,7 @@ public record WorldPlan(
 
   /** Creates the plan for a scenario. */
   public static WorldPlan of(
-      Scenario scenario,
+      ScenarioSpec scenario,
       long seed,
       List<NodePlan> nodes,
       NetworkModel.Wire wire,
@@ -128,5 +129,19 @@ public record WorldPlan(
     var networks = new LocalNetworks(streams.stream("networks", host.name()));
     containers.platform().checkNetworksWith(networks::checkInstanceOf);
     return new Machine(host, containers, networks);
+  }
+
+  /**
+   * Like {@link #of(ScenarioSpec, long, List, NetworkModel.Wire, Workload, MemberFactory, List)}.
+   */
+  public static WorldPlan of(
+      Scenario scenario,
+      long seed,
+      List<NodePlan> nodes,
+      NetworkModel.Wire wire,
+      Workload workload,
+      MemberFactory members,
+      List<LoopFactory> loops) {
+    return of(scenario.toSpec(), seed, nodes, wire, workload, members, loops);
   }
 }

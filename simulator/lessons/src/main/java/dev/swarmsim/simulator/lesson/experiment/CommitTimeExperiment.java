@@ -6,10 +6,10 @@ import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodeGroup;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,15 +23,15 @@ public record CommitTimeExperiment(List<Integer> managers, int trials) implement
   }
 
   @Override
-  public ExperimentResult run(Scenario scenario, long seed) {
+  public ExperimentResult run(ScenarioSpec scenario, long seed) {
     return new ExperimentResult(
         "Time to commit, by number of managers; " + trials + " writes each",
         "messages",
         managers.stream().map(count -> series(count, scenario, seed)).toList());
   }
 
-  private ExperimentResult.Series series(int count, Scenario scenario, long seed) {
-    var cluster = new ClusterPlan(NodeGroup.of(count), NodeGroup.of(0), NodeGroup.of(0));
+  private ExperimentResult.Series series(int count, ScenarioSpec scenario, long seed) {
+    var cluster = ClusterLayout.of(NodeGroup.of(count), NodeGroup.of(0), NodeGroup.of(0));
     WorldStage stage =
         WorldStage.open(
             scenario.but().cluster(cluster).build(),

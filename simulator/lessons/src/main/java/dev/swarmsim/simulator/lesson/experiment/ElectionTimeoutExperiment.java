@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.lesson.experiment;
 
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,14 +16,14 @@ public record ElectionTimeoutExperiment(List<TimeoutRange> timeouts, int trials)
   }
 
   @Override
-  public ExperimentResult run(Scenario scenario, long seed) {
+  public ExperimentResult run(ScenarioSpec scenario, long seed) {
     return new ExperimentResult(
         "Time without a leader, by election timeout; " + trials + " seeds each",
         "terms",
         timeouts.stream().map(range -> series(range, scenario, seed)).toList());
   }
 
-  private ExperimentResult.Series series(TimeoutRange range, Scenario scenario, long seed) {
+  private ExperimentResult.Series series(TimeoutRange range, ScenarioSpec scenario, long seed) {
     var downtimes = new ArrayList<Long>();
     double terms = 0;
     for (int i = 0; i < trials; i++) {

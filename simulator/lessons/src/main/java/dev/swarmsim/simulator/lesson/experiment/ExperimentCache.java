@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.lesson.experiment;
 
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import java.util.LinkedHashMap;
 
@@ -15,7 +15,8 @@ public final class ExperimentCache {
   private final LinkedHashMap<Key, ExperimentResult> results = new LinkedHashMap<>();
 
   /** Returns the result, and runs the experiment if necessary. */
-  public synchronized ExperimentResult result(Experiment experiment, Scenario scenario, long seed) {
+  public synchronized ExperimentResult result(
+      Experiment experiment, ScenarioSpec scenario, long seed) {
     ExperimentResult result =
         results.computeIfAbsent(
             new Key(experiment, ScenarioWriter.write(scenario), seed),

@@ -11,7 +11,7 @@ import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.NodeFault;
-import dev.swarmsim.simulator.scenario.Orchestrator;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.Step;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ public final class LessonStages {
             .map(
                 scenario ->
                     WorldStage.open(
-                        scenario.runBy(Orchestrator.SWARM),
+                        scenario.runBy(OrchestratorProfile.SWARM),
                         RunOptions.DEFAULT.withSeed(seed),
                         main.beganNanos()));
     this.swarmDrawing = swarm.map(stage -> new DiagramRecorder(main.beganNanos()));
@@ -77,7 +77,7 @@ public final class LessonStages {
 
   /** Returns a step with the names that a swarm has for its managers. */
   static Step forSwarm(Step step) {
-    return step.doing(ActionTargets.named(step.action(), Orchestrator.SWARM::nodeName));
+    return step.doing(ActionTargets.named(step.action(), OrchestratorProfile.SWARM::nodeName));
   }
 
   /** Returns the lesson's own cluster. */

@@ -7,7 +7,7 @@ import dev.swarmsim.simulator.lesson.ScriptStep;
 import dev.swarmsim.simulator.report.DiagramLayer;
 import dev.swarmsim.simulator.report.DiagramRecorder;
 import dev.swarmsim.simulator.run.ClusterStage;
-import dev.swarmsim.simulator.scenario.Orchestrator;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.Fact;
 import dev.swarmsim.simulator.scenario.expression.Facts;
@@ -91,7 +91,8 @@ final class Narrator {
                 .map(
                     point ->
                         beat.beside() && point.kind() == Pointer.Kind.NODE
-                            ? new Pointer(point.kind(), Orchestrator.SWARM.nodeName(point.name()))
+                            ? new Pointer(
+                                point.kind(), OrchestratorProfile.SWARM.nodeName(point.name()))
                             : point)
                 .toList(),
             layers,

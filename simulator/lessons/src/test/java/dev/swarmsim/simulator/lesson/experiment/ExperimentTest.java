@@ -3,9 +3,9 @@ package dev.swarmsim.simulator.lesson.experiment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,8 +58,8 @@ class ExperimentTest {
     assertEquals("Fastest: a. Slowest: b, c (no measurable difference).", result.ranking());
   }
 
-  private static Scenario swarm() throws ScenarioException {
-    return ScenarioRunner.reader()
+  private static ScenarioSpec swarm() throws ScenarioException {
+    return Orchestrators.parser()
         .read(
             "x",
             "{scenario: 1, name: x, cluster: {managers: 1}, network: {delay: 5ms}, disk: {sync:"

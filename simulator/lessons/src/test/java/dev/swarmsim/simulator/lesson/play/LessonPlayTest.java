@@ -10,8 +10,8 @@ import dev.swarmsim.simulator.lesson.LessonReader;
 import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.experiment.ExperimentCache;
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.PlantedViolation;
-import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.TypedStep;
@@ -89,7 +89,7 @@ class LessonPlayTest {
   @ValueSource(longs = 42)
   void healingASplitBrainStartsNoMessageStorm(long seed) throws ScenarioException {
     LessonScript lesson =
-        LessonLibrary.script("half-is-not-a-majority", ScenarioRunner.reader()).orElseThrow();
+        LessonLibrary.script("half-is-not-a-majority", Orchestrators.parser()).orElseThrow();
     WorldStage stage = WorldStage.open(lesson.scenario(), seed);
     LessonPlay play = LessonPlay.alone(lesson, stage, seed, new ExperimentCache());
     play.guess(OptionalInt.empty());
@@ -98,7 +98,7 @@ class LessonPlayTest {
     long before = stage.look().events();
 
     stage.act(
-        ScenarioRunner.reader()
+        Orchestrators.parser()
             .step(lesson.scenario().cluster(), "{heal: all}", "heal", stage.nowNanos()));
     stage.runFor(30 * SECOND);
 
@@ -241,7 +241,7 @@ class LessonPlayTest {
             seed);
 
     play.attempt(
-        ScenarioRunner.reader()
+        Orchestrators.parser()
             .step(
                 play.lesson().scenario().cluster(),
                 TypedStep.yaml(typed, machines, "m1"),
@@ -273,7 +273,7 @@ class LessonPlayTest {
     play.stage().crash(List.of("m3"));
 
     play.attempt(
-        ScenarioRunner.reader()
+        Orchestrators.parser()
             .step(play.lesson().scenario().cluster(), "{restart: m3}", "typed", 0));
     play.settle();
 
@@ -308,7 +308,7 @@ class LessonPlayTest {
     return LessonReader.read(
         "x",
         "lesson: 1\nname: x\ntitle: X\ncluster: {managers: 3}\nsteps:\n- {title: A, " + step + " }",
-        ScenarioRunner.reader());
+        Orchestrators.parser());
   }
 
   @Test
@@ -317,7 +317,7 @@ class LessonPlayTest {
         LessonReader.read(
             "x",
             "{lesson: 1, name: x, title: X, cluster: {managers: 1}, steps: [{title: A}]}",
-            ScenarioRunner.reader());
+            Orchestrators.parser());
     var planting =
         new LessonRehearsal.Listener() {
           @Override

@@ -39,7 +39,9 @@ class ProcessInjectorTest {
     machines =
         new Infrastructure(
             InfrastructurePlan.of(
-                new ScenarioReader(List.of(), line -> Optional.empty()).read("echo.yaml", text)));
+                new ScenarioReader(List.of(), line -> Optional.empty())
+                    .parser()
+                    .read("echo.yaml", text)));
     software = new EchoSoftware(machines);
     faults = new Injectors(machines);
     machines.install(software);

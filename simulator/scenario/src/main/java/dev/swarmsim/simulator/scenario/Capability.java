@@ -1,0 +1,44 @@
+package dev.swarmsim.simulator.scenario;
+
+/**
+ * Something that only some orchestrators have in swarmsim. An {@link OrchestratorProfile} declares
+ * its own, and refuses whatever needs another one.
+ *
+ * <p>Later releases add cases, so a switch needs a default.
+ */
+public enum Capability {
+  CONTAINERS("containers", "remove it"),
+  KUBERNETES_API("the Kubernetes API", "choose the orchestrator kubernetes"),
+  LOAD_BALANCERS("cloud load balancers", "remove it, or choose the orchestrator kubernetes"),
+  SEVERAL_PROCESSES("several processes on a node", "remove it to hit the node's only process"),
+  FIREWALLS("firewalls and MTUs", "remove the fault"),
+  REMOTE_SERVERS("NFS servers and log collectors", "remove the fault"),
+  BACKUPS("backups", "remove the fault"),
+  QUIET_TIME("quiet time without writes", "remove the step to play the time in full"),
+  SIMULATED_CLIENTS("simulated clients", "remove it"),
+  CUSTOM_CHECKS("custom checks and control loops", "remove them"),
+  SPARE_NODES("nodes that join later", "use managers and workers"),
+  IMPORT("imported clusters", "use a swarm"),
+  PLATFORMS("platforms other than linux/amd64", "remove it"),
+  DATAGRAMS("Raft messages as datagrams", "use streams"),
+  TIMING_SETTINGS("adjustable timeouts and task history", "keep only snapshot-every"),
+  TWIN("a translation to another orchestrator", "use a swarm");
+
+  private final String description;
+  private final String remedy;
+
+  Capability(String description, String remedy) {
+    this.description = description;
+    this.remedy = remedy;
+  }
+
+  /** Returns a noun phrase, such as {@code simulated clients}. */
+  public String description() {
+    return description;
+  }
+
+  /** Returns what to do about input that needs it. */
+  String remedy() {
+    return remedy;
+  }
+}

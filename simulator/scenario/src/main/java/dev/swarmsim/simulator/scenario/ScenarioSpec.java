@@ -1,0 +1,481 @@
+package dev.swarmsim.simulator.scenario;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A parsed scenario: a cluster, its steps, and the expectations. The same seed and program version
+ * always give the same run. It is the successor of {@link Scenario}, and can have any orchestrator.
+ */
+public final class ScenarioSpec {
+  /** The seed of a file without {@code seed:}. */
+  public static final long DEFAULT_SEED = 42;
+
+  private static final long END_MARGIN_NANOS = 10_000_000_000L;
+
+  private final String name;
+  private final String about;
+  private final long seed;
+  private final Optional<SeedRange> campaignSeeds;
+  private final long endsNanos;
+  private final ClusterLayout cluster;
+  private final Settings settings;
+  private final NetworkModel network;
+  private final DiskModel disk;
+  private final ClockModel clocks;
+  private final ContainerBehaviours containers;
+  private final ScenarioFiles files;
+  private final List<ClientsPlan> workload;
+  private final List<Step> steps;
+  private final Optional<SwarmPlan> swarm;
+  private final Optional<LivenessPlan> liveness;
+  private final Expectations expect;
+  private final ExpectedVerdict verdict;
+  private final Limits limits;
+
+  private ScenarioSpec(Builder from) {
+    name = from.name;
+    about = from.about;
+    seed = from.seed;
+    campaignSeeds = from.campaignSeeds;
+    endsNanos = from.endsNanos;
+    cluster = from.cluster;
+    settings = from.settings;
+    network = from.network;
+    disk = from.disk;
+    clocks = from.clocks;
+    containers = from.containers;
+    files = from.files;
+    workload = from.workload;
+    steps = from.steps;
+    swarm = from.swarm;
+    liveness = from.liveness;
+    expect = from.expect;
+    verdict = from.verdict;
+    limits = from.limits;
+  }
+
+  /** Returns a builder for a scenario on this cluster, with defaults and no steps. */
+  public static Builder on(ClusterLayout cluster, String name) {
+    return new Builder().cluster(cluster).name(name);
+  }
+
+  /** Returns a builder initialized from this scenario. */
+  public Builder but() {
+    return new Builder(this);
+  }
+
+  /** Returns its short name, such as {@code quorum-loss}. */
+  public String name() {
+    return name;
+  }
+
+  /** Returns what it shows, in a sentence or two; may be empty. */
+  public String about() {
+    return about;
+  }
+
+  /** Returns the seed of all random streams, unless the run overrides it. */
+  public long seed() {
+    return seed;
+  }
+
+  /**
+   * Returns the default seeds of a campaign.
+   *
+   * <p>Internal: not a supported API.
+   */
+  public Optional<SeedRange> campaignSeeds() {
+    return campaignSeeds;
+  }
+
+  /** Returns how long it lasts, in virtual nanoseconds. */
+  public long endsNanos() {
+    return endsNanos;
+  }
+
+  /** Returns the machines and their orchestrator. */
+  public ClusterLayout cluster() {
+    return cluster;
+  }
+
+  /** Returns the settings of Raft and of the orchestrator. */
+  public Settings settings() {
+    return settings;
+  }
+
+  /** Returns the network between machines. */
+  public NetworkModel network() {
+    return network;
+  }
+
+  /** Returns the machines' disks. */
+  public DiskModel disk() {
+    return disk;
+  }
+
+  /** Returns the machines' clocks. */
+  public ClockModel clocks() {
+    return clocks;
+  }
+
+  /** Returns how containers behave. */
+  public ContainerBehaviours containers() {
+    return containers;
+  }
+
+  /**
+   * Returns the files that commands can open.
+   *
+   * <p>Internal: not a supported API.
+   */
+  public ScenarioFiles files() {
+    return files;
+  }
+
+  /**
+   * Returns the simulated clients that read and write.
+   *
+   * <p>Internal: not a supported API.
+   */
+  public List<ClientsPlan> workload() {
+    return workload;
+  }
+
+  /** Returns the commands and faults, ordered by time, then by position in the file. */
+  public List<Step> steps() {
+    return steps;
+  }
+
+  /**
+   * Returns the random faults and commands for each seed.
+   *
+   * <p>Internal: not a supported API.
+   */
+  public Optional<SwarmPlan> swarm() {
+    return swarm;
+  }
+
+  /**
+   * Returns how the cluster must recover at the end.
+   *
+   * <p>Internal: not a supported API.
+   */
+  public Optional<LivenessPlan> liveness() {
+    return liveness;
+  }
+
+  /**
+   * Returns the checks and conditions.
+   *
+   * <p>Internal: not a supported API.
+   */
+  public Expectations expect() {
+    return expect;
+  }
+
+  /**
+   * Returns the expected outcome.
+   *
+   * <p>Internal: not a supported API.
+   */
+  public ExpectedVerdict verdict() {
+    return verdict;
+  }
+
+  /**
+   * Returns when a run is aborted.
+   *
+   * <p>Internal: not a supported API.
+   */
+  public Limits limits() {
+    return limits;
+  }
+
+  /** Returns what runs on the machines. */
+  public OrchestratorProfile orchestrator() {
+    return cluster.orchestrator();
+  }
+
+  /**
+   * Returns the machines, containers and steps of this scenario under an orchestrator. If that is
+   * another one, the settings, random choices and expectations are left out.
+   */
+  public ScenarioSpec runBy(OrchestratorProfile other) {
+    if (other.equals(orchestrator())) {
+      return this;
+    }
+    Settings standard = Settings.docker();
+    return on(cluster.runBy(other), name)
+        .about(about)
+        .seed(seed)
+        .endsNanos(endsNanos)
+        .settings(
+            new Settings(
+                standard.raft().withQuorumRule(settings.raft().quorumRule()),
+                standard.snapshotEvery(),
+                standard.heartbeatNanos(),
+                standard.taskHistory()))
+        .network(network)
+        .disk(disk)
+        .clocks(clocks)
+        .containers(containers)
+        .files(files)
+        .steps(
+            steps.stream()
+                .map(step -> step.doing(ActionTargets.named(step.action(), other::nodeName)))
+                .toList())
+        .limits(limits)
+        .build();
+  }
+
+  /** Returns the latest time that the scenario mentions, in virtual nanoseconds from the start. */
+  public long lastMentionedNanos() {
+    long last = steps.stream().mapToLong(Step::endNanos).max().orElse(0);
+    last = Math.max(last, workload.stream().mapToLong(ClientsPlan::toNanos).max().orElse(0));
+    last = Math.max(last, swarm.map(SwarmPlan::toNanos).orElse(0L));
+    last = Math.max(last, liveness.map(LivenessPlan::endNanos).orElse(0L));
+    return Math.max(last, expect.lastNanos());
+  }
+
+  /** Returns the end of a scenario without {@code ends:}, in virtual nanoseconds. */
+  public long standardEndNanos() {
+    return lastMentionedNanos() + END_MARGIN_NANOS;
+  }
+
+  private List<Object> fields() {
+    return List.of(
+        name,
+        about,
+        seed,
+        campaignSeeds,
+        endsNanos,
+        cluster,
+        settings,
+        network,
+        disk,
+        clocks,
+        containers,
+        files,
+        workload,
+        steps,
+        swarm,
+        liveness,
+        expect,
+        verdict,
+        limits);
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof ScenarioSpec that && fields().equals(that.fields());
+  }
+
+  @Override
+  public int hashCode() {
+    return fields().hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return "ScenarioSpec" + fields();
+  }
+
+  /** Builder for a {@link ScenarioSpec}. */
+  public static final class Builder {
+    private String name;
+    private String about = "";
+    private long seed = ScenarioSpec.DEFAULT_SEED;
+    private Optional<SeedRange> campaignSeeds = Optional.empty();
+    private long endsNanos = 0;
+    private ClusterLayout cluster;
+    private Settings settings = Settings.docker();
+    private NetworkModel network = NetworkModel.standard();
+    private DiskModel disk = DiskModel.standard();
+    private ClockModel clocks = ClockModel.EXACT;
+    private ContainerBehaviours containers = ContainerBehaviours.standard();
+    private ScenarioFiles files = ScenarioFiles.NONE;
+    private List<ClientsPlan> workload = List.of();
+    private List<Step> steps = List.of();
+    private Optional<SwarmPlan> swarm = Optional.empty();
+    private Optional<LivenessPlan> liveness = Optional.empty();
+    private Expectations expect = Expectations.none();
+    private ExpectedVerdict verdict = new ExpectedVerdict.Holds();
+    private Limits limits = Limits.STANDARD;
+
+    private Builder() {}
+
+    private Builder(ScenarioSpec from) {
+      name = from.name;
+      about = from.about;
+      seed = from.seed;
+      campaignSeeds = from.campaignSeeds;
+      endsNanos = from.endsNanos;
+      cluster = from.cluster;
+      settings = from.settings;
+      network = from.network;
+      disk = from.disk;
+      clocks = from.clocks;
+      containers = from.containers;
+      files = from.files;
+      workload = from.workload;
+      steps = from.steps;
+      swarm = from.swarm;
+      liveness = from.liveness;
+      expect = from.expect;
+      verdict = from.verdict;
+      limits = from.limits;
+    }
+
+    /** Builds the scenario. */
+    public ScenarioSpec build() {
+      return new ScenarioSpec(this);
+    }
+
+    /** Sets {@link ScenarioSpec#name()}. */
+    public Builder name(String value) {
+      name = value;
+      return this;
+    }
+
+    /** Sets {@link ScenarioSpec#about()}. */
+    public Builder about(String value) {
+      about = value;
+      return this;
+    }
+
+    /** Sets {@link ScenarioSpec#seed()}. */
+    public Builder seed(long value) {
+      seed = value;
+      return this;
+    }
+
+    /**
+     * Sets {@link ScenarioSpec#campaignSeeds()}.
+     *
+     * <p>Internal: not a supported API.
+     */
+    public Builder campaignSeeds(Optional<SeedRange> value) {
+      campaignSeeds = value;
+      return this;
+    }
+
+    /** Sets {@link ScenarioSpec#endsNanos()}. */
+    public Builder endsNanos(long value) {
+      endsNanos = value;
+      return this;
+    }
+
+    /** Sets {@link ScenarioSpec#cluster()}. */
+    public Builder cluster(ClusterLayout value) {
+      cluster = value;
+      return this;
+    }
+
+    /** Sets {@link ScenarioSpec#settings()}. */
+    public Builder settings(Settings value) {
+      settings = value;
+      return this;
+    }
+
+    /** Sets {@link ScenarioSpec#network()}. */
+    public Builder network(NetworkModel value) {
+      network = value;
+      return this;
+    }
+
+    /** Sets {@link ScenarioSpec#disk()}. */
+    public Builder disk(DiskModel value) {
+      disk = value;
+      return this;
+    }
+
+    /** Sets {@link ScenarioSpec#clocks()}. */
+    public Builder clocks(ClockModel value) {
+      clocks = value;
+      return this;
+    }
+
+    /** Sets {@link ScenarioSpec#containers()}. */
+    public Builder containers(ContainerBehaviours value) {
+      containers = value;
+      return this;
+    }
+
+    /**
+     * Sets {@link ScenarioSpec#files()}.
+     *
+     * <p>Internal: not a supported API.
+     */
+    public Builder files(ScenarioFiles value) {
+      files = value;
+      return this;
+    }
+
+    /**
+     * Sets {@link ScenarioSpec#workload()}.
+     *
+     * <p>Internal: not a supported API.
+     */
+    public Builder workload(List<ClientsPlan> value) {
+      workload = List.copyOf(value);
+      return this;
+    }
+
+    /** Sets {@link ScenarioSpec#steps()}. */
+    public Builder steps(List<Step> value) {
+      steps = List.copyOf(value);
+      return this;
+    }
+
+    /**
+     * Sets {@link ScenarioSpec#swarm()}.
+     *
+     * <p>Internal: not a supported API.
+     */
+    public Builder swarm(Optional<SwarmPlan> value) {
+      swarm = value;
+      return this;
+    }
+
+    /**
+     * Sets {@link ScenarioSpec#liveness()}.
+     *
+     * <p>Internal: not a supported API.
+     */
+    public Builder liveness(Optional<LivenessPlan> value) {
+      liveness = value;
+      return this;
+    }
+
+    /**
+     * Sets {@link ScenarioSpec#expect()}.
+     *
+     * <p>Internal: not a supported API.
+     */
+    public Builder expect(Expectations value) {
+      expect = value;
+      return this;
+    }
+
+    /**
+     * Sets {@link ScenarioSpec#verdict()}.
+     *
+     * <p>Internal: not a supported API.
+     */
+    public Builder verdict(ExpectedVerdict value) {
+      verdict = value;
+      return this;
+    }
+
+    /**
+     * Sets {@link ScenarioSpec#limits()}.
+     *
+     * <p>Internal: not a supported API.
+     */
+    public Builder limits(Limits value) {
+      limits = value;
+      return this;
+    }
+  }
+}
