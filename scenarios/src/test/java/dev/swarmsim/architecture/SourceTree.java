@@ -21,6 +21,7 @@ final class SourceTree {
           "simulator/docker",
           "simulator/machine",
           "simulator/world",
+          "simulator/kubectl",
           "simulator/kube",
           "simulator/runner",
           "simulator/report",
@@ -68,7 +69,8 @@ final class SourceTree {
                 "CONTRIBUTING",
                 "CHANGELOG",
                 "SECURITY",
-                "scenarios/README")
+                "scenarios/README",
+                "scripts/README")
             .map(name -> root().resolve(name + ".md"));
     try (Stream<Path> docs = Files.walk(root().resolve("docs"))) {
       return Stream.concat(top, docs.filter(file -> file.toString().endsWith(".md")))
