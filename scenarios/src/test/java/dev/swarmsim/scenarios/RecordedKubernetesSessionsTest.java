@@ -13,10 +13,10 @@ import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.server.session.RestoreResult;
 import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.Scenario;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.Json;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -130,8 +130,8 @@ class RecordedKubernetesSessionsTest {
   /** Restores a session as {@code serve --resume} does, and lets its last changes settle. */
   private void resume(String session) throws Exception {
     SessionFile past = SessionFile.read(RECORDED.resolve(session + "/session.jsonl"));
-    ScenarioReader reader = ScenarioRunner.reader();
-    Scenario scenario = reader.read(session, past.header().scenario());
+    ScenarioParser reader = Orchestrators.parser();
+    ScenarioSpec scenario = reader.read(session, past.header().scenario());
     world =
         SessionWorld.open(
             past.header(),
