@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.run;
 
-import dev.swarmsim.cli.report.Outcome;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodeGroup;
