@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -150,16 +151,27 @@ public final class ServiceRoutes {
    * @param port a node port, or the port of a service that has one
    */
   public List<Backend> published(int port) {
+    return published(
+            port, (service, offered) -> backends(service, offered, "spec.externalTrafficPolicy"))
+        .orElse(List.of());
+  }
+
+  private <T> Optional<T> published(int port, BiFunction<Tree, Tree, T> ofServiceAndPort) {
     for (Tree service : objects.all(ApiKind.SERVICE)) {
       for (Tree offered : service.trees("spec.ports")) {
         if (offered.text("protocol").equals("TCP")
             && offered.has("nodePort")
             && (offered.number("nodePort") == port || offered.number("port") == port)) {
-          return backends(service, offered, "spec.externalTrafficPolicy");
+          return Optional.of(ofServiceAndPort.apply(service, offered));
         }
       }
     }
-    return List.of();
+    return Optional.empty();
+  }
+
+  /** Returns the node port that an argument of {@link #published(int)} stands for. */
+  public Optional<Integer> nodePort(int port) {
+    return published(port, (service, offered) -> offered.count("nodePort"));
   }
 
   /** Returns the ready endpoints, or else those that still serve while they terminate. */

@@ -10,7 +10,9 @@ import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.plane.ApiServerProcess;
+import dev.swarmsim.simulator.net.PacketFilters;
 import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.run.KubeStage;
 import dev.swarmsim.simulator.text.Durations;
@@ -49,10 +51,11 @@ public final class KubeApi implements HttpHandler {
             stage -> {
               var response = new CompletableFuture<HttpResponse>();
               Runnable hangUp = () -> response.complete(HttpResponse.hangUp());
-              ((KubeStage) stage)
-                  .software()
+              KubeSoftware cluster = ((KubeStage) stage).software();
+              cluster
                   .node(node)
                   .apiServer()
+                  .filter(process -> cluster.reachesApi(PacketFilters.OUTSIDE, node))
                   .ifPresentOrElse(
                       process -> {
                         CompletableFuture<?> unused = response.thenRun(process.onExit(hangUp));

@@ -266,6 +266,11 @@ public final class KubeNode implements NodeSoftware {
   @Override
   public void resized() {
     host.containers().platform().resize(host.machine().plan());
+    reportMachine();
+  }
+
+  /** Lets the kubelet report the machine's size and address. */
+  void reportMachine() {
     host.machine()
         .process(KUBELET)
         .ifPresent(process -> process.run(() -> kubelet.ifPresent(KubeletProcess::resized)));

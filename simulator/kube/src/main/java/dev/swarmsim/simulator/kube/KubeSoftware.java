@@ -14,6 +14,7 @@ import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.kube.node.PodNetwork;
 import dev.swarmsim.simulator.kube.plane.EtcdGroup;
 import dev.swarmsim.simulator.kube.plane.PlaneEvents;
+import dev.swarmsim.simulator.kube.wire.MessagePort;
 import dev.swarmsim.simulator.machine.Bootstrap;
 import dev.swarmsim.simulator.machine.ClusterSoftware;
 import dev.swarmsim.simulator.machine.FaultHolds;
@@ -21,15 +22,20 @@ import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.InfrastructurePlan;
 import dev.swarmsim.simulator.machine.Injection;
 import dev.swarmsim.simulator.machine.check.GroupLinks;
+import dev.swarmsim.simulator.net.PacketFilters;
+import dev.swarmsim.simulator.net.SimAddress;
+import dev.swarmsim.simulator.net.SimNetwork;
 import dev.swarmsim.simulator.scenario.ClusterFacts;
 import dev.swarmsim.simulator.scenario.ContainerFault;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.NetworkModel;
+import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Orchestrator;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.Settings;
+import dev.swarmsim.simulator.scenario.SiteFault;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -58,6 +64,7 @@ public final class KubeSoftware implements ClusterSoftware, GroupLinks {
   private final List<Runnable> onChange = new ArrayList<>();
   private final EtcdGroup etcd;
   private final PodNetwork network;
+  private final NetworkFaults networkFaults;
   private final Map<String, KubeNode> nodes = new LinkedHashMap<>();
 
   /**
@@ -94,6 +101,8 @@ public final class KubeSoftware implements ClusterSoftware, GroupLinks {
               }
             });
     this.network = new PodNetwork(infrastructure);
+    this.networkFaults = new NetworkFaults(this, infrastructure);
+    infrastructure.network().filterConnections(networkFaults);
     Stream.of(KubeRule.values())
         .filter(rule -> checks.contains(rule.checkName()))
         .forEach(rule -> rule.enable(infrastructure, events, network));
@@ -295,10 +304,14 @@ public final class KubeSoftware implements ClusterSoftware, GroupLinks {
 
   @Override
   public void inject(Fault fault, Injection injection, FaultHolds holds) {
-    if (fault instanceof ContainerFault ofContainers) {
-      new PodFaults(this).inject(ofContainers, injection, holds);
-    } else {
-      ClusterSoftware.super.inject(fault, injection, holds);
+    switch (fault) {
+      case ContainerFault ofContainers ->
+          new PodFaults(this).inject(ofContainers, injection, holds);
+      case SiteFault.Firewall firewall -> networkFaults.firewall(firewall, injection);
+      case SiteFault.Mtu mtu -> networkFaults.mtu(mtu, injection);
+      case NodeFault.Readdress(var target, var ip) ->
+          networkFaults.readdress(target.names().getFirst(), ip, injection);
+      default -> ClusterSoftware.super.inject(fault, injection, holds);
     }
   }
 
@@ -323,8 +336,30 @@ public final class KubeSoftware implements ClusterSoftware, GroupLinks {
         .orElse(-1);
   }
 
+  /**
+   * Returns whether messages pass between two members of etcd. One open port is enough: a member
+   * receives on a stream that it has opened itself, and without the peer's stream it sends through
+   * its own requests ({@code rafthttp}'s pipeline).
+   */
   @Override
   public boolean reaches(String from, String to) {
-    return !infrastructure.network().blocked(from, to);
+    return !infrastructure.network().blocked(from, to)
+        && (isOpen(from, to, MessagePort.ETCD) || isOpen(to, from, MessagePort.ETCD));
+  }
+
+  /**
+   * Returns whether a machine can connect to the API server of a control plane, if that runs.
+   *
+   * @param from a machine, or {@link PacketFilters#OUTSIDE} for kubectl
+   */
+  public boolean reachesApi(String from, String controlPlane) {
+    SimNetwork links = infrastructure.network();
+    return isOpen(from, controlPlane, MessagePort.API_SERVER)
+        && (from.equals(PacketFilters.OUTSIDE)
+            || !(links.blocked(from, controlPlane) || links.blocked(controlPlane, from)));
+  }
+
+  private boolean isOpen(String from, String to, int port) {
+    return !networkFaults.drops(from, new SimAddress(to, port), false);
   }
 }

@@ -182,4 +182,12 @@ public interface FaultEffect {
       return count(timeouts, "election timeout") + " expired";
     }
   }
+
+  /** A machine has a new address. */
+  record Readdressed(String machine, String ip) implements FaultEffect {
+    @Override
+    public String describe() {
+      return "%s has the address %s".formatted(machine, ip);
+    }
+  }
 }

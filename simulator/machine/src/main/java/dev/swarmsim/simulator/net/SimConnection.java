@@ -71,6 +71,11 @@ final class SimConnection {
     return reset;
   }
 
+  /** Returns whether its packets are dropped; see {@link ConnectionFilter}. */
+  boolean filtered(boolean real) {
+    return network.drops(diallerHost.name, acceptorAddress, real);
+  }
+
   /** Returns whether this connects the two hosts, in either direction. */
   boolean between(String one, String other) {
     return (diallerHost.name.equals(one) && acceptorHost.name.equals(other))

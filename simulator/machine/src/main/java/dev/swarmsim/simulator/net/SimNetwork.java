@@ -33,6 +33,8 @@ public final class SimNetwork {
   private final Map<Long, SimConnection> connections = new LinkedHashMap<>();
   private DeliveryListener deliveries = (timeNanos, from, to, bytes) -> {};
   private BiConsumer<String, String> newLinks = (from, to) -> {};
+  private final PacketFilters filters = new PacketFilters(this::portOpened);
+  private Optional<ConnectionFilter> connectionFilter = Optional.empty();
   private long connectionIds;
   private long channelIds;
   private LinkDelay usualDelay = Delay.DEFAULT;
@@ -119,6 +121,27 @@ public final class SimNetwork {
     link.blocked = filtered || link.cut;
     if (!link.blocked) {
       release(from, to);
+    }
+  }
+
+  /** Returns the firewalls and MTUs. */
+  public PacketFilters filters() {
+    return filters;
+  }
+
+  /** Sets the filter of single connections. It is asked again whenever a port is opened. */
+  public void filterConnections(ConnectionFilter filter) {
+    connectionFilter = Optional.of(filter);
+  }
+
+  /** Asks the {@link ConnectionFilter}; false if there is none. */
+  public boolean drops(String from, SimAddress to, boolean real) {
+    return connectionFilter.isPresent() && connectionFilter.get().drops(from, to, real);
+  }
+
+  private void portOpened() {
+    if (connectionFilter.isPresent()) {
+      connections.values().forEach(SimConnection::release);
     }
   }
 
@@ -317,7 +340,7 @@ public final class SimNetwork {
   private void onDial(SimConnection connection, Link there, SimAddress to) {
     Host target = host(to.host());
     Link back = link(to.host(), there.from);
-    if (!target.up) {
+    if (!target.up || connection.filtered(true)) {
       there.silent++;
     } else if (there.rejecting
         || target.server(to.port()) == null

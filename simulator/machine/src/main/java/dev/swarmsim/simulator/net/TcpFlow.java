@@ -57,9 +57,13 @@ final class TcpFlow {
 
   /** Sends a reset. It is never retransmitted, so a blocked link drops it. */
   void sendReset() {
-    if (!link.blocked) {
+    if (!blocked()) {
       send(Mark.RST);
     }
+  }
+
+  private boolean blocked() {
+    return link.blocked || connection.filtered(false);
   }
 
   private void arriveAfter(long delayNanos, Object payload) {
@@ -79,7 +83,7 @@ final class TcpFlow {
   private void arrive(Object payload) {
     if (connection.reset()) {
       lose(payload);
-    } else if (link.blocked || !target.up || !stalled.isEmpty()) {
+    } else if (link.blocked || !target.up || !stalled.isEmpty() || connection.filtered(true)) {
       stall(payload);
     } else {
       deliver(payload);
@@ -96,7 +100,7 @@ final class TcpFlow {
 
   /** Retransmits stalled flushes if the link is open and the destination is up. */
   void release() {
-    if (stalled.isEmpty() || link.blocked || !target.up) {
+    if (stalled.isEmpty() || blocked() || !target.up) {
       return;
     }
     long arrival = Math.max(network.queue().nowNanos() + link.drawRetransmit(), lastArrivalNanos);
@@ -109,7 +113,7 @@ final class TcpFlow {
       discardStalled();
       return;
     }
-    while (!stalled.isEmpty() && !link.blocked && target.up) {
+    while (!stalled.isEmpty() && !blocked() && target.up) {
       deliver(stalled.removeFirst());
     }
   }

@@ -87,7 +87,7 @@ public record NodeOutlook(String name, Phase phase, String silence, OptionalLong
     List<String> servers = plane.workingServers();
     return servers.isEmpty()
             || servers.stream()
-                .anyMatch(server -> server.equals(name) || plane.cluster().connected(name, server))
+                .anyMatch(server -> server.equals(name) || plane.cluster().reachesApi(name, server))
         ? ""
         : "it reaches no API server that works";
   }

@@ -5,6 +5,7 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.wire.ProcessTimers;
+import dev.swarmsim.simulator.net.PacketFilters;
 import java.util.List;
 import java.util.Optional;
 
@@ -65,14 +66,25 @@ public record PlaneOutlook(KubeSoftware cluster) {
   List<String> describe() {
     List<String> working = workingServers();
     return cluster.controlPlanes().stream()
-        .map(name -> name + ": " + (working.contains(name) ? "responds" : failure(name)))
+        .map(
+            name ->
+                name + ": " + (working.contains(name) && isOpen(name) ? "responds" : failure(name)))
         .toList();
+  }
+
+  private boolean isOpen(String name) {
+    return cluster.reachesApi(PacketFilters.OUTSIDE, name);
   }
 
   private String failure(String name) {
     KubeNode node = cluster.node(name);
     if (!node.host().machine().powered()) {
       return "the machine is off";
+    } else if (!isOpen(name)) {
+      return (node.host().address().equals(node.host().machine().plan().ip())
+              ? "a firewall closes its port 6443"
+              : "it has another address than in the kubeconfig")
+          + ", so kubectl hangs for 30 s";
     } else if (!node.isLive(KubeNode.API_SERVER)) {
       return node.apiServer().isPresent()
           ? "its API server is paused, so kubectl hangs for 10 s"

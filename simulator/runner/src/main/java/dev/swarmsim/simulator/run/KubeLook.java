@@ -148,6 +148,9 @@ public final class KubeLook implements ClusterLook {
                     open.node(),
                     PodNetwork.podName(open.container().container().orElseThrow()),
                     "");
+              } else if (routes.get(i) instanceof Route.Silent(var why)
+                  && software.network().visitorFirewall(host, port).isPresent()) {
+                return new Visit(node, "", "", why);
               } else if (backends.isEmpty()) {
                 return new Visit(node, "", "", "the service has no ready endpoint");
               }

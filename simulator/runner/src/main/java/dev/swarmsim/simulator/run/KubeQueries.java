@@ -17,8 +17,7 @@ record KubeQueries(KubeSoftware cluster) implements QuerySteps.Cluster {
     if (!protocol.equals("tcp")) {
       return new Answer.Silent("only TCP is simulated on Kubernetes");
     }
-    List<Route> routes = cluster.network().fromOutside(cluster.node(node).host(), port);
-    return switch (routes.get(cluster.network().random().nextInt(routes.size()))) {
+    return switch (cluster.network().visit(cluster.node(node).host(), port)) {
       case Route.Open open -> {
         Container container = open.container().container().orElseThrow();
         yield new Answer.Served(

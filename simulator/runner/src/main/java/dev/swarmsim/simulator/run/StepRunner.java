@@ -147,7 +147,7 @@ final class StepRunner {
   private void inject(Fault fault, String id, Optional<Long> forNanos, StepVerdict verdict) {
     if (FaultCatalogue.has(fault, Trait.NEEDS_DATAGRAMS) && !infrastructure.carriesDatagrams()) {
       verdict.failed("messages travel on streams here; it needs network: {model: datagram}");
-    } else if (fault instanceof SiteFault
+    } else if (FaultCatalogue.kindOf(fault).needsSwarm()
         && infrastructure.software().orchestrator() != Orchestrator.SWARM) {
       verdict.failed(FaultCatalogue.kindOf(fault).notOnKubernetes());
     } else {

@@ -385,11 +385,9 @@ final class EverydayFailuresTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "}\nsteps: [{at: 1s, firewall: w1, port: 4789}]",
+        "}\nsteps: [{at: 1s, log-collector: down}]",
         "}\nsteps: [{at: 1s, backup: cp1}]",
-        "}\nrandom: {from: [nfs], during: 1s..9s}",
-        "}\nimages: {app: {platforms: linux/arm64}}",
-        ", nodes: {w1: {platform: linux/arm64}}}"
+        "}\nrandom: {from: [nfs], during: 1s..9s}"
       })
   void kubernetesRejectsWhatOnlySwarmSimulates(String rest) {
     String message = error("cluster: {orchestrator: kubernetes, managers: 1, workers: 1" + rest);
@@ -398,8 +396,7 @@ final class EverydayFailuresTest {
 
   @Test
   void stepOnASwarmFailsWhenTheScenarioIsRunByKubernetes() throws ScenarioException {
-    Scenario scenario =
-        read("cluster: {managers: 1, workers: 1}\nsteps: [{at: 20s, mtu: w1, size: 1400}]");
+    Scenario scenario = read("cluster: {managers: 1, workers: 1}\nsteps: [{at: 20s, nfs: down}]");
     RunResult result =
         ScenarioRunner.run(scenario.runBy(Orchestrator.KUBERNETES), RunOptions.DEFAULT);
     assertTrue(

@@ -66,9 +66,6 @@ public record ClusterPlan(NodeGroup managers, NodeGroup workers, NodeGroup spare
     } else if (imported().isPresent() || spares.count() > 0) {
       return Optional.of(
           "Kubernetes runs only on managers and workers; omit spare nodes and imported clusters");
-    } else if (nodes().stream().anyMatch(node -> node.host().platform() != CpuPlatform.AMD64)) {
-      return Optional.of(
-          "\"platform\" is simulated only for Swarm; every node of Kubernetes is linux/amd64");
     }
     return Optional.of(
             "Kubernetes can have at most %d nodes, not %d"

@@ -97,11 +97,13 @@ public final class FaultKind<F extends Fault> {
   }
 
   /** Returns whether this kind is simulated only for Swarm. */
-  boolean needsSwarm() {
-    return SiteFault.class.isAssignableFrom(type);
+  public boolean needsSwarm() {
+    return SiteFault.class.isAssignableFrom(type)
+        && type != SiteFault.Firewall.class
+        && type != SiteFault.Mtu.class;
   }
 
-  /** Returns the error for a {@link SiteFault} on Kubernetes. */
+  /** Returns the error for a kind that {@link #needsSwarm} on Kubernetes. */
   public String notOnKubernetes() {
     return "\"%s\" is simulated only for Swarm, and this cluster runs Kubernetes".formatted(name);
   }

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Faults of what surrounds a swarm: firewalls, the size of packets, servers and backups. They are
- * not simulated for Kubernetes.
+ * Faults of what surrounds a cluster: firewalls, the size of packets, servers and backups. The last
+ * two are not simulated for Kubernetes.
  *
  * <p>Later releases add cases, so a switch needs a default.
  */
@@ -51,7 +51,8 @@ public sealed interface SiteFault extends Fault {
                 "{any: [{firewall: $NODES, port: 2377}, {firewall: {any: [all, workers,"
                     + " a-live-worker, leader]}, port: {any: [7946, 4789]}}]}")
             .help(
-                "drops the packets to one port of these nodes. Swarm needs 2377, 7946 and 4789",
+                "drops the packets to one port of these nodes. Swarm needs 2377, 7946 and 4789;"
+                    + " Kubernetes 2380, 6443, 8472 and 10250",
                 "{firewall: workers, port: 4789, for: 1m}"),
         FaultKind.of("mtu", Mtu.class, v -> new Mtu(v.get(TARGET), v.get(size), v.get(to)))
             .key(TARGET, Mtu::target)

@@ -28,6 +28,11 @@ final class SwarmCatalogue {
           + " a-live-manager, majority, managers]}, process: {any: [etcd, api-server, scheduler,"
           + " controller-manager]}}]}";
 
+  /** Replaces the firewall's random form, which has the ports of Swarm. */
+  private static final String KUBERNETES_FIREWALL =
+      "{any: [{firewall: $NODES, port: {any: [2380, 6443]}}, {firewall: {any: [all, workers,"
+          + " a-live-worker]}, port: {any: [8472, 10250]}}]}";
+
   private static final Map<String, String> FAULTS = randomForms();
 
   /** Command templates by name; NODE is replaced with a random machine. */
@@ -119,9 +124,9 @@ final class SwarmCatalogue {
   }
 
   /** Returns the YAML template for a fault name. */
-  static String fault(String word) {
-    return FAULTS
-        .get(word)
+  static String fault(String word, Orchestrator orchestrator) {
+    boolean ownPorts = word.equals("firewall") && orchestrator == Orchestrator.KUBERNETES;
+    return (ownPorts ? KUBERNETES_FIREWALL : FAULTS.get(word))
         .replace("$NODES", NODES)
         .replace("$MANAGER", MANAGER)
         .replace("$SERVICE", SERVICE);

@@ -19,15 +19,6 @@ final class SwarmOnlyKeys {
     if (top.has("workload")) {
       problems.add(top.keyNode("workload"), CLIENTS.formatted("workload"));
     }
-    part(top, "images").stream()
-        .flatMap(images -> images.keys().stream().flatMap(name -> part(images, name).stream()))
-        .filter(image -> image.has("platforms"))
-        .forEach(
-            image ->
-                problems.add(
-                    image.keyNode("platforms"),
-                    "\"platforms\" is simulated only for Swarm; on Kubernetes every image runs on"
-                        + " every node"));
     part(top, "expect")
         .filter(expect -> expect.has("history"))
         .ifPresent(expect -> problems.add(expect.keyNode("history"), CLIENTS.formatted("history")));

@@ -222,7 +222,7 @@ final class SwarmReader {
           item, "unknown kind of fault \"" + word + "\"", word, SwarmCatalogue.faults());
       return Optional.empty();
     }
-    return YamlTree.compose("swarm", SwarmCatalogue.fault(word), problems)
+    return YamlTree.compose("swarm", SwarmCatalogue.fault(word, cluster.orchestrator()), problems)
         .flatMap(tree -> step(tree, word))
         .map(kind -> new SwarmPlan.Kind(word, kind.template(), kind.again()));
   }

@@ -8,10 +8,11 @@ import dev.swarmsim.simulator.container.Route;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.host.StandaloneContainer;
 import dev.swarmsim.simulator.local.ContainerServers;
+import dev.swarmsim.simulator.net.PacketFilters;
+import dev.swarmsim.simulator.net.PacketRule;
 import dev.swarmsim.simulator.world.node.Gossip;
 import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.Machines;
-import dev.swarmsim.simulator.world.node.Underlay;
 import dev.swarmsim.simulator.world.traffic.IngressRouter;
 import dev.swarmsim.simulator.world.traffic.Visit;
 import java.util.List;
@@ -43,8 +44,9 @@ public final class Mesh {
 
   /** Opens a connection as {@link #request} does, and returns the container that it reaches. */
   public Route route(String node, PortConfig.Protocol protocol, int port) {
-    Optional<Underlay.Rule> firewall = gossip.underlay().firewallForVisitors(node, port);
-    firewall.ifPresent(Underlay.Rule::drop);
+    Optional<PacketRule> firewall =
+        gossip.underlay().filters().firewall(PacketFilters.OUTSIDE, node, port);
+    firewall.ifPresent(PacketRule::drop);
     return firewall.isPresent()
         ? new Route.Silent(dropped(node))
         : router.route(machines.named(node), protocol, port);
@@ -55,7 +57,7 @@ public final class Mesh {
   }
 
   private boolean isClosed(String node, int port) {
-    return gossip.underlay().firewallForVisitors(node, port).isPresent();
+    return gossip.underlay().filters().firewall(PacketFilters.OUTSIDE, node, port).isPresent();
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.world;
 import dev.swarmsim.scheduler.Networks;
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.net.PacketRule;
 import dev.swarmsim.simulator.world.node.Gossip;
 import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.Machines;
@@ -43,7 +44,7 @@ final class NetworkTroubles {
   /** Returns the firewalls that keep nodes from a manager. */
   List<Trouble> ofManagers() {
     var found = new ArrayList<Trouble>();
-    for (Underlay.Rule rule : underlay.firewalls()) {
+    for (PacketRule rule : underlay.filters().firewalls()) {
       List<String> managers =
           rule.targets().stream()
               .filter(
@@ -68,7 +69,7 @@ final class NetworkTroubles {
 
   /** Returns the firewalls in front of the published ports of tasks. */
   List<Trouble> ofPorts(Collection<Task> tasks) {
-    return underlay.firewalls().stream()
+    return underlay.filters().firewalls().stream()
         .filter(rule -> !rule.targets().isEmpty())
         .filter(
             rule ->
@@ -98,8 +99,8 @@ final class NetworkTroubles {
             .toList();
     users.forEach(
         (network, own) -> {
-          if (underlay.firewalls().isEmpty()
-              && underlay.mtus().isEmpty()
+          if (underlay.filters().firewalls().isEmpty()
+              && underlay.filters().mtus().isEmpty()
               && members.stream().allMatch(machine -> underlay.misdirected(machine).isEmpty())) {
             return;
           }
@@ -111,8 +112,8 @@ final class NetworkTroubles {
                               || SwarmSoftware.overlaysInUse(machine).stream()
                                   .anyMatch(used -> used.getId().equals(network.getId())))
                   .toList();
-          var firewalls = new LinkedHashSet<Underlay.Rule>();
-          var mtus = new LinkedHashSet<Underlay.Rule>();
+          var firewalls = new LinkedHashSet<PacketRule>();
+          var mtus = new LinkedHashSet<PacketRule>();
           var misdirected = new LinkedHashSet<Machine>();
           for (Machine one : own) {
             for (Machine other : others) {
@@ -135,13 +136,14 @@ final class NetworkTroubles {
     return List.copyOf(found);
   }
 
-  private Optional<Underlay.Rule> gossipFirewall(Machine viewer, Machine other) {
+  private Optional<PacketRule> gossipFirewall(Machine viewer, Machine other) {
     return underlay
+        .filters()
         .firewall(viewer.hostname(), other.hostname(), Underlay.GOSSIP_PORT)
         .filter(rule -> gossip.lostByFirewall(viewer, other));
   }
 
-  private static Trouble ofFirewall(Underlay.Rule rule) {
+  private static Trouble ofFirewall(PacketRule rule) {
     String hit = names(rule.targets());
     return rule.value() == Underlay.GOSSIP_PORT
         ? new Trouble(
@@ -157,7 +159,7 @@ final class NetworkTroubles {
                 .formatted(rule.value()));
   }
 
-  private static String closed(Underlay.Rule rule) {
+  private static String closed(PacketRule rule) {
     return "a firewall closes port %s of %s%s"
         .formatted(
             rule.value(),
@@ -165,7 +167,7 @@ final class NetworkTroubles {
             rule.peers().map(peers -> " to " + names(peers)).orElse(""));
   }
 
-  private static Trouble ofMtu(Underlay.Rule rule, Network network) {
+  private static Trouble ofMtu(PacketRule rule, Network network) {
     String name = network.getSpec().getAnnotations().getName();
     return new Trouble(
         "on the network %s, small messages pass between nodes and large ones hang".formatted(name),

@@ -45,6 +45,7 @@ public final class Obstacles {
       if (world
           .gossip()
           .underlay()
+          .filters()
           .firewall(other, machine.hostname(), machine.port())
           .isPresent()) {
         return Optional.of(

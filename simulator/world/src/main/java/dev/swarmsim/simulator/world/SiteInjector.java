@@ -5,7 +5,9 @@ import dev.swarmsim.simulator.machine.FaultEffect;
 import dev.swarmsim.simulator.machine.FaultHolds;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.Injection;
+import dev.swarmsim.simulator.machine.fault.FilterInjector;
 import dev.swarmsim.simulator.net.LinkSet;
+import dev.swarmsim.simulator.net.PacketRule;
 import dev.swarmsim.simulator.scenario.SiteFault;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.world.node.Machine;
@@ -13,7 +15,6 @@ import dev.swarmsim.simulator.world.node.Machines;
 import dev.swarmsim.simulator.world.node.Underlay;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Applies firewalls, MTUs and outages of servers.
@@ -23,20 +24,6 @@ import java.util.function.Supplier;
  * node only while that is a manager.
  */
 final class SiteInjector {
-  private record Dropped(long connections) implements FaultEffect {
-    @Override
-    public String describe() {
-      return FaultEffect.count(connections, "connection") + " dropped";
-    }
-  }
-
-  private record Exposed(String traffic) implements FaultEffect {
-    @Override
-    public String describe() {
-      return traffic + " could not pass";
-    }
-  }
-
   private record ServerMissed(String machine, long containers) implements FaultEffect {
     @Override
     public String describe() {
@@ -58,55 +45,18 @@ final class SiteInjector {
   }
 
   void firewall(SiteFault.Firewall fault, Injection injection) {
-    var rule = rule(fault.target(), fault.from(), fault.port());
-    String port = "port %s of %s".formatted(fault.port(), String.join(", ", rule.targets()));
-    underlay.addFirewall(rule);
-    injection.log(
-        port
-            + " is closed"
-            + rule.peers().map(peers -> " to " + String.join(", ", peers)).orElse(""));
-    LinkSet messages = swarmLinks(rule);
+    LinkSet messages =
+        swarmLinks(fault.target().names(), fault.from().map(Target::names), fault.port());
     injection.count(
         () -> heldUp(messages), count -> new FaultEffect.Traffic(FaultEffect.Fate.STALLED, count));
-    watch(rule, injection, () -> exposedToFirewall(rule), port + " is open again");
+    new FilterInjector(infrastructure).firewall(fault, injection, this::exposedToFirewall);
   }
 
   void mtu(SiteFault.Mtu fault, Injection injection) {
-    var rule = rule(fault.target(), fault.to(), fault.bytes());
-    String paths = "the paths of " + String.join(", ", rule.targets());
-    underlay.addMtu(rule);
-    injection.log("%s drop packets above %s bytes".formatted(paths, fault.bytes()));
-    watch(rule, injection, () -> exposedToMtu(rule), paths + " carry all packets again");
+    new FilterInjector(infrastructure).mtu(fault, injection, this::exposedToMtu);
   }
 
-  private Underlay.Rule rule(Target target, Optional<Target> peers, int value) {
-    return new Underlay.Rule(
-        target.names(), peers.map(Target::names), value, infrastructure.nowNanos());
-  }
-
-  /**
-   * Reports as effects what a rule has dropped, or else what it would drop at its start or its end.
-   */
-  private void watch(
-      Underlay.Rule rule, Injection injection, Supplier<Optional<String>> exposed, String ends) {
-    long startNanos = infrastructure.nowNanos();
-    Optional<String> atStart = exposed.get();
-    injection.count(rule::dropped, Dropped::new);
-    injection.watch(
-        () ->
-            rule.dropped() > 0 || infrastructure.nowNanos() == startNanos
-                ? List.of()
-                : atStart.or(exposed).<FaultEffect>map(Exposed::new).stream().toList());
-    injection.onEnd(
-        () -> {
-          underlay.remove(rule);
-          injection.log(ends);
-          infrastructure.changed();
-        });
-    infrastructure.changed();
-  }
-
-  private Optional<String> exposedToFirewall(Underlay.Rule rule) {
+  private Optional<String> exposedToFirewall(PacketRule rule) {
     List<String> members =
         machines.all().stream()
             .filter(machine -> machine.up() && machine.saved().isPresent())
@@ -127,7 +77,7 @@ final class SiteInjector {
         .filter(traffic -> ofData && infrastructure.installed().connectsContainers(links(rule)));
   }
 
-  private Optional<String> exposedToMtu(Underlay.Rule rule) {
+  private Optional<String> exposedToMtu(PacketRule rule) {
     boolean smaller =
         machines.all().stream()
             .flatMap(machine -> SwarmSoftware.overlaysInUse(machine).stream())
@@ -136,19 +86,17 @@ final class SiteInjector {
         .filter(packets -> smaller && infrastructure.installed().connectsContainers(links(rule)));
   }
 
-  private LinkSet links(Underlay.Rule rule) {
+  private LinkSet links(PacketRule rule) {
     return filtered.none().addBetween(rule.peers().orElse(infrastructure.names()), rule.targets());
   }
 
   /** Returns the links to the managers that listen on a firewall's port. */
-  private LinkSet swarmLinks(Underlay.Rule rule) {
+  private LinkSet swarmLinks(List<String> targets, Optional<List<String>> peers, int port) {
     List<String> managers =
-        rule.targets().stream()
-            .filter(
-                name ->
-                    machines.named(name).isManager() && machines.named(name).port() == rule.value())
+        targets.stream()
+            .filter(name -> machines.named(name).isManager() && machines.named(name).port() == port)
             .toList();
-    return filtered.none().addBetween(rule.peers().orElse(infrastructure.names()), managers);
+    return filtered.none().addBetween(peers.orElse(infrastructure.names()), managers);
   }
 
   private long heldUp(LinkSet links) {
@@ -191,12 +139,15 @@ final class SiteInjector {
     if (machines.usesNfs()) {
       machines.all().forEach(machine -> machine.containers().serversChanged());
     }
-    if (underlay.firewalls().isEmpty() && filtered.isEmpty()) {
+    if (underlay.filters().firewalls().isEmpty() && filtered.isEmpty()) {
       return;
     }
     LinkSet before = filtered;
     filtered = before.none();
-    underlay.firewalls().forEach(rule -> filtered.addAll(swarmLinks(rule)));
+    underlay
+        .filters()
+        .firewalls()
+        .forEach(rule -> filtered.addAll(swarmLinks(rule.targets(), rule.peers(), rule.value())));
     before.none().addAll(filtered).removeAll(before).stream()
         .forEach(link -> infrastructure.network().filter(link.from(), link.to(), true));
     before.removeAll(filtered).stream()

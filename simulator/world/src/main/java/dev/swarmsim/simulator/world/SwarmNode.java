@@ -126,7 +126,6 @@ final class SwarmNode implements NodeSoftware {
     for (RemoteServers.Kind kind : RemoteServers.Kind.values()) {
       containers.platform().servers().setDown(kind, false);
     }
-    world.gossip().underlay().repair(machine.hostname());
   }
 
   private Optional<Daemon> daemon() {

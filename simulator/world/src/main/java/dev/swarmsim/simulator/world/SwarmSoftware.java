@@ -106,13 +106,6 @@ final class SwarmSoftware implements ClusterSoftware {
     }
   }
 
-  private record Readdressed(String machine, String ip) implements FaultEffect {
-    @Override
-    public String describe() {
-      return "%s has the address %s".formatted(machine, ip);
-    }
-  }
-
   /**
    * Gives a machine an unused address and resets its connections. A worker reconnects from its new
    * address. A manager becomes unreachable, because SwarmKit never updates the address of a Raft
@@ -125,7 +118,7 @@ final class SwarmSoftware implements ClusterSoftware {
       return;
     }
     world.machine(name).ip().change(ip);
-    var effect = new Readdressed(name, ip);
+    var effect = new FaultEffect.Readdressed(name, ip);
     injection.add(effect);
     injection.log(effect.describe());
     world.changed();

@@ -14,6 +14,8 @@ import dev.swarmsim.simulator.kube.plane.ApiServerProcess;
 import dev.swarmsim.simulator.kube.wire.MessagePort;
 import dev.swarmsim.simulator.kube.wire.ProcessTimers;
 import dev.swarmsim.simulator.machine.Infrastructure;
+import dev.swarmsim.simulator.net.PacketFilters;
+import dev.swarmsim.simulator.net.SimAddress;
 import dev.swarmsim.simulator.time.EventQueue;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,11 +28,12 @@ import java.util.function.Supplier;
 
 /**
  * One command's connection to an API server. Like the user's own computer, it is outside the
- * simulated network.
+ * simulated network: no partition separates it from a machine, but a firewall does.
  */
 final class ApiConnection {
   private static final long LATENCY_NANOS = Times.MILLISECOND / 5;
   private static final long HANDSHAKE_NANOS = 10 * Times.SECOND;
+  private static final long DIAL_NANOS = 30 * Times.SECOND;
   private static final String UNABLE = "Unable to connect to the server: ";
 
   /** The server's side of a request. */
@@ -39,7 +42,7 @@ final class ApiConnection {
   }
 
   private final Infrastructure infrastructure;
-  private final String address;
+  private final SimAddress address;
   private final Supplier<Optional<ApiServerProcess>> servers;
   private final long timeoutNanos;
   private final Set<Runnable> cancellations = new LinkedHashSet<>();
@@ -52,7 +55,7 @@ final class ApiConnection {
       Supplier<Optional<ApiServerProcess>> servers,
       long timeoutNanos) {
     this.infrastructure = infrastructure;
-    this.address = node + ":" + MessagePort.API_SERVER;
+    this.address = new SimAddress(node, MessagePort.API_SERVER);
     this.servers = servers;
     this.timeoutNanos = timeoutNanos;
   }
@@ -130,12 +133,27 @@ final class ApiConnection {
               });
         });
     atEnd(delivered, cancel);
-    servers
-        .get()
-        .ifPresentOrElse(
-            process -> connect(process, exchange, response),
-            () -> response.completeExceptionally(refused(address)));
+    dial(exchange, response, timeoutNanos > 0 ? Math.min(timeoutNanos, DIAL_NANOS) : DIAL_NANOS);
     return delivered;
+  }
+
+  /** Connects, and tries again each second while the packets are dropped. */
+  private <T> void dial(Exchange<T> exchange, CompletableFuture<T> response, long leftNanos) {
+    if (response.isDone()) {
+      return;
+    } else if (leftNanos <= 0) {
+      response.completeExceptionally(
+          KubectlException.fatal(UNABLE + "dial tcp " + address + ": i/o timeout", 1));
+    } else if (infrastructure.network().drops(PacketFilters.OUTSIDE, address, true)) {
+      long pauseNanos = Math.min(Times.SECOND, leftNanos);
+      atEnd(sleep(pauseNanos), () -> dial(exchange, response, leftNanos - pauseNanos));
+    } else {
+      servers
+          .get()
+          .ifPresentOrElse(
+              process -> connect(process, exchange, response),
+              () -> response.completeExceptionally(refused(address.toString())));
+    }
   }
 
   private <T> void connect(

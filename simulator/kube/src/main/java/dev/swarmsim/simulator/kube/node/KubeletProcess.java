@@ -55,19 +55,20 @@ public final class KubeletProcess implements MessagePort.Receiver {
             host.routes());
   }
 
-  /** Reports the machine's new size. Call it on the process. */
+  /** Reports the machine's new size or address. Call it on the process. */
   public void resized() {
     kubelet.resize(node());
   }
 
   private Tree node() {
     NodePlan plan = host.machine().plan();
+    String architecture = plan.host().platform().architecture();
     Tree labels =
         Tree.from(plan.labels())
             .put(Nodes.ZONE, plan.labels().get("zone"))
             .put(Nodes.HOSTNAME, plan.name())
             .put("kubernetes.io/os", "linux")
-            .put("kubernetes.io/arch", "amd64");
+            .put("kubernetes.io/arch", architecture);
     Tree capacity =
         Tree.of(
             "cpu",
@@ -81,7 +82,7 @@ public final class KubeletProcess implements MessagePort.Receiver {
     Tree info =
         Tree.of(
             "architecture",
-            "amd64",
+            architecture,
             "operatingSystem",
             "linux",
             "osImage",
@@ -107,7 +108,7 @@ public final class KubeletProcess implements MessagePort.Receiver {
                     info,
                     "addresses",
                     List.of(
-                        Tree.of("type", "InternalIP", "address", plan.ip()),
+                        Tree.of("type", "InternalIP", "address", host.address()),
                         Tree.of("type", "Hostname", "address", plan.name()))))
             .with("status.daemonEndpoints.kubeletEndpoint.Port", MessagePort.KUBELET);
     return plan.part() == NodePlan.Part.MANAGER

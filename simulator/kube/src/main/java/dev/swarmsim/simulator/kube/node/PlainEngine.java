@@ -127,7 +127,7 @@ public final class PlainEngine extends LocalEngine {
 
     @Override
     public boolean hasAddress(String address) {
-      return host.machine().plan().ip().equals(address);
+      return host.address().equals(address);
     }
 
     @Override

@@ -35,6 +35,11 @@ public final class PodHost {
   /** A pod that is connected to the network. */
   public record Sandbox(PodHost host, Tree pod, String address) {
 
+    /** Returns whether the pod is on the pod network, and not on that of its node. */
+    public boolean hasOwnAddress() {
+      return !pod.flag("spec.hostNetwork");
+    }
+
     /** Returns the pod's containers that run. */
     public List<StandaloneContainer> running() {
       return host.containersOf(pod.uid()).filter(one -> one.container().state().alive()).toList();
@@ -56,11 +61,13 @@ public final class PodHost {
   private final List<String> unhealthy = new ArrayList<>();
 
   private int lastHost = 1;
+  private String address;
 
   /** Installs Docker on a machine, and joins it to the network. */
   public PodHost(
       Infrastructure infrastructure, String name, TaskBehaviours behaviours, PodNetwork network) {
     this.machine = infrastructure.machine(name);
+    this.address = machine.plan().ip();
     this.containers =
         new ContainerRuntime(
             new MachinePlatform(
@@ -79,6 +86,15 @@ public final class PodHost {
 
   public SimMachine machine() {
     return machine;
+  }
+
+  /** Returns the machine's present IPv4 address. */
+  public String address() {
+    return address;
+  }
+
+  void address(String changed) {
+    address = changed;
   }
 
   public ContainerRuntime containers() {
@@ -157,8 +173,7 @@ public final class PodHost {
   String connect(Tree pod, String range) {
     if (!sandboxes.containsKey(pod.uid())) {
       var sandbox =
-          new Sandbox(
-              this, pod, pod.flag("spec.hostNetwork") ? machine.plan().ip() : freeAddress(range));
+          new Sandbox(this, pod, pod.flag("spec.hostNetwork") ? address : freeAddress(range));
       sandboxes.put(pod.uid(), sandbox);
       network.connected(sandbox);
     }
@@ -167,12 +182,12 @@ public final class PodHost {
 
   private String freeAddress(String range) {
     long first = Addresses.parse(range.isEmpty() ? "10.244.255.0" : range);
-    String address;
+    String free;
     do {
       lastHost = lastHost == LAST_HOST ? 2 : lastHost + 1;
-      address = Addresses.format(first + lastHost);
-    } while (network.isTakenOn(this, address));
-    return address;
+      free = Addresses.format(first + lastHost);
+    } while (network.isTakenOn(this, free));
+    return free;
   }
 
   void disconnect(String uid) {

@@ -5,9 +5,14 @@ import dev.swarmsim.simulator.container.MachineNetwork;
 import dev.swarmsim.simulator.container.RegistryDirectory;
 import dev.swarmsim.simulator.container.Route;
 import dev.swarmsim.simulator.container.tool.ContainerNetwork;
+import dev.swarmsim.simulator.container.tool.HttpCall;
+import dev.swarmsim.simulator.container.tool.HttpReply;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.host.StandaloneContainer;
+import dev.swarmsim.simulator.local.ContainerServers;
 import dev.swarmsim.simulator.machine.Infrastructure;
+import dev.swarmsim.simulator.net.PacketFilters;
+import dev.swarmsim.simulator.net.PacketRule;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -15,18 +20,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
  * The flat network of all pods. A connection is computed and not sent: it works if both machines
- * have power and no partition lies between them.
+ * have power, and no partition or firewall lies between them.
+ *
+ * <p>As with Flannel, a packet to a pod of another node is wrapped in VXLAN and sent to that node's
+ * {@link #VXLAN_PORT}; the reply goes to the same port of the first.
  */
 public final class PodNetwork {
+  /** The UDP port of VXLAN in Linux, which Flannel uses. */
+  public static final int VXLAN_PORT = 8472;
+
   private static final long LOCAL_NANOS = 100_000;
 
   private final Infrastructure infrastructure;
+  private final PacketFilters filters;
   private final RandomGenerator random;
   private final RegistryDirectory registries = new RegistryDirectory();
   private final List<PodHost> hosts = new ArrayList<>();
@@ -41,13 +55,14 @@ public final class PodNetwork {
 
   public PodNetwork(Infrastructure infrastructure) {
     this.infrastructure = infrastructure;
+    this.filters = infrastructure.network().filters();
     this.random = infrastructure.streams().stream("pod-traffic");
   }
 
   void add(PodHost host) {
     hosts.add(host);
     machines.put(host.name(), host);
-    machines.put(host.machine().plan().ip(), host);
+    machines.put(host.address(), host);
     host.containers().platform().share(registries);
     host.containers()
         .platform()
@@ -57,7 +72,7 @@ public final class PodNetwork {
               public Route connect(String name, int port) {
                 PodHost target =
                     name.equals("localhost") || name.startsWith("127.") ? host : machines.get(name);
-                return route(host, "", target == null ? name : target.machine().plan().ip(), port);
+                return route(host, "", target == null ? name : target.address(), port);
               }
 
               @Override
@@ -67,17 +82,19 @@ public final class PodNetwork {
             });
   }
 
-  /** Returns the stream from which connections choose their endpoint. */
-  public RandomGenerator random() {
-    return random;
-  }
-
   List<PodHost> hosts() {
     return hosts;
   }
 
-  Optional<PodHost> machine(String nameOrAddress) {
+  public Optional<PodHost> machine(String nameOrAddress) {
     return Optional.ofNullable(machines.get(nameOrAddress));
+  }
+
+  /** Gives a machine an unused address. The tunnels to its pods follow immediately. */
+  public void readdress(PodHost host, String address) {
+    machines.remove(host.address());
+    host.address(address);
+    machines.put(address, host);
   }
 
   /** Adds a listener for each pod that is about to be connected. It must not change anything. */
@@ -92,7 +109,7 @@ public final class PodNetwork {
 
   void connected(PodHost.Sandbox sandbox) {
     listeners.forEach(listener -> listener.accept(sandbox));
-    if (!sandbox.pod().flag("spec.hostNetwork")) {
+    if (sandbox.hasOwnAddress()) {
       pods.put(sandbox.address(), sandbox);
     }
   }
@@ -106,7 +123,7 @@ public final class PodNetwork {
   }
 
   /** Returns the machine that responds at an address of a pod or a node, if it can be reached. */
-  Optional<PodHost> reachable(PodHost from, String address) {
+  private Optional<PodHost> reachable(PodHost from, String address) {
     return machine(address)
         .or(() -> Optional.ofNullable(pods.get(address)).map(PodHost.Sandbox::host))
         .filter(
@@ -115,6 +132,48 @@ public final class PodNetwork {
                     && (to.equals(from)
                         || (!infrastructure.network().blocked(from.name(), to.name())
                             && !infrastructure.network().blocked(to.name(), from.name()))));
+  }
+
+  /** Returns the machine that responds to a ping with so many bytes of data. */
+  Optional<PodHost> ping(PodHost from, String address, int dataBytes) {
+    return reachable(from, address)
+        .filter(
+            to ->
+                !pods.containsKey(address)
+                    || (PacketFilters.passes(tunnelFirewall(from, to), true)
+                        && fits(from, to, dataBytes + PacketFilters.PING_HEADER_BYTES)));
+  }
+
+  private Optional<PacketRule> tunnelFirewall(PodHost one, PodHost other) {
+    return filters
+        .firewall(one.name(), other.name(), VXLAN_PORT)
+        .or(() -> filters.firewall(other.name(), one.name(), VXLAN_PORT));
+  }
+
+  private boolean fits(PodHost from, PodHost to, int packetBytes) {
+    return PacketFilters.passes(
+        filters.tooLarge(from.name(), to.name(), PacketFilters.USUAL_MTU, packetBytes), true);
+  }
+
+  /**
+   * Returns the response to a request, unless one of the two is too large for the tunnel. That
+   * begins at the node which has the address, or else at the client's.
+   */
+  Optional<HttpReply> exchange(PodHost client, String address, Route.Open open, HttpCall call) {
+    PodHost entry = machine(address).orElse(client);
+    PodHost owner = machines.get(open.node());
+    boolean tunnelled =
+        open.container()
+            .container()
+            .flatMap(container -> owner.sandbox(PodHost.label(container, PodHost.POD_UID)))
+            .filter(PodHost.Sandbox::hasOwnAddress)
+            .isPresent();
+    IntPredicate carried =
+        bytes -> !tunnelled || fits(entry, owner, PacketFilters.tcpPacketBytes(bytes));
+    return carried.test(call.body().size())
+        ? ContainerServers.respond(open, call)
+            .map(reply -> carried.test(reply.sizeBytes()) ? reply : HttpReply.LOST)
+        : Optional.of(HttpReply.LOST);
   }
 
   long roundTripNanos(String from, String to) {
@@ -136,8 +195,9 @@ public final class PodNetwork {
     }
     return reachable(from, address)
         .filter(node -> machines.containsKey(address))
+        .filter(node -> filters.firewall(from.name(), node.name(), port).isEmpty())
         .flatMap(node -> forward(node, client, "", port))
-        .orElseGet(() -> direct(from, address, port));
+        .orElseGet(() -> direct(from, address, port, true));
   }
 
   /**
@@ -147,14 +207,48 @@ public final class PodNetwork {
    * @param port a node port, a host port, or the port of a service that has a node port
    */
   public List<Route> fromOutside(PodHost host, int port) {
+    return waysIn(host, port, false).stream().map(Supplier::get).toList();
+  }
+
+  /** Opens a connection from outside to a node; see {@link #fromOutside}. */
+  public Route visit(PodHost host, int port) {
+    List<Supplier<Route>> ways = waysIn(host, port, true);
+    return ways.get(random.nextInt(ways.size())).get();
+  }
+
+  private List<Supplier<Route>> waysIn(PodHost host, int port, boolean real) {
     if (!host.machine().powered()) {
-      return List.of(new Route.Silent(host.name() + " is off"));
+      return List.of(() -> new Route.Silent(host.name() + " is off"));
     }
-    List<Route> routes =
+    Optional<PacketRule> firewall = visitorFirewall(host, port);
+    if (!PacketFilters.passes(firewall, real)) {
+      return List.of(() -> dropped(firewall.orElseThrow()));
+    }
+    List<Supplier<Route>> ways =
         host.routes().published(port).stream()
-            .map(backend -> direct(host, backend.address(), backend.port()))
+            .<Supplier<Route>>map(
+                backend -> () -> direct(host, backend.address(), backend.port(), real))
             .toList();
-    return routes.isEmpty() ? List.of(toNode(host, port)) : routes;
+    return ways.isEmpty() ? List.of(() -> toNode(host, port)) : ways;
+  }
+
+  /** Returns the firewall that closes a port for visitors, or the node port that it stands for. */
+  public Optional<PacketRule> visitorFirewall(PodHost host, int port) {
+    return filters.firewalls().isEmpty()
+        ? Optional.empty()
+        : filters
+            .firewall(PacketFilters.OUTSIDE, host.name(), port)
+            .or(
+                () ->
+                    filters.firewall(
+                        PacketFilters.OUTSIDE,
+                        host.name(),
+                        host.routes().nodePort(port).orElse(port)));
+  }
+
+  /** Returns whether a node has something for visitors at a port; see {@link #fromOutside}. */
+  public static boolean offers(PodHost host, int port) {
+    return host.routes().nodePort(port).isPresent() || toNode(host, port) instanceof Route.Open;
   }
 
   /** Returns the name of the pod that a container belongs to; empty if there is none. */
@@ -166,14 +260,27 @@ public final class PodNetwork {
     return proxy
         .routes()
         .forward(address, port, client, infrastructure.nowNanos(), random)
-        .map(backend -> direct(proxy, backend.address(), backend.port()));
+        .map(backend -> direct(proxy, backend.address(), backend.port(), true));
   }
 
-  private Route direct(PodHost from, String address, int port) {
-    return reachable(from, address)
-        .map(
-            host -> pods.containsKey(address) ? toPod(pods.get(address), port) : toNode(host, port))
-        .orElseGet(() -> new Route.Silent(from.name() + " cannot reach " + address));
+  private Route direct(PodHost from, String address, int port, boolean real) {
+    Optional<PodHost> to = reachable(from, address);
+    if (to.isEmpty()) {
+      return new Route.Silent(from.name() + " cannot reach " + address);
+    }
+    PodHost.Sandbox pod = pods.get(address);
+    Optional<PacketRule> firewall =
+        pod == null
+            ? filters.firewall(from.name(), to.get().name(), port)
+            : tunnelFirewall(from, to.get());
+    if (!PacketFilters.passes(firewall, real)) {
+      return dropped(firewall.orElseThrow());
+    }
+    return pod == null ? toNode(to.get(), port) : toPod(pod, port);
+  }
+
+  private static Route dropped(PacketRule firewall) {
+    return new Route.Silent("a firewall drops the packets to port " + firewall.value());
   }
 
   /** The containers of a pod share its ports. One that declares the port comes first. */

@@ -5,7 +5,6 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.container.Route;
 import dev.swarmsim.simulator.container.tool.ContainerNetwork;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.local.ContainerServers;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -42,7 +41,7 @@ record PodTraffic(PodHost host, Container container, String hostsFile) implement
             .map(pod -> host.routes().lookUp(name, pod.namespace()))
             .orElse(List.of());
     return inCluster.isEmpty()
-        ? host.network().machine(name).map(node -> node.machine().plan().ip()).stream().toList()
+        ? host.network().machine(name).map(PodHost::address).stream().toList()
         : inCluster;
   }
 
@@ -68,17 +67,22 @@ record PodTraffic(PodHost host, Container container, String hostsFile) implement
   }
 
   private String ownAddress() {
-    return sandbox().map(PodHost.Sandbox::address).orElse(host.machine().plan().ip());
+    return sandbox().map(PodHost.Sandbox::address).orElse(host.address());
   }
 
   private String target(String address) {
     return address.startsWith("127.") || address.equals("0.0.0.0") ? ownAddress() : address;
   }
 
-  /** A service's address is only a rule for its ports, so it responds to no ping. */
   @Override
   public OptionalLong pingNanos(String address) {
-    return host.network().reachable(host, target(address)).stream()
+    return pingNanos(address, 0);
+  }
+
+  /** A service's address is only a rule for its ports, so it responds to no ping. */
+  @Override
+  public OptionalLong pingNanos(String address, int dataBytes) {
+    return host.network().ping(host, target(address), dataBytes).stream()
         .mapToLong(to -> host.network().roundTripNanos(host.name(), to.name()))
         .findFirst();
   }
@@ -89,7 +93,7 @@ record PodTraffic(PodHost host, Container container, String hostsFile) implement
       case Route.Open open ->
           new ContainerNetwork.Accepted(
               host.network().roundTripNanos(host.name(), open.node()),
-              call -> ContainerServers.respond(open, call));
+              call -> host.network().exchange(host, target(address), open, call));
       case Route.Closed closed -> new ContainerNetwork.Reset();
       case Route.Silent silent -> new ContainerNetwork.Dropped();
       case Route.UnknownHost unknown -> new ContainerNetwork.Dropped();

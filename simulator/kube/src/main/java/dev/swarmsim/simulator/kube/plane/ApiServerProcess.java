@@ -73,7 +73,7 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
             timers,
             infrastructure.randomNow("kube-apiserver", name),
             ApiServerProcess::pattern);
-    this.streams = new StreamProxy(port, infrastructure.names());
+    this.streams = new StreamProxy(port, infrastructure, name);
     this.timeout = new DeadlineTimer(process, this::expire);
     server.auditWith(
         (request, result) -> events.tap(listener -> listener.began(name, request), result));

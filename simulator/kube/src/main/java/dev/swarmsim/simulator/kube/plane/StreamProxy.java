@@ -5,7 +5,8 @@ import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.kube.wire.KubeMessage;
 import dev.swarmsim.simulator.kube.wire.MessagePort;
-import java.util.List;
+import dev.swarmsim.simulator.machine.Infrastructure;
+import dev.swarmsim.simulator.net.PacketFilters;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -26,18 +27,32 @@ public final class StreamProxy {
   /** The input of an open stream. */
   public final class Handle {
     private final long id = port.nextId();
+    private final String node;
     private final String kubelet;
     private final Reader reader;
     private boolean open;
 
-    private Handle(String kubelet, Reader reader) {
-      this.kubelet = kubelet;
+    private Handle(String node, Reader reader) {
+      this.node = node;
+      this.kubelet = node + ":" + MessagePort.KUBELET;
       this.reader = reader;
     }
 
     /** Sends standard input; empty for its end. */
     public void input(Optional<String> text) {
-      port.send(kubelet, new KubeMessage.StreamInput(id, text));
+      if (passes()) {
+        port.send(kubelet, new KubeMessage.StreamInput(id, text));
+      }
+    }
+
+    /** Returns whether data passes, and otherwise ends the stream, so that it has no gap. */
+    private boolean passes() {
+      if (passesFirewall(node)) {
+        return true;
+      }
+      port.send(kubelet, new KubeMessage.CloseStream(id));
+      fail();
+      return false;
     }
 
     public void close() {
@@ -54,20 +69,27 @@ public final class StreamProxy {
   }
 
   private final MessagePort port;
-  private final List<String> machines;
+  private final Infrastructure infrastructure;
+  private final String self;
   private final Map<Long, Handle> streams = new TreeMap<>();
 
-  StreamProxy(MessagePort port, List<String> machines) {
+  StreamProxy(MessagePort port, Infrastructure infrastructure, String self) {
     this.port = port;
-    this.machines = machines;
+    this.infrastructure = infrastructure;
+    this.self = self;
+  }
+
+  private boolean passesFirewall(String node) {
+    return PacketFilters.passes(
+        infrastructure.network().filters().firewall(self, node, MessagePort.KUBELET), true);
   }
 
   /** Opens a stream; see {@link KubeMessage.OpenStream}. */
   public Handle open(
       String node, String kind, String containerId, Tree options, Timers timers, Reader reader) {
-    var handle = new Handle(node + ":" + MessagePort.KUBELET, reader);
+    var handle = new Handle(node, reader);
     streams.put(handle.id, handle);
-    if (machines.contains(node)) {
+    if (infrastructure.names().contains(node) && passesFirewall(node)) {
       port.send(handle.kubelet, new KubeMessage.OpenStream(handle.id, kind, containerId, options));
     }
     timers.after(
@@ -84,7 +106,7 @@ public final class StreamProxy {
     Handle handle = streams.get(output.id());
     if (handle == null) {
       port.send(from, new KubeMessage.CloseStream(output.id()));
-    } else {
+    } else if (handle.passes()) {
       handle.open = true;
       handle.reader.output(output.channel(), output.text());
     }

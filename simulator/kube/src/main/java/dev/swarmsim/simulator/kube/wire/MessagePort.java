@@ -15,7 +15,12 @@ import java.util.Map;
  * in order.
  */
 public final class MessagePort implements Transport.Listener<List<KubeMessage>> {
-  public static final int ETCD = 2379;
+  /**
+   * etcd's port for its peers. It also stands for the client port 2379, which only the API server
+   * of the same machine uses.
+   */
+  public static final int ETCD = 2380;
+
   public static final int API_SERVER = 6443;
   public static final int KUBELET = 10_250;
   public static final int CONTROLLER_MANAGER = 10_257;

@@ -149,6 +149,7 @@ public final class Injectors {
       machine.disk().faults().clear();
       infrastructure.node(name).slow(1);
       infrastructure.node(name).repair();
+      infrastructure.network().filters().repair(name);
       if (machine.processes().stream().anyMatch(SimProcess::paused)) {
         resume(List.of(name));
       }

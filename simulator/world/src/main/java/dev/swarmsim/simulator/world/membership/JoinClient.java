@@ -8,13 +8,13 @@ import dev.swarmsim.simulator.engine.EngineErrors;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.SwarmJoin;
 import dev.swarmsim.simulator.machine.SimProcess;
+import dev.swarmsim.simulator.net.PacketRule;
 import dev.swarmsim.simulator.world.manager.Manager;
 import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.NodeCertificate;
 import dev.swarmsim.simulator.world.node.NodeMessage;
 import dev.swarmsim.simulator.world.node.PendingCalls;
 import dev.swarmsim.simulator.world.node.SavedNode;
-import dev.swarmsim.simulator.world.node.Underlay;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -138,18 +138,19 @@ final class JoinClient {
 
   /** A machine without a manager responds too: it resets the connection. */
   private boolean responds(Machine target, Join join) {
-    Optional<Underlay.Rule> firewall =
+    Optional<PacketRule> firewall =
         join.port().matches(":[0-9]{1,5}")
             ? daemon
                 .world()
                 .gossip()
                 .underlay()
+                .filters()
                 .firewall(
                     daemon.hostname(),
                     target.hostname(),
                     Integer.parseInt(join.port().substring(1)))
             : Optional.empty();
-    firewall.ifPresent(Underlay.Rule::drop);
+    firewall.ifPresent(PacketRule::drop);
     return firewall.isEmpty()
         && target.powered()
         && daemon.world().gossip().attempt(daemon.machine(), target)

@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.container.tool.ContainerNetwork;
 import dev.swarmsim.simulator.container.tool.HttpCall;
 import dev.swarmsim.simulator.container.tool.HttpReply;
 import dev.swarmsim.simulator.local.ContainerServers;
+import dev.swarmsim.simulator.net.PacketFilters;
 import dev.swarmsim.simulator.world.node.Gossip;
 import dev.swarmsim.simulator.world.node.Machine;
 import java.util.List;
@@ -16,9 +17,6 @@ import java.util.regex.Pattern;
 /** The names, pings and connections of one container. */
 record ContainerTraffic(MachineTraffic traffic, Neighbours neighbours, String hostsFile)
     implements ContainerNetwork {
-  /** The headers of IP and ICMP. */
-  private static final int PING_HEADER_BYTES = 28;
-
   private static final Pattern ADDRESS = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}");
   private static final Pattern PRIVATE =
       Pattern.compile("(0|10|127|192\\.168|172\\.(1[6-9]|2[0-9]|3[01]))\\..*");
@@ -110,7 +108,7 @@ record ContainerTraffic(MachineTraffic traffic, Neighbours neighbours, String ho
                                     neighbours.machine(),
                                     owner,
                                     network,
-                                    dataBytes + PING_HEADER_BYTES))
+                                    dataBytes + PacketFilters.PING_HEADER_BYTES))
                     .orElse(true))
         .mapToLong(machine -> traffic.roundTripNanos(machine.hostname()))
         .findFirst();
@@ -144,7 +142,7 @@ record ContainerTraffic(MachineTraffic traffic, Neighbours neighbours, String ho
   }
 
   private boolean carries(String address, Route.Open open, int dataBytes) {
-    if (neighbours.world().gossip().underlay().mtus().isEmpty()) {
+    if (neighbours.world().gossip().underlay().filters().mtus().isEmpty()) {
       return true;
     }
     Machine owner = neighbours.world().machines().named(open.node());
@@ -162,7 +160,7 @@ record ContainerTraffic(MachineTraffic traffic, Neighbours neighbours, String ho
                             neighbours.machine(),
                             owner,
                             network,
-                            IngressRouter.packetBytes(dataBytes)))
+                            PacketFilters.tcpPacketBytes(dataBytes)))
             .orElse(true);
   }
 

@@ -11,9 +11,10 @@ import dev.swarmsim.simulator.container.Route;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.host.StandaloneContainer;
 import dev.swarmsim.simulator.local.ContainerServers;
+import dev.swarmsim.simulator.net.PacketFilters;
+import dev.swarmsim.simulator.net.PacketRule;
 import dev.swarmsim.simulator.world.node.Gossip;
 import dev.swarmsim.simulator.world.node.Machine;
-import dev.swarmsim.simulator.world.node.Underlay;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -23,9 +24,6 @@ import java.util.stream.Stream;
 
 /** Routes connections to published ports and balances them over the tasks that a node knows. */
 public final class IngressRouter {
-  /** The headers of IP and of TCP with timestamps. */
-  private static final int TCP_HEADER_BYTES = 52;
-
   private final Gossip gossip;
   private final TreeMap<String, RoutingMesh> balancers = new TreeMap<>();
 
@@ -129,15 +127,10 @@ public final class IngressRouter {
         route instanceof Route.Silent silent ? silent.why() : "");
   }
 
-  /** Returns the size of a TCP packet with this much data, before it is split. */
-  static int packetBytes(int dataBytes) {
-    return (int) Math.min(Integer.MAX_VALUE, (long) dataBytes + TCP_HEADER_BYTES);
-  }
-
   /** Sends an IP packet over an overlay network, and returns whether it fits through the path. */
   boolean carries(Machine from, Machine to, Network overlay, int packetBytes) {
-    Optional<Underlay.Rule> limit = gossip.underlay().tooLarge(from, to, overlay, packetBytes);
-    limit.ifPresent(Underlay.Rule::drop);
+    Optional<PacketRule> limit = gossip.underlay().tooLarge(from, to, overlay, packetBytes);
+    limit.ifPresent(PacketRule::drop);
     return limit.isEmpty();
   }
 
@@ -148,7 +141,8 @@ public final class IngressRouter {
     return open.container().task().getNetworksList().stream()
         .map(NetworkAttachment::getNetwork)
         .filter(Networks::isIngress)
-        .allMatch(ingress -> carries(entry, owner, ingress, packetBytes(dataBytes)));
+        .allMatch(
+            ingress -> carries(entry, owner, ingress, PacketFilters.tcpPacketBytes(dataBytes)));
   }
 
   /** Returns whether a port is published only on the loopback interface of a machine. */

@@ -68,7 +68,10 @@ public final class MachineTraffic implements MachineNetwork {
             server ->
                 !server.powered()
                     || !underlay.linked(machine, server, false)
-                    || underlay.firewall(machine.hostname(), server.hostname(), port).isPresent())
+                    || underlay
+                        .filters()
+                        .firewall(machine.hostname(), server.hostname(), port)
+                        .isPresent())
         .isPresent();
   }
 
