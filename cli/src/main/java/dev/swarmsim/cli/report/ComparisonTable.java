@@ -54,6 +54,28 @@ public final class ComparisonTable {
       }
     }
     lines.add("");
+    if (comparison.hasFigures()) {
+      addFigures(lines, comparison, paint);
+    } else {
+      lines.add(
+          paint.warning("No figures to compare, because the two sides had different faults:"));
+      comparison.missed().forEach(fault -> lines.add("  " + fault));
+    }
+    lines.add("");
+    if (comparison.hasFigures()
+        && comparison.rows().stream().noneMatch(row -> row.side() == ComparisonRow.Side.BOTH)) {
+      lines.add("No fault or change happened in this run.");
+    }
+    comparison
+        .untranslated()
+        .forEach(note -> lines.add(paint.warning("Differs on Kubernetes: ") + note));
+    if (comparison.hasFigures()) {
+      lines.add(KubernetesComparison.BASIS);
+    }
+    return lines;
+  }
+
+  private static void addFigures(List<String> lines, KubernetesComparison comparison, Paint paint) {
     lines.add(paint.faint(FIGURE.formatted("", "SWARM", "KUBERNETES")));
     lines.add(figure("without writes", comparison, side -> time(side.withoutWrites())));
     lines.add(figure("short of replicas", comparison, side -> time(side.shortOfReplicas())));
@@ -67,15 +89,6 @@ public final class ComparisonTable {
                         failed ->
                             text(failed, Long.toString(failed.amount())) + ", of one a second")
                     .orElse("no published port is served")));
-    lines.add("");
-    if (comparison.rows().stream().noneMatch(row -> row.side() == ComparisonRow.Side.BOTH)) {
-      lines.add("No fault or change happened in this run.");
-    }
-    comparison
-        .untranslated()
-        .forEach(note -> lines.add(paint.warning("Differs on Kubernetes: ") + note));
-    lines.add(KubernetesComparison.BASIS);
-    return lines;
   }
 
   /** Wraps the text, so that it stays in its column. */

@@ -96,7 +96,9 @@ public final class DiagramFeed {
           live.twin()
               .orElseThrow(() -> new IllegalArgumentException("only a swarm has a twin"))
               .advanced();
-      return part(world, twin.recorder(), after).put("untranslated", twin.notes());
+      return part(world, twin.recorder(), after)
+          .put("untranslated", twin.notes())
+          .put("missed", twin.missed());
     } catch (IllegalArgumentException impossible) {
       return new JsonObject().put("failure", impossible.getMessage());
     }

@@ -14,6 +14,7 @@ import java.util.Map;
  * @param spansFromNanos time from which no span is missing; later than the start in a long run
  * @param omittedRows number of older rows that were dropped
  * @param untranslated what Kubernetes could not repeat
+ * @param missed the faults that have not hit both sides alike; see {@link #hasFigures}
  */
 public record KubernetesComparison(
     long beganNanos,
@@ -24,7 +25,8 @@ public record KubernetesComparison(
     long omittedRows,
     Outages swarm,
     Outages kubernetes,
-    List<String> untranslated) {
+    List<String> untranslated,
+    List<String> missed) {
   /** The statement that accompanies every comparison. */
   public static final String BASIS =
       "Both are simulated, on the same machines and under the same faults. Kubernetes 1.34 has its"
@@ -34,20 +36,27 @@ public record KubernetesComparison(
     spans = List.copyOf(spans);
     rows = List.copyOf(rows);
     untranslated = List.copyOf(untranslated);
+    missed = List.copyOf(missed);
+  }
+
+  /** Returns whether both sides had the same faults. Otherwise their outages must not be shown. */
+  public boolean hasFigures() {
+    return missed.isEmpty();
   }
 
   /** Returns the phases and the figures as a JSON object, with times since the start of the run. */
   public Map<String, Object> phasesJson() {
-    return new JsonObject()
-        .put("basis", BASIS)
-        .put("fromNanos", Math.max(0, spansFromNanos - beganNanos))
-        .put("endNanos", endNanos - beganNanos)
-        .put(
-            "figures",
-            new JsonObject()
-                .put("swarm", swarm.json())
-                .put("kubernetes", kubernetes.json())
-                .build())
+    JsonObject json =
+        new JsonObject()
+            .put("basis", BASIS)
+            .put("fromNanos", Math.max(0, spansFromNanos - beganNanos))
+            .put("endNanos", endNanos - beganNanos);
+    if (hasFigures()) {
+      json.put(
+          "figures",
+          new JsonObject().put("swarm", swarm.json()).put("kubernetes", kubernetes.json()).build());
+    }
+    return json.put("missed", missed)
         .put("untranslated", untranslated)
         .put("phases", spans.stream().map(this::json).toList())
         .build();

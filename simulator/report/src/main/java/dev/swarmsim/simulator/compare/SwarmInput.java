@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.compare;
 
+import dev.swarmsim.scheduler.Defaults;
+import dev.swarmsim.scheduler.model.Cluster;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.PortConfig;
@@ -13,13 +15,12 @@ import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.report.DiagramRecorder;
 import dev.swarmsim.simulator.run.DockerEnd;
 import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.FaultInjected;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
-import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.Scenario;
-import dev.swarmsim.simulator.scenario.Step;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -52,7 +53,8 @@ public final class SwarmInput implements Observer {
     long timeNanos();
   }
 
-  record Injected(long timeNanos, Step step) implements Input {}
+  /** A fault, and the port of the overlay networks at its time. */
+  record Injected(long timeNanos, FaultInjected fault, int dataPathPort) implements Input {}
 
   /** A service as its user last described it: a rollback by Swarm itself is left out. */
   record Described(long timeNanos, ServiceSpec spec, List<PortConfig> ports) implements Input {}
@@ -73,9 +75,6 @@ public final class SwarmInput implements Observer {
   private final ComparedSide timeline;
   private final Queue<Input> inputs = new ArrayDeque<>();
 
-  /** The faults as the scenario names their targets, by id; looked up only. */
-  private final Map<String, Action> written = new HashMap<>();
-
   /** By service id; looked up only. */
   private final Map<String, Described> services = new HashMap<>();
 
@@ -85,6 +84,7 @@ public final class SwarmInput implements Observer {
   private final Map<String, String> nodeIds = new HashMap<>();
 
   private boolean loaded;
+  private int dataPathPort = Defaults.DATA_PATH_PORT;
 
   /** Why no twin can follow any longer. */
   private Optional<String> refusal = Optional.empty();
@@ -96,24 +96,16 @@ public final class SwarmInput implements Observer {
   }
 
   /**
-   * Creates the observer for a run. A target such as {@code leader} is resolved again on the twin.
+   * Creates the observer for a run.
    *
    * @param scenario without random choices
    * @param recorder also observes the run
    */
   public static SwarmInput ofRun(Scenario scenario, DiagramRecorder recorder) {
-    var input = new SwarmInput(scenario, 0, recorder);
-    for (int i = 0; i < scenario.steps().size(); i++) {
-      Step step = scenario.steps().get(i);
-      input.written.put(step.id().orElse("step " + (i + 1)), step.action());
-    }
-    return input;
+    return new SwarmInput(scenario, 0, recorder);
   }
 
-  /**
-   * Starts to observe a swarm that has had no faults yet. A fault hits the same machines of the
-   * twin.
-   */
+  /** Starts to observe a swarm that has had no faults yet. */
   public static SwarmInput attach(Scenario scenario, WorldStage stage, DiagramRecorder recorder) {
     var input = new SwarmInput(scenario, stage.beganNanos(), recorder);
     stage
@@ -169,6 +161,7 @@ public final class SwarmInput implements Observer {
 
   private void load(long timeNanos, StoreView store) {
     loaded = true;
+    store.all(ObjectKind.CLUSTER).forEach(this::clusterChanged);
     store
         .all(ObjectKind.NODE)
         .forEach(node -> nodeChanged(timeNanos, Optional.empty(), Optional.of(node)));
@@ -184,13 +177,12 @@ public final class SwarmInput implements Observer {
           Optional.of(
               "\"%s\" is longer than an hour, and Kubernetes is never quiet enough to skip time"
                   .formatted(skip));
-    } else if (fault.action() instanceof Fault) {
-      Action action = written.getOrDefault(fault.id(), fault.action());
-      add(
-          new Injected(
-              fault.timeNanos(),
-              new Step(Optional.of(fault.id()), 0, action, fault.forNanos(), 0)));
     }
+  }
+
+  @Override
+  public void faultInjected(FaultInjected fault) {
+    add(new Injected(fault.began().timeNanos(), fault, dataPathPort));
   }
 
   @Override
@@ -219,6 +211,7 @@ public final class SwarmInput implements Observer {
       return;
     }
     for (StoreEvent<?> event : commit.events()) {
+      event.about(ObjectKind.CLUSTER).flatMap(StoreEvent::after).ifPresent(this::clusterChanged);
       event
           .about(ObjectKind.NODE)
           .ifPresent(node -> nodeChanged(commit.timeNanos(), node.before(), node.after()));
@@ -226,6 +219,11 @@ public final class SwarmInput implements Observer {
           .about(ObjectKind.SERVICE)
           .ifPresent(service -> serviceChanged(commit.timeNanos(), service));
     }
+  }
+
+  private void clusterChanged(Cluster cluster) {
+    dataPathPort =
+        cluster.getDataPathPort() == 0 ? Defaults.DATA_PATH_PORT : cluster.getDataPathPort();
   }
 
   private void nodeChanged(long timeNanos, Optional<Node> known, Optional<Node> after) {

@@ -12,20 +12,14 @@ import dev.swarmsim.simulator.kube.plane.CommittedChange;
 import dev.swarmsim.simulator.kube.plane.PlaneListener;
 import dev.swarmsim.simulator.report.DiagramRecorder;
 import dev.swarmsim.simulator.run.KubeStage;
-import dev.swarmsim.simulator.scenario.Action;
-import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.scenario.Behaviours;
 import dev.swarmsim.simulator.scenario.ClusterPlan;
-import dev.swarmsim.simulator.scenario.ContainerFault;
-import dev.swarmsim.simulator.scenario.CpuPlatform;
 import dev.swarmsim.simulator.scenario.HostSetup;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.Settings;
-import dev.swarmsim.simulator.scenario.Step;
-import dev.swarmsim.simulator.scenario.Target;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -37,6 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -60,6 +55,8 @@ public final class Twin {
   private final ComparedSide timeline;
   private final PhaseTracker phases;
   private final TwinOperator operator;
+  private final TwinTargets targets;
+  private final TwinFaults faults;
   private final Set<String> notes = new LinkedHashSet<>();
   private final Map<String, NodePlan> machines = new TreeMap<>();
 
@@ -70,6 +67,9 @@ public final class Twin {
   private final Map<String, String> owners = new HashMap<>();
 
   private boolean changed = true;
+
+  /** The time up to which the swarm has been followed; later ones are a forecast. */
+  private long followedNanos;
 
   /**
    * Starts the cluster.
@@ -86,6 +86,13 @@ public final class Twin {
     this.timeline = new ComparedSide(ComparisonRow.Side.KUBERNETES, swarm.beganNanos(), recorder);
     this.phases = new PhaseTracker(stage.software(), timeline);
     this.operator = new TwinOperator(stage, this::note);
+    this.targets =
+        new TwinTargets(
+            scenario.cluster().nodes(),
+            stage.software().targets(),
+            stage.software().infrastructure().streams().stream("twin-targets"));
+    this.faults = new TwinFaults(stage, targets);
+    stage.watchedBy(faults);
     stage
         .breaches()
         .listen(
@@ -130,13 +137,6 @@ public final class Twin {
     if (!scenario.settings().raft().quorumRule().equals(QuorumRule.MAJORITY)) {
       note("etcd needs a majority, whatever the scenario's quorum rule");
     }
-    if (scenario.cluster().nodes().stream()
-        .anyMatch(node -> node.host().platform() != CpuPlatform.AMD64)) {
-      note("all nodes have the platform linux/amd64, and every image runs there");
-    }
-    if (scenario.liveness().isPresent()) {
-      note("the healing by \"liveness\" is not repeated");
-    }
     if (scenario.cluster().imported().isPresent()) {
       note("the pods of the imported services start at 0:00, when their tasks already run");
     }
@@ -151,6 +151,15 @@ public final class Twin {
 
   /** A spare machine is a worker that is cordoned until it joins the swarm. */
   private static List<NodePlan> plans(ClusterPlan cluster) {
+    var hosts = new HashMap<String, String>();
+    for (String host : cluster.names()) {
+      String other = hosts.put(ServiceManifest.nodeName(host), host);
+      if (other != null) {
+        throw new IllegalArgumentException(
+            "%s and %s would both be called %s in Kubernetes; rename one in the swarm file"
+                .formatted(other, host, ServiceManifest.nodeName(host)));
+      }
+    }
     return cluster.nodes().stream()
         .map(
             node ->
@@ -161,7 +170,7 @@ public final class Twin {
                     node.memoryBytes(),
                     new TreeMap<>(),
                     new TreeMap<>(),
-                    HostSetup.STANDARD.withIp(node.ip())))
+                    HostSetup.STANDARD.withIp(node.ip()).withPlatform(node.host().platform())))
         .toList();
   }
 
@@ -176,6 +185,27 @@ public final class Twin {
   /** Returns what could not be repeated, oldest first. */
   public List<String> notes() {
     return List.copyOf(notes);
+  }
+
+  /**
+   * Returns the faults and healings that have not hit both sides alike. If there is one, the sides
+   * have no figures to compare.
+   */
+  public List<String> missed() {
+    return Stream.concat(
+            faults.missed().stream().map(TwinFaults.Missed::text),
+            healingNanos().stream()
+                .map(nanos -> "the healing by \"liveness\" misses Kubernetes: it is not repeated"))
+        .distinct()
+        .toList();
+  }
+
+  private Optional<Long> healingNanos() {
+    return swarm
+        .scenario()
+        .liveness()
+        .map(plan -> swarm.beganNanos() + plan.healNanos())
+        .filter(nanos -> faults.any() && nanos <= followedNanos);
   }
 
   /** Returns the recording that a page draws. */
@@ -195,12 +225,17 @@ public final class Twin {
 
   /** Advances to a virtual time that the swarm has reached, and repeats its input up to there. */
   public void runTo(long timeNanos) {
+    followedNanos = timeNanos;
+    play(timeNanos);
+  }
+
+  private void play(long timeNanos) {
     Queue<SwarmInput.Input> inputs = swarm.pending();
     while (!inputs.isEmpty() && inputs.element().timeNanos() <= timeNanos) {
       SwarmInput.Input input = inputs.remove();
       advance(input.timeNanos());
       switch (input) {
-        case SwarmInput.Injected fault -> inject(fault.step());
+        case SwarmInput.Injected fault -> faults.repeat(fault);
         case SwarmInput.Described service -> describe(service);
         case SwarmInput.Removed removed -> replace(removed.service(), List.of());
         case SwarmInput.NodeChanged node -> change(node);
@@ -228,34 +263,14 @@ public final class Twin {
     }
   }
 
-  private void inject(Step step) {
-    Action action =
-        switch (step.action()) {
-          case ContainerFault.Die(var tasks, int code) -> new ContainerFault.Die(pods(tasks), code);
-          case ContainerFault.Hang(var tasks) -> new ContainerFault.Hang(pods(tasks));
-          case ContainerFault.Unhealthy(var tasks) -> new ContainerFault.Unhealthy(pods(tasks));
-          default ->
-              ActionTargets.mapped(
-                  ActionTargets.named(step.action(), ServiceManifest::nodeName),
-                  target ->
-                      target instanceof Target.WorkerOf(var task)
-                          ? new Target.WorkerOf(pods(List.of(task)).getFirst())
-                          : target);
-        };
-    stage
-        .actStrictly(step.doing(action).at(stage.nowNanos()))
-        .ifPresent(problem -> note(step.action() + ": " + problem));
-  }
-
-  private static List<String> pods(List<String> tasks) {
-    return tasks.stream()
-        .map(task -> task.split("\\.", 2))
-        .map(parts -> ServiceManifest.name(parts[0]) + (parts.length == 2 ? "." + parts[1] : ""))
-        .toList();
-  }
-
   private void describe(SwarmInput.Described service) {
     String name = service.spec().getAnnotations().getName();
+    service.ports().forEach(port -> faults.publish(port.getPublishedPort()));
+    service
+        .spec()
+        .getEndpoint()
+        .getPortsList()
+        .forEach(port -> faults.publish(port.getPublishedPort()));
     String owner = owners.computeIfAbsent(ServiceManifest.name(name), free -> name);
     var manifest = new ServiceManifest(service.spec(), service.ports());
     Optional<Tree> workload = manifest.workload();
@@ -298,12 +313,14 @@ public final class Twin {
       note(host + " is left out: it is none of the scenario's machines");
       return;
     } else if (change.after().isEmpty()) {
+      targets.setPart(host, NodePlan.Part.SPARE);
       operator.type(host, "delete node --ignore-not-found --wait=false " + name);
       return;
     }
     NodeSpec spec = change.after().get().getSpec();
-    if ((spec.getDesiredRole() == NodeSpec.Role.MANAGER)
-        != (plan.part() == NodePlan.Part.MANAGER)) {
+    boolean manager = spec.getDesiredRole() == NodeSpec.Role.MANAGER;
+    targets.setPart(host, manager ? NodePlan.Part.MANAGER : NodePlan.Part.WORKER);
+    if (manager != (plan.part() == NodePlan.Part.MANAGER)) {
       note(host + " changes its role, but Kubernetes keeps its control planes");
     }
     Tree labels = labels(change.after().get());
@@ -353,6 +370,7 @@ public final class Twin {
     do {
       runSecond(endNanos, interrupted);
     } while (stage.nowNanos() < endNanos);
+    followedNanos = endNanos;
     Outages atEnd = timeline.outages(endNanos);
     long busyNanos = endNanos;
     while (stage.nowNanos() < Math.min(busyNanos + QUIET_NANOS, endNanos + FORECAST_NANOS)) {
@@ -366,13 +384,26 @@ public final class Twin {
     if (interrupted.getAsBoolean()) {
       throw new CancellationException("interrupted");
     }
-    runTo(Math.min(limitNanos, stage.nowNanos() + Times.SECOND));
+    play(Math.min(limitNanos, stage.nowNanos() + Times.SECOND));
   }
 
   private KubernetesComparison comparison(long endNanos, Outages outages) {
+    Set<Long> oneSided =
+        Stream.concat(
+                faults.missed().stream().map(TwinFaults.Missed::timeNanos), healingNanos().stream())
+            .collect(Collectors.toSet());
     List<ComparisonRow> rows =
         Stream.concat(
-                swarm.timeline().rows().stream(),
+                swarm.timeline().rows().stream()
+                    .map(
+                        row ->
+                            oneSided.contains(row.timeNanos())
+                                ? new ComparisonRow(
+                                    row.timeNanos(),
+                                    ComparisonRow.Side.SWARM,
+                                    row.text(),
+                                    row.count())
+                                : row),
                 timeline.rows().stream().filter(row -> row.side() != ComparisonRow.Side.BOTH))
             .sorted(
                 Comparator.comparingLong(ComparisonRow::timeNanos)
@@ -388,6 +419,7 @@ public final class Twin {
         surplus + swarm.timeline().omittedRows() + timeline.omittedRows(),
         swarm.timeline().outages(endNanos),
         outages,
-        notes());
+        notes(),
+        missed());
   }
 }

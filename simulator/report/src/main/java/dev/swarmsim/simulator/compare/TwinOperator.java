@@ -4,6 +4,7 @@ import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.object.TreeJson;
 import dev.swarmsim.simulator.explain.PlaneOutlook;
+import dev.swarmsim.simulator.net.PacketFilters;
 import dev.swarmsim.simulator.report.DiagramRecorder;
 import dev.swarmsim.simulator.run.KubeStage;
 import dev.swarmsim.simulator.run.Stage;
@@ -89,7 +90,11 @@ final class TwinOperator {
     if (busy || queue.isEmpty()) {
       return;
     }
-    List<String> servers = new PlaneOutlook(stage.software()).workingServers();
+    List<String> servers =
+        new PlaneOutlook(stage.software())
+            .workingServers().stream()
+                .filter(name -> stage.software().reachesApi(PacketFilters.OUTSIDE, name))
+                .toList();
     if (servers.isEmpty()) {
       return;
     }

@@ -9,10 +9,15 @@ import dev.swarmsim.simulator.report.DiagramRecorder;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A swarm's run, repeated on Kubernetes. */
 class TwinTest {
@@ -175,6 +180,167 @@ class TwinTest {
             "w1 changes its role, but Kubernetes keeps its control planes",
             "docker swarm leave is not repeated"),
         comparison.untranslated());
+  }
+
+  /** Returns the machines that are off on Kubernetes, and those that the swarm's timeline names. */
+  private static List<List<String>> lost(KubernetesComparison comparison) {
+    return List.of(
+        comparison.spans().stream()
+            .filter(span -> span.phase() == KubernetesPhase.UNNOTICED)
+            .map(span -> span.subject().replace("node/", ""))
+            .distinct()
+            .sorted()
+            .toList(),
+        comparison.rows().stream()
+            .filter(row -> row.text().endsWith(" loses power"))
+            .map(row -> ServiceManifest.nodeName(row.text().replaceFirst("[ ,].*", "")))
+            .sorted()
+            .toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"label zone=b", "workers", "a-live-worker", "[a-live-worker, one]", "minority"})
+  void labelsRolesAndRandomChoicesHitTheSameMachines(String target) throws ScenarioException {
+    KubernetesComparison comparison =
+        compare(
+            """
+            cluster: {managers: 3, workers: {count: 4, zones: [a, b]}, spare: 2}
+            steps: [{at: 20s, crash: %s, for: 10s}]
+            """
+                .formatted(target));
+
+    List<List<String>> lost = lost(comparison);
+    assertFalse(lost.get(1).isEmpty());
+    assertEquals(lost.get(1), lost.get(0));
+    assertEquals(List.of(), comparison.missed());
+  }
+
+  @Test
+  void leaderAndLabelCanBeMixed() throws ScenarioException {
+    KubernetesComparison comparison =
+        compare(
+            """
+            cluster: {managers: 3, workers: {count: 2, zones: [a, b]}}
+            steps:
+              - {at: 11s, crash: m1, for: 1s}
+              - {at: 60s, crash: [leader, label zone=b], for: 10s}
+            """);
+
+    assertTrue(lost(comparison).get(0).contains("w2"), comparison.spans()::toString);
+    assertTrue(
+        comparison.spans().stream()
+            .anyMatch(
+                span ->
+                    span.phase() == KubernetesPhase.ETCD_ELECTION
+                        && span.fromNanos() >= 60 * SECOND));
+  }
+
+  @Test
+  void leaderOfASessionIsTheLeaderOfEach() throws ScenarioException {
+    Scenario scenario =
+        ScenarioRunner.reader()
+            .read(
+                "test",
+                """
+                scenario: 1
+                name: test
+                cluster: {managers: 3}
+                steps: [{at: 0s, crash: leader, for: 30s}]
+                """);
+    WorldStage stage = WorldStage.open(scenario, RunOptions.DEFAULT.withSeed(SEED));
+    var recorder = new DiagramRecorder(stage.beganNanos());
+    stage.watchedBy(recorder);
+    var twin = new Twin(SwarmInput.attach(scenario, stage, recorder));
+    for (int crash = 0; crash < 4; crash++) {
+      stage.runTo(stage.nowNanos() + 60 * SECOND);
+      assertEquals(Optional.empty(), stage.act(scenario.steps().getFirst().at(stage.nowNanos())));
+    }
+    stage.runTo(stage.nowNanos() + 10 * SECOND);
+    twin.runTo(stage.nowNanos());
+
+    assertEquals(
+        4,
+        phases(twin.comparison(), "control-plane").stream()
+            .filter(KubernetesPhase.ETCD_ELECTION::equals)
+            .count());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {80, 4789})
+  void firewallClosesThePortWithTheSameJob(int port) throws ScenarioException {
+    KubernetesComparison comparison =
+        compare(WORKER_LOST.replace("crash: w1", "firewall: w1, for: 20s, port: " + port));
+
+    assertEquals(List.of(), comparison.missed());
+    assertTrue(comparison.swarm().failedRequests().orElseThrow().amount() > 0);
+    assertTrue(comparison.kubernetes().failedRequests().orElseThrow().amount() > 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "nfs: down|misses Kubernetes: \"nfs\"",
+        "firewall: w1, port: 7946|misses Kubernetes: port 7946 has no counterpart",
+        "firewall: m1, port: 6443|misses Kubernetes: port 6443 has no counterpart",
+        "die: once|misses Kubernetes: no container of once runs"
+      })
+  void faultThatMissesOneSideLeavesNoFigures(String fault, String reason) throws ScenarioException {
+    KubernetesComparison comparison =
+        compare(
+            """
+            cluster: {managers: 1, workers: 1}
+            steps:
+              - {at: 10s, on: m1, docker: service create --detach --name once --mode global-job alpine sleep 99}
+              - {at: 20s, %s}
+            """
+                .formatted(fault));
+
+    assertTrue(comparison.missed().getFirst().contains(reason), comparison.missed()::toString);
+    assertFalse(comparison.phasesJson().containsKey("figures"));
+    assertTrue(
+        comparison.rows().stream()
+            .noneMatch(
+                row -> row.side() == ComparisonRow.Side.BOTH && row.timeNanos() == 20 * SECOND));
+  }
+
+  @Test
+  void faultThatMissesOnlySwarmLeavesNoFigures() throws ScenarioException {
+    // Kubernetes restarts a container immediately, and Swarm after the delay.
+    KubernetesComparison comparison =
+        compare(
+            """
+            cluster: {managers: 1}
+            steps:
+              - {at: 10s, on: m1, docker: service create --name web --restart-delay 5m nginx}
+              - {at: 30s, die: web}
+              - {at: 60s, die: web}
+            """);
+
+    assertTrue(comparison.missed().getFirst().contains("misses Swarm"), comparison::toString);
+  }
+
+  @Test
+  void faultThatMissesBothSidesKeepsTheFigures() throws ScenarioException {
+    assertTrue(
+        compare(
+                "cluster: {managers: 1, workers: 1}\n"
+                    + "steps: [{at: 9s, crash: w1}, {at: 10s, crash: w1}]\n")
+            .phasesJson()
+            .containsKey("figures"));
+  }
+
+  @Test
+  void healingOfOnlyTheSwarmLeavesNoFigures() throws ScenarioException {
+    assertFalse(
+        compare(
+                """
+                cluster: {managers: 1, workers: 1}
+                steps: [{at: 10s, crash: w1}]
+                liveness: {heal: 20s, core: all, converge-within: 1m}
+                """)
+            .hasFigures());
   }
 
   @Test

@@ -170,6 +170,11 @@ final class KubeObservers implements InfrastructureListener, PlaneListener, RunE
   }
 
   @Override
+  public void faultInjected(FaultInjected fault) {
+    broadcast.faultInjected(fault);
+  }
+
+  @Override
   public void dockerEnded(DockerEnd end) {
     broadcast.dockerEnded(end);
   }

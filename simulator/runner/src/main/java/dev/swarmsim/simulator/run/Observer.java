@@ -42,6 +42,13 @@ public interface Observer extends SwarmObserver {
   /** Called when a step starts, after its targets are resolved. */
   default void faultBegan(FaultBegan fault) {}
 
+  /**
+   * Called when a step's fault has been applied.
+   *
+   * <p>Internal: not a supported API.
+   */
+  default void faultInjected(FaultInjected fault) {}
+
   /** Called when a step's fault expires. */
   default void faultEnded(FaultEnded fault) {}
 

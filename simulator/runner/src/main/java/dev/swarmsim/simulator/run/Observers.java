@@ -152,6 +152,11 @@ public final class Observers implements WorldObserver, RunEvents {
   }
 
   @Override
+  public void faultInjected(FaultInjected fault) {
+    broadcast.faultInjected(fault);
+  }
+
+  @Override
   public void dockerEnded(DockerEnd end) {
     broadcast.dockerEnded(end);
   }

@@ -6,5 +6,7 @@ interface RunEvents {
 
   default void faultBegan(FaultBegan fault) {}
 
+  default void faultInjected(FaultInjected fault) {}
+
   default void dockerEnded(DockerEnd end) {}
 }

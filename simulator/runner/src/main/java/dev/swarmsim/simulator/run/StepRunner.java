@@ -12,7 +12,6 @@ import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind.Trait;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.Orchestrator;
-import dev.swarmsim.simulator.scenario.SiteFault;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.TargetResolver;
@@ -129,13 +128,12 @@ final class StepRunner {
       verdict.failed(e.getMessage());
       return;
     }
-    context
-        .events()
-        .faultBegan(new FaultBegan(infrastructure.nowNanos(), fault, action, step.forNanos()));
+    var began = new FaultBegan(infrastructure.nowNanos(), fault, action, step.forNanos());
+    context.events().faultBegan(began);
     if (action instanceof Action.Command command) {
       commands.run(command, verdict, command.on().names().getFirst());
     } else if (action instanceof Fault injected) {
-      inject(injected, fault, step.forNanos(), verdict);
+      inject(injected, (Fault) step.action(), began, verdict);
     } else if (action instanceof Action.Skip skip && skips.isPresent()) {
       skips.get().accept(skip);
       verdict.checked(Optional.empty());
@@ -144,14 +142,16 @@ final class StepRunner {
     }
   }
 
-  private void inject(Fault fault, String id, Optional<Long> forNanos, StepVerdict verdict) {
+  private void inject(Fault fault, Fault written, FaultBegan began, StepVerdict verdict) {
     if (FaultCatalogue.has(fault, Trait.NEEDS_DATAGRAMS) && !infrastructure.carriesDatagrams()) {
       verdict.failed("messages travel on streams here; it needs network: {model: datagram}");
     } else if (FaultCatalogue.kindOf(fault).needsSwarm()
         && infrastructure.software().orchestrator() != Orchestrator.SWARM) {
       verdict.failed(FaultCatalogue.kindOf(fault).notOnKubernetes());
     } else {
-      injections.accept(faults.run(fault, id, forNanos));
+      Injection injection = faults.run(fault, began.id(), began.forNanos());
+      injections.accept(injection);
+      context.events().faultInjected(new FaultInjected(began, written, injection.misses()));
       verdict.checked(Optional.empty());
     }
   }
