@@ -36,7 +36,7 @@ public final class OrchestratorProfile {
               Capability.DATAGRAMS,
               Capability.TIMING_SETTINGS,
               Capability.TWIN)
-          .randomCommands(RandomCommands.DOCKER)
+          .randomCommands(RandomTemplates.DOCKER)
           .build();
 
   /** Kubernetes with one member of etcd on each control plane. */
@@ -49,10 +49,13 @@ public final class OrchestratorProfile {
               Capability.CONTAINERS,
               Capability.KUBERNETES_API,
               Capability.LOAD_BALANCERS,
-              Capability.SEVERAL_PROCESSES)
+              Capability.SEVERAL_PROCESSES,
+              Capability.FIREWALLS,
+              Capability.PLATFORMS)
+          .firewallForm(RandomTemplates.KUBERNETES_FIREWALL)
           // Each node takes a /24 from 10.244.0.0 to the end of 10.0.0.0/8.
           .maxNodes(3000)
-          .randomCommands(RandomCommands.KUBECTL)
+          .randomCommands(RandomTemplates.KUBECTL)
           .build();
 
   private static final Pattern MANAGER = Pattern.compile("(?:m|cp)([0-9]+)");
@@ -65,6 +68,7 @@ public final class OrchestratorProfile {
   private final ClusterWords words;
   private final Set<Capability> capabilities;
   private final int maxNodes;
+  private final Optional<String> firewallForm;
   private final SortedMap<String, List<String>> randomCommands;
 
   private OrchestratorProfile(Builder from) {
@@ -76,6 +80,7 @@ public final class OrchestratorProfile {
     words = from.words;
     capabilities = from.capabilities.clone();
     maxNodes = from.maxNodes;
+    firewallForm = from.firewallForm;
     randomCommands = Collections.unmodifiableSortedMap(new TreeMap<>(from.randomCommands));
   }
 
@@ -168,6 +173,11 @@ public final class OrchestratorProfile {
     return managerPrefix;
   }
 
+  /** Returns the random form of a firewall, if that of the fault's row has the wrong ports. */
+  Optional<String> firewallForm() {
+    return firewallForm;
+  }
+
   int maxNodes() {
     return maxNodes;
   }
@@ -202,6 +212,7 @@ public final class OrchestratorProfile {
     private String managerPrefix = "m";
     private ClusterWords words = ClusterWords.NEUTRAL;
     private int maxNodes = Integer.MAX_VALUE;
+    private Optional<String> firewallForm = Optional.empty();
     private Map<String, List<String>> randomCommands = Map.of();
 
     private Builder(String name, String title, String client) {
@@ -217,6 +228,11 @@ public final class OrchestratorProfile {
 
     private Builder managerPrefix(String prefix) {
       managerPrefix = prefix;
+      return this;
+    }
+
+    private Builder firewallForm(String template) {
+      firewallForm = Optional.of(template);
       return this;
     }
 

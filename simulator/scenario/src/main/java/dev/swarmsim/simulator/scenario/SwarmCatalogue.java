@@ -53,9 +53,11 @@ final class SwarmCatalogue {
   }
 
   /** Returns the YAML template for a fault name. */
-  static String fault(String word) {
-    return FAULTS
-        .get(word)
+  static String fault(String word, OrchestratorProfile orchestrator) {
+    return orchestrator
+        .firewallForm()
+        .filter(form -> word.equals("firewall"))
+        .orElse(FAULTS.get(word))
         .replace("$NODES", NODES)
         .replace("$MANAGER", MANAGER)
         .replace("$SERVICE", SERVICE);

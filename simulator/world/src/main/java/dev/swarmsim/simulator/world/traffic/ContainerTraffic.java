@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.container.tool.ContainerNetwork;
 import dev.swarmsim.simulator.container.tool.HttpCall;
 import dev.swarmsim.simulator.container.tool.HttpReply;
 import dev.swarmsim.simulator.local.ContainerServers;
+import dev.swarmsim.simulator.net.PacketFilters;
 import dev.swarmsim.simulator.world.node.Gossip;
 import dev.swarmsim.simulator.world.node.Machine;
 import java.util.List;
@@ -16,9 +17,6 @@ import java.util.regex.Pattern;
 /** The names, pings and connections of one container. */
 record ContainerTraffic(MachineTraffic traffic, Neighbours neighbours, String hostsFile)
     implements ContainerNetwork {
-  /** The headers of IP and ICMP. */
-  private static final int PING_HEADER_BYTES = 28;
-
   private static final Pattern ADDRESS = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}");
   private static final Pattern PRIVATE =
       Pattern.compile("(0|10|127|192\\.168|172\\.(1[6-9]|2[0-9]|3[01]))\\..*");
@@ -98,7 +96,7 @@ record ContainerTraffic(MachineTraffic traffic, Neighbours neighbours, String ho
                                             .underlay()
                                             .linked(neighbours.machine(), machine, true)));
     return target.stream()
-        .filter(owner -> fitsThrough(address, owner, dataBytes + PING_HEADER_BYTES))
+        .filter(owner -> fitsThrough(address, owner, dataBytes + PacketFilters.PING_HEADER_BYTES))
         .mapToLong(machine -> traffic.roundTripNanos(machine.hostname()))
         .findFirst();
   }
@@ -131,7 +129,7 @@ record ContainerTraffic(MachineTraffic traffic, Neighbours neighbours, String ho
   }
 
   private boolean carries(String address, Route.Open open, int dataBytes) {
-    if (neighbours.world().gossip().underlay().mtus().isEmpty()) {
+    if (neighbours.world().gossip().underlay().filters().mtus().isEmpty()) {
       return true;
     }
     Machine owner = neighbours.world().machines().named(open.node());
@@ -139,7 +137,7 @@ record ContainerTraffic(MachineTraffic traffic, Neighbours neighbours, String ho
         isSelf(address) ? Optional.of(neighbours.machine()) : neighbours.machineAt(address);
     return entry.isPresent()
         ? traffic.router().forwards(entry.get(), owner, open, dataBytes)
-        : fitsThrough(address, owner, IngressRouter.packetBytes(dataBytes));
+        : fitsThrough(address, owner, PacketFilters.tcpPacketBytes(dataBytes));
   }
 
   /**

@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Templates for the command names in a {@code random:} section; NODE is replaced with a random
- * machine. Changing one changes what existing seeds draw.
+ * Templates of the built-in orchestrators for the names in a {@code random:} section; NODE is
+ * replaced with a random machine. Changing one changes what existing seeds draw.
  */
-final class RandomCommands {
+final class RandomTemplates {
 
   static final Map<String, List<String>> DOCKER =
       new TreeMap<>(
@@ -66,5 +66,10 @@ final class RandomCommands {
                       "drain NODE --ignore-daemonsets --timeout 30s",
                       "{cordon|uncordon|uncordon} NODE")));
 
-  private RandomCommands() {}
+  /** Replaces the firewall's random form, which has the ports of Swarm. */
+  static final String KUBERNETES_FIREWALL =
+      "{any: [{firewall: $NODES, port: {any: [2380, 6443]}}, {firewall: {any: [all, workers,"
+          + " a-live-worker]}, port: {any: [8472, 10250]}}]}";
+
+  private RandomTemplates() {}
 }
