@@ -121,6 +121,11 @@
       </dependency>
       <dependency>
         <groupId>dev.swarmsim</groupId>
+        <artifactId>swarmsim-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.swarmsim</groupId>
         <artifactId>swarmsim-kubernetes</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -22,7 +22,8 @@
     <module>engine</module>
     <module>container</module>
     <module>docker</module>
-    <module>world</module>
+    <module>cluster</module>
+    <module>swarm</module>
     <module>kubectl</module>
     <module>kube</module>
     <module>runner</module>

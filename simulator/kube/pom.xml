@@ -25,15 +25,11 @@
     </dependency>
     <dependency>
       <groupId>dev.swarmsim</groupId>
-      <artifactId>swarmsim-machine</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.swarmsim</groupId>
-      <artifactId>swarmsim-container</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.swarmsim</groupId>
       <artifactId>swarmsim-kubectl</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.swarmsim</groupId>
+      <artifactId>swarmsim-cluster</artifactId>
     </dependency>
   </dependencies>
 </project>

@@ -12,17 +12,13 @@
 
   <artifactId>swarmsim-runner-core</artifactId>
   <name>swarmsim-runner-core</name>
-  <description>A run and its verdict; campaigns, shrinking, replay and explanations.</description>
+  <description>The table of orchestrators; a run and its verdict; campaigns, shrinking and replay.</description>
 
   <properties>
     <swarmsim.module.name>dev.swarmsim.simulator.runner</swarmsim.module.name>
   </properties>
 
   <dependencies>
-    <dependency>
-      <groupId>dev.swarmsim</groupId>
-      <artifactId>swarmsim-docker</artifactId>
-    </dependency>
     <dependency>
       <groupId>dev.swarmsim</groupId>
       <artifactId>swarmsim-world</artifactId>

@@ -5,7 +5,8 @@ import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.command.Version;
 import dev.swarmsim.cli.text.InertText;
 import dev.swarmsim.cli.text.ShellQuoting;
-import dev.swarmsim.simulator.run.SwarmFormationException;
+import dev.swarmsim.simulator.cluster.stage.ClusterFormationException;
+import dev.swarmsim.simulator.scenario.MissingCapabilityException;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -43,7 +44,10 @@ final class ExecutionErrorHandler implements IExecutionExceptionHandler {
       err.println(InertText.of(invalid.getMessage().stripTrailing()));
       return ExitCode.INVALID_SCENARIO;
     }
-    if (failure instanceof SwarmFormationException unformed) {
+    if (failure instanceof MissingCapabilityException refusal) {
+      return report(new UserErrorException(ExitCode.USAGE, refusal.getMessage()), err, arguments);
+    }
+    if (failure instanceof ClusterFormationException unformed) {
       err.println("error: " + unformed.getMessage());
       return ExitCode.CHECK_FAILED;
     }

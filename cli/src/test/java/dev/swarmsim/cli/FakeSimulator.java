@@ -1,16 +1,16 @@
 package dev.swarmsim.cli;
 
 import dev.swarmsim.cli.command.Simulator;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.CheckResult;
-import dev.swarmsim.simulator.run.QuorumExperiment;
 import dev.swarmsim.simulator.run.RunLogLine;
-import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.subsets.QuorumExperiment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,7 @@ public final class FakeSimulator implements Simulator {
 
   private final List<CheckResult> checks;
   private final boolean held;
-  private final List<RunOptions> asked = new ArrayList<>();
+  private final List<RunSettings> asked = new ArrayList<>();
   private Runnable beforeRun = () -> {};
 
   private FakeSimulator(boolean held, List<CheckResult> checks) {
@@ -61,7 +61,7 @@ public final class FakeSimulator implements Simulator {
   }
 
   /** The options of each run, in order. */
-  public List<RunOptions> asked() {
+  public List<RunSettings> asked() {
     return asked;
   }
 
@@ -76,7 +76,7 @@ public final class FakeSimulator implements Simulator {
   }
 
   @Override
-  public RunResult run(ScenarioSpec scenario, RunOptions options, Consumer<RunLogLine> log) {
+  public RunResult run(ScenarioSpec scenario, RunSettings options, Consumer<RunLogLine> log) {
     asked.add(options);
     beforeRun.run();
     LOG.forEach(log);
@@ -93,7 +93,7 @@ public final class FakeSimulator implements Simulator {
   }
 
   @Override
-  public WorldStage stage(ScenarioSpec scenario, long seed, Consumer<RunLogLine> log) {
+  public SimStage stage(ScenarioSpec scenario, long seed, Consumer<RunLogLine> log) {
     throw new UnsupportedOperationException("no stage in this world");
   }
 

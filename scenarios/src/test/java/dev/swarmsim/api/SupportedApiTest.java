@@ -127,9 +127,10 @@ class SupportedApiTest {
     assertNone("overloads are missing", missing);
   }
 
-  /** A record with a successor and its builder need no overloads, nor does a deprecated method. */
+  /** A released record and its builder need no overloads, nor does a deprecated method. */
   private static boolean isReplaced(String type, Signature signature) {
     return SUCCESSORS.containsKey(type.replaceFirst("Builder$", ""))
+        || type.endsWith(".ShrinkResult")
         || signature.text().contains("StoryLine");
   }
 

@@ -20,7 +20,7 @@ final class SourceTree {
           "simulator/container",
           "simulator/docker",
           "simulator/machine",
-          "simulator/world",
+          "simulator/swarm",
           "simulator/kubectl",
           "simulator/kube",
           "simulator/runner",

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
 import dev.swarmsim.simulator.lesson.LessonLibrary;
 import dev.swarmsim.simulator.lesson.LessonReader;
-import dev.swarmsim.simulator.run.Orchestrators;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.Problem;
 import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.ScenarioException;

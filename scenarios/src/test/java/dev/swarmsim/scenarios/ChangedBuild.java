@@ -34,7 +34,7 @@ final class ChangedBuild {
           "simulator/container",
           "simulator/docker",
           "simulator/machine",
-          "simulator/world",
+          "simulator/swarm",
           "simulator/kubectl",
           "simulator/kube",
           "simulator/runner",

@@ -8,7 +8,7 @@ import dev.swarmsim.simulator.imported.JsonTree;
 import dev.swarmsim.simulator.imported.SwarmCapture;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.imported.source.SavedOutput;
-import dev.swarmsim.simulator.run.Orchestrators;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;

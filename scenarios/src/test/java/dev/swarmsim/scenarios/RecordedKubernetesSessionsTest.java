@@ -13,8 +13,8 @@ import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.server.session.RestoreResult;
 import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.run.Orchestrators;
-import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.Json;
@@ -136,7 +136,7 @@ class RecordedKubernetesSessionsTest {
         SessionWorld.open(
             past.header(),
             scenario,
-            RunOptions.DEFAULT,
+            RunSettings.DEFAULT,
             EngineServer.handlers(scenario.cluster(), reader),
             Journal.NONE);
 

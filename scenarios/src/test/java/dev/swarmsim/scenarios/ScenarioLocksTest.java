@@ -3,17 +3,17 @@ package dev.swarmsim.scenarios;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.record.LockHeader;
 import dev.swarmsim.simulator.record.Recording;
 import dev.swarmsim.simulator.record.RunRecorder;
 import dev.swarmsim.simulator.record.TraceLevel;
-import dev.swarmsim.simulator.run.Orchestrators;
-import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.stored.Build;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,8 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The lock file of a scenario's run repeats that run in an otherwise empty directory. */
 @Tag("slow")
 class ScenarioLocksTest {
-  private static final RunOptions OPTIONS =
-      RunOptions.DEFAULT.withWire(NetworkModel.Wire.DIRECT).withSeed(7);
+  private static final RunSettings OPTIONS =
+      RunSettings.DEFAULT.withWire(NetworkModel.Wire.DIRECT).withSeed(7);
 
   @TestFactory
   Stream<DynamicTest> everyScenarioIsReplayedFromItsLockFile(@TempDir Path directory) {
@@ -47,7 +47,7 @@ class ScenarioLocksTest {
     Path lock = directory.resolve(scenario.getFileName());
     Files.writeString(lock, header.over(recording.lock()));
 
-    RunResult again = ScenarioRunner.run(Orchestrators.parser().read(lock), RunOptions.DEFAULT);
+    RunResult again = ScenarioRun.run(Orchestrators.parser().read(lock), RunSettings.DEFAULT);
 
     assertEquals(recorded.traceHash(), again.traceHash());
     assertEquals(recorded.held(), again.held());

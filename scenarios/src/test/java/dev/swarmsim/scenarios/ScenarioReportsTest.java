@@ -3,14 +3,14 @@ package dev.swarmsim.scenarios;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.report.Report;
 import dev.swarmsim.simulator.report.ReportPage;
 import dev.swarmsim.simulator.report.ReportRecorder;
-import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import dev.swarmsim.testkit.ScenarioTests;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.TestFactory;
  */
 @Tag("slow")
 class ScenarioReportsTest {
-  private static final RunOptions QUICK = RunOptions.DEFAULT.withWire(NetworkModel.Wire.DIRECT);
+  private static final RunSettings QUICK = RunSettings.DEFAULT.withWire(NetworkModel.Wire.DIRECT);
   private static final int LARGEST_PAGE = 5_000_000;
 
   /** Every n-th scenario also runs without a recorder, for comparison. */
@@ -47,7 +47,7 @@ class ScenarioReportsTest {
   private static void draw(Path file, boolean compared) throws IOException {
     ScenarioSpec scenario = ScenarioTests.readSpec(file);
     var recorder = new ReportRecorder(scenario);
-    RunResult result = ScenarioRunner.run(scenario, recorder.on(QUICK));
+    RunResult result = ScenarioRun.run(scenario, recorder.on(QUICK));
     var page = new StringBuilder();
 
     ReportPage.write(
@@ -56,7 +56,7 @@ class ScenarioReportsTest {
 
     assertTrue(page.length() < LARGEST_PAGE, page.length() + " characters");
     if (compared) {
-      String without = ScenarioRunner.run(scenario, QUICK).traceHash();
+      String without = ScenarioRun.run(scenario, QUICK).traceHash();
       assertEquals(without, result.traceHash(), "the trace with a recorder");
     }
   }

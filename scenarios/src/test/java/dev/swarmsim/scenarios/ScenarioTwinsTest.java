@@ -2,18 +2,18 @@ package dev.swarmsim.scenarios;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.compare.KubernetesComparison;
 import dev.swarmsim.simulator.compare.SwarmInput;
 import dev.swarmsim.simulator.compare.Twin;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.report.DiagramRecorder;
-import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import dev.swarmsim.testkit.ScenarioTests;
 import java.util.List;
 import java.util.stream.Stream;
@@ -44,9 +44,9 @@ class ScenarioTwinsTest {
     SwarmInput input =
         SwarmInput.ofRun(ScenarioGenerator.concrete(scenario, scenario.seed()), recorder);
     RunResult result =
-        ScenarioRunner.run(
+        ScenarioRun.run(
             scenario,
-            RunOptions.DEFAULT
+            RunSettings.DEFAULT
                 .withWire(NetworkModel.Wire.DIRECT)
                 .watchedBy(recorder)
                 .watchedBy(input));

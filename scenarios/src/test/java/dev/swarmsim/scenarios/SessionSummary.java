@@ -9,10 +9,11 @@ import dev.swarmsim.server.session.RestoreResult;
 import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.check.Checks;
-import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.swarm.SwarmCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,28 +41,28 @@ public final class SessionSummary implements Function<String, List<String>> {
           SessionWorld.open(
               past.header(),
               scenario,
-              RunOptions.DEFAULT,
+              RunSettings.DEFAULT,
               EngineServer.handlers(scenario.cluster(), reader),
               Journal.NONE);
       RestoreResult relived = world.restore(past, past.endNanos(), () -> false);
       var lines = new ArrayList<String>();
-      lines.add(fingerprint(world.stage()));
+      lines.add(fingerprint(world.cluster()));
       lines.add("other status " + relived.differingResponses());
-      lines.addAll(objects(world.stage()));
+      lines.addAll(objects(world.cluster()));
       return lines;
     } catch (Exception e) {
       throw new IllegalStateException(e);
     }
   }
 
-  private static String fingerprint(WorldStage stage) {
-    StoreView objects = stage.objects(stage.facts().leader().orElseThrow()).orElseThrow();
-    return stage.look().traceHash()
+  private static String fingerprint(SimStage stage) {
+    StoreView objects = SwarmCluster.of(stage.cluster()).store().orElseThrow();
+    return stage.traceHash()
         + objects.all(ObjectKind.NODE).stream().map(node -> node.getMeta().getVersion()).toList();
   }
 
-  private List<String> objects(WorldStage stage) {
-    StoreView objects = stage.objects(stage.facts().leader().orElseThrow()).orElseThrow();
+  private List<String> objects(SimStage stage) {
+    StoreView objects = SwarmCluster.of(stage.cluster()).store().orElseThrow();
     objects
         .all(ObjectKind.NODE)
         .forEach(node -> names.put(node.getId(), node.getDescription().getHostname()));

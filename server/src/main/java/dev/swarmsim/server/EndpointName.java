@@ -5,6 +5,7 @@ import dev.swarmsim.server.api.SimulationControlApi;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.kube.KubeApi;
 import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ScenarioParser;
 import java.util.Optional;
@@ -69,7 +70,7 @@ final class EndpointName {
     if (endpoint.equals(CONTROL)) {
       return new SimulationControlApi(world, nodes, reader);
     }
-    if (endpoint.startsWith(API) && !world.isSwarm()) {
+    if (endpoint.startsWith(API) && world.orchestrator().has(Capability.KUBERNETES_API)) {
       return new KubeApi(world, known(endpoint.substring(API.length()), names));
     }
     if (endpoint.startsWith(ENGINE)) {

@@ -8,11 +8,11 @@ import dev.swarmsim.server.http.Limits;
 import dev.swarmsim.server.kube.KubeApi;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.run.ClusterStage;
-import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.WorldChange;
-import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ScenarioParser;
 import java.io.IOException;
@@ -87,17 +87,17 @@ public final class EngineServer implements AutoCloseable {
       port = port == 0 ? 0 : port + 1;
     }
     this.published =
-        options.publishes()
+        options.publishes() && this.world.orchestrator().has(Capability.PUBLISHED_PORTS)
             ? Optional.of(new PublishedPorts(world, nodes, server))
             : Optional.empty();
     CompletableFuture<?> unused = this.world.enter(this::observeMachines);
     this.world.watch(this::updateListeners);
   }
 
-  private Void observeMachines(ClusterStage stage) {
+  private Void observeMachines(SimStage stage) {
     listenersStale = true;
     stage.watchedBy(
-        new Observer() {
+        new ClusterObserver() {
           @Override
           public void worldChanged(WorldChange change) {
             listenersStale = true;
@@ -156,16 +156,14 @@ public final class EngineServer implements AutoCloseable {
   }
 
   /** Opens and closes listeners to match the running daemons and the published ports. */
-  private void updateListeners(ClusterStage stage) {
+  private void updateListeners(SimStage stage) {
     apiServers.forEach(
         (node, listeners) -> listenersStale |= !listeners.update(KubeApi.runs(stage, node)));
     if (listenersStale) {
       listenersStale = false;
       engines.forEach((node, listeners) -> listenersStale |= !listeners.update(stage.runs(node)));
     }
-    if (stage instanceof WorldStage swarm) {
-      published.ifPresent(ports -> ports.update(swarm));
-    }
+    published.ifPresent(ports -> ports.update(stage));
   }
 
   /**

@@ -7,11 +7,13 @@ import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.http.HttpServer;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.cluster.PublishedRoutes;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.container.Route;
 import dev.swarmsim.simulator.container.tool.HttpReply;
 import dev.swarmsim.simulator.local.ContainerServers;
 import dev.swarmsim.simulator.registry.RegistryRequest;
-import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.scenario.Capability;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -87,7 +89,7 @@ final class PublishedPorts {
   }
 
   /** Opens and closes listeners to match the published ports. Runs on the world's thread. */
-  void update(WorldStage stage) {
+  void update(SimStage stage) {
     SortedSet<Binding> desired = desired(stage);
     for (Binding binding : List.copyOf(open.keySet())) {
       if (!desired.contains(binding)) {
@@ -103,23 +105,28 @@ final class PublishedPorts {
     }
   }
 
-  private SortedSet<Binding> desired(WorldStage stage) {
+  private SortedSet<Binding> desired(SimStage stage) {
     if (polledAtNanos <= stage.nowNanos() - POLL_NANOS) {
       polledAtNanos = stage.nowNanos();
       ofServices.clear();
       for (String node : addresses.keySet()) {
-        stage.publishedPorts(node).forEach(port -> ofServices.add(new Binding(node, port, false)));
+        routes(stage).ports(node).forEach(port -> ofServices.add(new Binding(node, port, false)));
       }
     }
     var desired = new TreeSet<>(ofServices);
     // Not polled: clients connect as soon as their container has started.
     for (String node : addresses.keySet()) {
-      for (int port : stage.standalonePorts(node)) {
+      for (int port : routes(stage).standalonePorts(node)) {
         desired.add(new Binding(node, port, false));
         desired.add(new Binding(node, port, true));
       }
     }
     return desired;
+  }
+
+  private static PublishedRoutes routes(SimStage stage) {
+    stage.orchestrator().require(Capability.PUBLISHED_PORTS, "--publish");
+    return stage.cluster().containers().published();
   }
 
   private void open(Binding binding) {
@@ -142,10 +149,10 @@ final class PublishedPorts {
   /** Returns the handler for a published port of a node. */
   static HttpHandler handler(LiveWorld world, String node, int port) {
     return request ->
-        world.submit(
+        world.enter(
             stage ->
-                stage.route(node, port) instanceof Route.Open open
-                    ? respond(open, request, bytes -> stage.carries(node, open, bytes))
+                routes(stage).route(node, port) instanceof Route.Open open
+                    ? respond(open, request, bytes -> routes(stage).carries(node, open, bytes))
                     : HttpResponse.hangUp());
   }
 

@@ -3,8 +3,8 @@ package dev.swarmsim.server;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.session.Journal;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.report.ReportRecorder;
-import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonException;
@@ -55,7 +55,7 @@ public final class RequestReporter implements Journal {
   }
 
   @Override
-  public long called(ClusterStage stage, String endpoint, HttpRequest request) {
+  public long called(SimStage stage, String endpoint, HttpRequest request) {
     calls++;
     TypedCommand.of(stage, endpoint, request).ifPresent(this::started);
     Optional<String> node = EndpointName.node(endpoint);
@@ -112,10 +112,10 @@ public final class RequestReporter implements Journal {
   }
 
   @Override
-  public void responded(long number, ClusterStage stage, HttpResponse response) {
+  public void responded(long number, SimStage stage, HttpResponse response) {
     TypedCommand command = running.remove(number);
     if (command != null) {
-      recorder.diagram().dockerEnded(command.ended(stage.nowNanos(), response));
+      recorder.diagram().commandEnded(command.ended(stage.nowNanos(), response));
     }
     Pending pending = open.remove(number);
     if (pending == null) {

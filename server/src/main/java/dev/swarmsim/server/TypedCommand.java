@@ -3,8 +3,8 @@ package dev.swarmsim.server;
 import dev.swarmsim.server.api.KubectlRequest;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.run.ClusterStage;
-import dev.swarmsim.simulator.run.DockerEnd;
+import dev.swarmsim.simulator.cluster.CommandEnd;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.Passwords;
 import dev.swarmsim.simulator.text.json.Json;
@@ -17,11 +17,11 @@ import java.util.Optional;
  *
  * @param line the command without the word {@code docker}; that of {@code kubectl} keeps its word
  */
-record TypedCommand(long startNanos, String node, String line) {
+record TypedCommand(long startNanos, String node, String program, String line) {
   private static final int OK = 200;
 
   /** Returns the command that a request runs on a node, if any. */
-  static Optional<TypedCommand> of(ClusterStage stage, String endpoint, HttpRequest request) {
+  static Optional<TypedCommand> of(SimStage stage, String endpoint, HttpRequest request) {
     if (!endpoint.equals(EndpointName.CONTROL)
         || !request.method().equals("POST")
         || !request.path().matches("/docker|/kubectl")) {
@@ -38,23 +38,22 @@ record TypedCommand(long startNanos, String node, String line) {
         .parameter("on")
         .or(() -> stage.names().stream().findFirst())
         .filter(stage.names()::contains)
-        .map(node -> new TypedCommand(stage.nowNanos(), node, line));
+        .map(node -> new TypedCommand(stage.nowNanos(), node, request.path().substring(1), line));
   }
 
   private static String kubectl(HttpRequest request) {
     try {
-      return "kubectl "
-          + KubectlRequest.of(request)
-              .line()
-              .replaceAll("(--from-literal[= ]'?[^=\\s]*=)('[^']*'|\"[^\"]*\"|\\S*)", "$1...");
+      return KubectlRequest.of(request)
+          .line()
+          .replaceAll("(--from-literal[= ]'?[^=\\s]*=)('[^']*'|\"[^\"]*\"|\\S*)", "$1...");
     } catch (IllegalArgumentException malformed) {
-      return "kubectl ...";
+      return "...";
     }
   }
 
   /** Returns the line with the name of its program. */
   String whole() {
-    return line.startsWith("kubectl ") ? line : "docker " + line;
+    return program + " " + line;
   }
 
   /** The error for a line that does not parse quotes all of it, with its input. */
@@ -63,15 +62,16 @@ record TypedCommand(long startNanos, String node, String line) {
   }
 
   /** Returns its result, given the response of the control port. */
-  DockerEnd ended(long endNanos, HttpResponse response) {
+  CommandEnd ended(long endNanos, HttpResponse response) {
     if (response instanceof HttpResponse.Complete whole
         && whole.status() == OK
         && Json.parse(whole.body()) instanceof Map<?, ?> fields
         && fields.get("exit") instanceof Long exit
         && fields.get("err") instanceof String err) {
-      return new DockerEnd(
-          startNanos, endNanos, node, line, exit.intValue(), withoutQuotedLine(err));
+      return new CommandEnd(
+          startNanos, endNanos, node, program, line, exit.intValue(), withoutQuotedLine(err));
     }
-    return new DockerEnd(startNanos, endNanos, node, line, 1, "the command could not be run");
+    return new CommandEnd(
+        startNanos, endNanos, node, program, line, 1, "the command could not be run");
   }
 }

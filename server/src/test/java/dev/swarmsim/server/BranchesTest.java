@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionFile;
-import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.Json;
 import java.nio.file.Path;
@@ -86,7 +87,9 @@ class BranchesTest {
   void clockAdvancesWhileTheRequestQueueIsNeverEmpty() throws Exception {
     ScenarioSpec scenario =
         ServedSwarm.reader().read("busy", "scenario: 1\nname: busy\ncluster: {managers: 1}\n");
-    try (var world = new LiveWorld(WorldStage.open(scenario, scenario.seed()), 1)) {
+    try (var world =
+        new LiveWorld(
+            Orchestrators.open(scenario, RunSettings.DEFAULT.withSeed(scenario.seed()), 0), 1)) {
       var clock = new AtomicLong();
       var end = new CompletableFuture<Long>();
       world.start(clock::get);
@@ -101,7 +104,7 @@ class BranchesTest {
   private static void requestAgain(
       LiveWorld world, AtomicLong clock, int left, CompletableFuture<Long> end) {
     CompletableFuture<?> unused =
-        world.submit(
+        world.enter(
             stage -> {
               clock.addAndGet(TimeUnit.MILLISECONDS.toNanos(10));
               return left == 0

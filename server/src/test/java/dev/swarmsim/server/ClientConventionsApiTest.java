@@ -91,7 +91,7 @@ class ClientConventionsApiTest {
   void metricsUseDockersStatesAndCountAllEvents() {
     swarm
         .world()
-        .submit(
+        .enter(
             stage -> {
               for (int i = 0; i < 300; i++) {
                 stage.engine("w1").orElseThrow().volumes().create("v" + i, "", Map.of(), Map.of());

@@ -15,8 +15,8 @@ import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionJournal;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.run.ClusterStage;
-import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.Json;
@@ -52,7 +52,7 @@ class KubeSessionTest {
       throws IOException, ScenarioException, SessionException {
     Path file = directory.resolve("session.jsonl");
     SessionJournal journal = SessionJournal.begin(file, HEADER, Long.MAX_VALUE);
-    SessionWorld first = open(RunOptions.DEFAULT.watchedBy(journal), journal);
+    SessionWorld first = open(RunSettings.DEFAULT.watchedBy(journal), journal);
     String uid;
     try (LiveWorld live = first.live()) {
       live.runInLockstep();
@@ -63,7 +63,7 @@ class KubeSessionTest {
     journal.close();
 
     SessionFile past = SessionFile.read(file);
-    SessionWorld second = open(RunOptions.DEFAULT, Journal.NONE);
+    SessionWorld second = open(RunSettings.DEFAULT, Journal.NONE);
     try (LiveWorld live = second.live()) {
       assertTrue(second.restore(past, Long.MAX_VALUE, () -> false).same());
       live.runInLockstep();
@@ -80,7 +80,7 @@ class KubeSessionTest {
   }
 
   private static String traceInLockstep(long realNanosPerReading) throws ScenarioException {
-    SessionWorld world = open(RunOptions.DEFAULT, Journal.NONE);
+    SessionWorld world = open(RunSettings.DEFAULT, Journal.NONE);
     var clock = new AtomicLong();
     try (LiveWorld live = world.live()) {
       live.runInLockstep();
@@ -88,11 +88,11 @@ class KubeSessionTest {
       send(world, "POST", POD);
       live.skip(10 * Times.SECOND).join();
       assertTrue(send(world, "GET", "").contains("Running"));
-      return live.enter(ClusterStage::traceHash).join();
+      return live.enter(SimStage::traceHash).join();
     }
   }
 
-  private static SessionWorld open(RunOptions options, Journal journal) throws ScenarioException {
+  private static SessionWorld open(RunSettings options, Journal journal) throws ScenarioException {
     ScenarioSpec scenario = ServedSwarm.reader().read("kube.yaml", TEXT);
     return SessionWorld.open(
         HEADER,

@@ -46,7 +46,7 @@ class LiveFaultsTest {
       var failed =
           swarm
               .world()
-              .submit(
+              .enter(
                   stage -> {
                     throw new StackOverflowError();
                   });
@@ -74,7 +74,7 @@ class LiveFaultsTest {
       var failure =
           assertThrows(
               ExecutionException.class,
-              () -> swarm.world().submit(stage -> "here").get(10, TimeUnit.SECONDS));
+              () -> swarm.world().enter(stage -> "here").get(10, TimeUnit.SECONDS));
 
       assertEquals(fault, failure.getCause());
       assertTrue(swarm.get("m1", "/info").body().contains("an onlooker fell"));

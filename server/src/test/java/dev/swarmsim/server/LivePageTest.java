@@ -172,7 +172,7 @@ class LivePageTest {
         Json.parse(
             swarm
                 .world()
-                .submit(stage -> LiveState.json(swarm.world(), stage, "", "./swarmsim"))
+                .enter(stage -> LiveState.json(swarm.world(), stage, "", "./swarmsim"))
                 .join());
   }
 

@@ -6,12 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.BrokenInvariantException;
-import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.Stage.Printed;
-import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.swarm.SwarmOption;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -55,8 +56,11 @@ class LiveViolationTest {
 
   private static void create(LiveWorld world, String service) {
     var typed =
-        world.submitAsync(
-            stage -> stage.type("m1", "service create -d --name " + service + " nginx", NEVER));
+        world.enterAsync(
+            stage ->
+                stage
+                    .commands()
+                    .type("docker", "m1", "service create -d --name " + service + " nginx", NEVER));
     world.skip(TimeUnit.SECONDS.toNanos(10)).join();
     Printed printed = typed.join();
     assertEquals(0, printed.exitCode(), printed.stderr());
@@ -65,7 +69,7 @@ class LiveViolationTest {
   private static LiveWorld broken() throws ScenarioException {
     ScenarioSpec scenario =
         ServedSwarm.reader().read("broken", "scenario: 1\nname: broken\ncluster: {managers: 1}\n");
-    RunOptions options = RunOptions.DEFAULT.but().loops(List.of()).build();
-    return new LiveWorld(WorldStage.open(scenario, options), 0);
+    RunSettings options = RunSettings.DEFAULT.with(new SwarmOption.Loops(List.of()));
+    return new LiveWorld(Orchestrators.open(scenario, options, 0), 0);
   }
 }

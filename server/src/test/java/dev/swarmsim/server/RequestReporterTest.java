@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.report.ReportRecorder;
-import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.Json;
@@ -35,7 +35,7 @@ class RequestReporterTest {
       SessionWorld.open(
           new SessionHeader(42, BEGINS, 1, false, ServedSwarm.BUILD, TEXT),
           scenario,
-          recorder.on(RunOptions.DEFAULT),
+          recorder.on(RunSettings.DEFAULT),
           EngineServer.handlers(scenario.cluster(), ServedSwarm.reader()),
           reporter);
 
@@ -124,7 +124,7 @@ class RequestReporterTest {
   private void ask(String address, String method, String path, String body) {
     CompletableFuture<?> unused =
         world.endpoint(address).handle(new HttpRequest(method, path, Map.of(), Map.of(), body));
-    world.stage().runTo(world.stage().nowNanos() + TimeUnit.SECONDS.toNanos(3));
+    world.cluster().runTo(world.cluster().nowNanos() + TimeUnit.SECONDS.toNanos(3));
   }
 
   private List<List<?>> rows(String kind) {

@@ -9,7 +9,7 @@ import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionJournal;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.check.Checks;
-import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.ScenarioException;
@@ -124,7 +124,7 @@ final class ServedSwarm implements AutoCloseable {
     try {
       ScenarioSpec scenario = reader().read("served", past.header().scenario());
       Optional<SessionJournal> journal = Optional.empty();
-      RunOptions options = RunOptions.DEFAULT;
+      RunSettings options = RunSettings.DEFAULT;
       if (recording.isPresent()) {
         journal = Optional.of(SessionJournal.begin(recording.get(), past.header(), Long.MAX_VALUE));
         options = options.watchedBy(journal.get());
@@ -157,7 +157,7 @@ final class ServedSwarm implements AutoCloseable {
   /** Ends the recording cleanly. */
   void endRecording() {
     world
-        .submit(
+        .enter(
             stage -> {
               journal.orElseThrow().end(stage);
               return null;

@@ -15,9 +15,9 @@ import dev.swarmsim.server.session.SessionJournal;
 import dev.swarmsim.server.session.SessionLine;
 import dev.swarmsim.server.session.SessionReplay;
 import dev.swarmsim.server.session.SessionReplayResult;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.record.TraceBuffer;
-import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.io.IOException;
 import java.io.InputStream;
@@ -238,15 +238,15 @@ class SessionTest {
       LiveWorld world = swarm.world();
       var end = new AtomicReference<CompletableFuture<Long>>();
       var late = new AtomicReference<CompletableFuture<Long>>();
-      Function<WorldStage, Long> ending =
+      Function<SimStage, Long> ending =
           stage -> {
-            askElsewhere(world, WorldStage::nowNanos, late);
+            askElsewhere(world, SimStage::nowNanos, late);
             world.close();
             return stage.nowNanos();
           };
       // The end itself is one of several requests that wait.
       world
-          .submit(
+          .enter(
               stage -> {
                 askElsewhere(world, ending, end);
                 return null;
@@ -261,9 +261,9 @@ class SessionTest {
 
   private static void askElsewhere(
       LiveWorld world,
-      Function<WorldStage, Long> question,
+      Function<SimStage, Long> question,
       AtomicReference<CompletableFuture<Long>> response) {
-    CompletableFuture.runAsync(() -> response.set(world.submit(question))).join();
+    CompletableFuture.runAsync(() -> response.set(world.enter(question))).join();
   }
 
   @Test
@@ -287,7 +287,7 @@ class SessionTest {
         SessionJournal small = SessionJournal.begin(full, SessionFile.read(journal).header(), 0)) {
       var request = new HttpRequest("POST", "/pause", Map.of(), Map.of(), "");
       for (int i = 0; i < 3; i++) {
-        swarm.world().submit(stage -> small.called(stage, "control", request)).join();
+        swarm.world().enter(stage -> small.called(stage, "control", request)).join();
       }
 
       assertEquals(1, small.calls());
@@ -362,8 +362,8 @@ class SessionTest {
     recordedText();
     SessionFile file = SessionFile.read(directory.resolve("some.jsonl"));
     int[] made = {0};
-    RunOptions otherwise =
-        RunOptions.DEFAULT.withMembers(
+    RunSettings otherwise =
+        RunSettings.DEFAULT.withMembers(
             (id, config, durable, random, nowNanos) -> {
               made[0]++;
               if (made[0] == 1) {
@@ -436,10 +436,11 @@ class SessionTest {
   }
 
   private static SessionReplayResult replay(SessionFile file) throws Exception {
-    return replay(file, RunOptions.DEFAULT);
+    return replay(file, RunSettings.DEFAULT);
   }
 
-  private static SessionReplayResult replay(SessionFile file, RunOptions options) throws Exception {
+  private static SessionReplayResult replay(SessionFile file, RunSettings options)
+      throws Exception {
     ScenarioSpec scenario = ServedSwarm.reader().read("session", file.header().scenario());
     return SessionReplay.run(
         file,

@@ -10,7 +10,7 @@ import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionLine;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,7 +126,7 @@ class TranslatedSessionTest {
             new SessionHeader(
                 7, header.beginsNanos(), header.speed(), false, header.build(), header.scenario()),
             scenario,
-            RunOptions.DEFAULT,
+            RunSettings.DEFAULT,
             EngineServer.handlers(scenario.cluster(), ServedSwarm.reader()),
             Journal.NONE);
     RestoreResult relived = world.restore(past, past.endNanos(), () -> false);
@@ -134,7 +134,7 @@ class TranslatedSessionTest {
     assertTrue(relived.diverged().isPresent(), "it is another world");
     assertEquals(List.of(), relived.differingResponses());
     assertEquals(
-        5, world.stage().facts().running(Optional.of("web"), Optional.empty()), "" + relived);
+        5, world.cluster().facts().running(Optional.of("web"), Optional.empty()), "" + relived);
   }
 
   @Test
@@ -167,14 +167,14 @@ class TranslatedSessionTest {
             new SessionHeader(
                 header.seed(), header.beginsNanos(), 5, true, header.build(), header.scenario()),
             scenario,
-            RunOptions.DEFAULT,
+            RunSettings.DEFAULT,
             EngineServer.handlers(scenario.cluster(), ServedSwarm.reader()),
             Journal.NONE);
     RestoreResult relived = world.restore(past, past.endNanos(), () -> false);
 
     assertTrue(relived.diverged().isPresent(), "there is no quorum for a while");
     assertEquals(
-        5, world.stage().facts().running(Optional.of("web"), Optional.empty()), "" + relived);
+        5, world.cluster().facts().running(Optional.of("web"), Optional.empty()), "" + relived);
   }
 
   @ParameterizedTest

@@ -3,14 +3,14 @@ package dev.swarmsim.testkit;
 import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.CheckResult;
-import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -78,7 +78,7 @@ public final class ScenarioTests {
    * @throws AssertionError if it does not hold; lists every check that did not pass
    */
   public static RunResult assertHolds(ScenarioSpec scenario, RunOptions options) {
-    RunResult result = ScenarioRunner.run(scenario, options);
+    RunResult result = ScenarioRun.run(scenario, options.toSettings());
     if (!result.held()) {
       throw new AssertionError(report(result));
     }

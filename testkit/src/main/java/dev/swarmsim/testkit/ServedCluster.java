@@ -9,11 +9,10 @@ import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionJournal;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.check.Violation;
-import dev.swarmsim.simulator.run.Orchestrators;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.Stage;
-import dev.swarmsim.simulator.scenario.OrchestratorProfile;
+import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Build;
@@ -84,7 +83,7 @@ public final class ServedCluster implements AutoCloseable {
           SessionWorld.open(
               header,
               scenario,
-              options.loggedTo(driver::append).watchedBy(journal),
+              options.toSettings().loggedTo(driver::append).watchedBy(journal),
               EngineServer.handlers(scenario.cluster(), Orchestrators.parser()),
               journal);
       this.live = world.live();
@@ -139,7 +138,7 @@ public final class ServedCluster implements AutoCloseable {
         // A session has no end, but a scenario file must have one.
         ScenarioWriter.write(scenario.but().endsNanos(TimeUnit.MINUTES.toNanos(1)).build()),
         Optional.of(new SessionHeader.Kubernetes(true))
-            .filter(cloud -> scenario.orchestrator().equals(OrchestratorProfile.KUBERNETES)));
+            .filter(cloud -> scenario.orchestrator().has(Capability.KUBERNETES_API)));
   }
 
   private static Path journals() throws IOException {
@@ -355,8 +354,7 @@ public final class ServedCluster implements AutoCloseable {
   private <T> T onStage(Function<Stage, T> task) {
     return join(
         live.enterAsync(
-            stage ->
-                CompletableFuture.supplyAsync(() -> task.apply((Stage) stage), Runnable::run)));
+            stage -> CompletableFuture.supplyAsync(() -> task.apply(stage), Runnable::run)));
   }
 
   private <T> T join(CompletableFuture<T> result) {
@@ -419,7 +417,8 @@ public final class ServedCluster implements AutoCloseable {
         Stream.of(
                 Stream.ofNullable(live.failure())
                     .map(failure -> "the simulation has stopped: " + failure),
-                live.violations().firstOfEach().values().stream().map(Violation::toString),
+                live.violations().firstOfEach().values().stream()
+                    .map(failure -> failure.check() + " is broken: " + failure.text()),
                 clientFaults.unused().stream()
                     .map(fault -> "no request has met the fault for \"" + fault + "\""))
             .flatMap(Function.identity())

@@ -1,7 +1,8 @@
 package dev.swarmsim.testkit;
 
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.ClusterStage;
-import dev.swarmsim.simulator.run.KubeStage;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.Stage;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -15,11 +16,11 @@ import java.util.stream.Stream;
  */
 public final class SimulatedKubernetes {
   private final StageDriver driver;
-  private final KubeStage stage;
+  private final SimStage stage;
 
   SimulatedKubernetes(ScenarioSpec scenario, RunOptions options) {
     this.driver = new StageDriver(scenario, options, 0);
-    this.stage = KubeStage.open(scenario, options.loggedTo(driver::append), 0, true);
+    this.stage = Orchestrators.open(scenario, options.toSettings().loggedTo(driver::append), 0);
   }
 
   /**
@@ -34,7 +35,7 @@ public final class SimulatedKubernetes {
 
   /** Returns the underlying stage, for operations that this class does not offer. */
   public ClusterStage stage() {
-    return stage;
+    return ClusterStage.of(stage);
   }
 
   /** Returns the seed of all random streams. */
@@ -51,8 +52,8 @@ public final class SimulatedKubernetes {
    */
   public String kubectl(String line) {
     String node =
-        Stream.concat(stage.facts().leader().stream(), stage.software().controlPlanes().stream())
-            .filter(name -> stage.software().node(name).apiServer().isPresent())
+        Stream.concat(stage.facts().leader().stream(), stage.names().stream())
+            .filter(stage.cluster()::acceptsCommands)
             .findFirst()
             .orElseThrow(() -> driver.failure(stage, "no API server is running"));
     return driver.output(stage, "kubectl " + line, kubectlOn(node, line));
@@ -64,18 +65,18 @@ public final class SimulatedKubernetes {
    * @return its exit code and output; exit code 124 after a timeout of two minutes of virtual time
    */
   public Stage.Printed kubectlOn(String node, String line) {
-    return stage.kubectl(node, line, StageDriver.COMMAND_TIMEOUT_NANOS);
+    return stage.commands().run("kubectl", node, line, StageDriver.COMMAND_TIMEOUT_NANOS);
   }
 
   /** Like {@link SimulatedSwarm#inject(String)}. A fault may also name a {@code process}. */
   public SimulatedKubernetes inject(String step) {
-    driver.inject(stage, stage::act, step);
+    driver.inject(stage, step);
     return this;
   }
 
   /** Like {@link SimulatedSwarm#inject(FaultSchedule)}. */
   public SimulatedKubernetes inject(FaultSchedule schedule) {
-    driver.inject(stage, stage::act, schedule);
+    driver.inject(stage, schedule);
     return this;
   }
 
@@ -119,6 +120,6 @@ public final class SimulatedKubernetes {
    * @param subject {@code elections}, a deployment, a pod or a node
    */
   public List<String> explain(String subject) {
-    return stage.explanations().of(subject);
+    return stage.explainer().of(subject);
   }
 }

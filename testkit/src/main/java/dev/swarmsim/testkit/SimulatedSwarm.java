@@ -1,7 +1,11 @@
 package dev.swarmsim.testkit;
 
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.run.Stage;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,11 +20,17 @@ import java.util.Optional;
  */
 public final class SimulatedSwarm {
   private final StageDriver driver;
-  private final WorldStage stage;
+  private final SimStage stage;
+  private final WorldStage released;
 
   SimulatedSwarm(SwarmBuilder made) {
     this.driver = new StageDriver(made.scenario(), made.options(), 0);
-    this.stage = WorldStage.open(made.scenario(), made.options().loggedTo(driver::append));
+    this.stage =
+        Orchestrators.open(
+            made.scenario().runBy(OrchestratorProfile.SWARM),
+            made.options().toSettings().loggedTo(driver::append),
+            0);
+    this.released = (WorldStage) ClusterStage.of(stage);
   }
 
   /**
@@ -35,7 +45,7 @@ public final class SimulatedSwarm {
 
   /** Returns the underlying stage, for operations that this class does not offer. */
   public WorldStage stage() {
-    return stage;
+    return released;
   }
 
   /** Returns the seed of all random streams. */
@@ -73,7 +83,7 @@ public final class SimulatedSwarm {
   }
 
   private java.util.stream.Stream<String> managers() {
-    return stage.names().stream().filter(stage.look()::isManager);
+    return stage.names().stream().filter(stage.view()::holdsMember);
   }
 
   /**
@@ -83,7 +93,7 @@ public final class SimulatedSwarm {
    * @throws IllegalArgumentException if the step is invalid
    */
   public SimulatedSwarm inject(String step) {
-    driver.inject(stage, stage::act, step);
+    driver.inject(stage, step);
     return this;
   }
 
@@ -92,7 +102,7 @@ public final class SimulatedSwarm {
    * whose target matches no node, such as {@code leader} during an election.
    */
   public SimulatedSwarm inject(FaultSchedule schedule) {
-    driver.inject(stage, stage::act, schedule);
+    driver.inject(stage, schedule);
     return this;
   }
 
@@ -123,8 +133,8 @@ public final class SimulatedSwarm {
    * starts stopped ones.
    */
   public SimulatedSwarm heal() {
-    stage.faults().heal(Optional.empty());
-    stage.faults().revive(stage.names());
+    released.faults().heal(Optional.empty());
+    released.faults().revive(stage.names());
     return this;
   }
 
@@ -168,6 +178,6 @@ public final class SimulatedSwarm {
    * @param subject {@code elections}, a service, or a task such as {@code web.3}
    */
   public List<String> explain(String subject) {
-    return stage.explanations().of(subject);
+    return stage.explainer().of(subject);
   }
 }

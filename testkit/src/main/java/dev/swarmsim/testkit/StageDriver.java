@@ -1,6 +1,7 @@
 package dev.swarmsim.testkit;
 
-import dev.swarmsim.simulator.run.Orchestrators;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.Stage;
@@ -17,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -54,10 +54,10 @@ final class StageDriver {
   }
 
   /** Runs a step that is written as in a scenario. */
-  void inject(Stage stage, Function<Step, Optional<String>> act, String text) {
+  void inject(SimStage stage, String text) {
     try {
       Step step = Orchestrators.parser().step(cluster, text, "step-" + ++steps, stage.nowNanos());
-      Optional<String> error = act.apply(step);
+      Optional<String> error = stage.act(step);
       if (error.isPresent()) {
         throw failure(stage, step.action() + ": " + error.get());
       }
@@ -66,10 +66,10 @@ final class StageDriver {
     }
   }
 
-  void inject(Stage stage, Function<Step, Optional<String>> act, FaultSchedule schedule) {
+  void inject(SimStage stage, FaultSchedule schedule) {
     for (FaultSchedule.Fault fault : schedule.faults()) {
       stage.runFor(fault.pause().toNanos());
-      var unused = act.apply(fault.step("step-" + ++steps, stage.nowNanos()));
+      var unused = stage.act(fault.step("step-" + ++steps, stage.nowNanos()));
       stage.runFor(fault.length().toNanos());
     }
   }

@@ -7,10 +7,9 @@ import dev.swarmsim.simulator.campaign.SeededScenario;
 import dev.swarmsim.simulator.campaign.Shard;
 import dev.swarmsim.simulator.campaign.StopRules;
 import dev.swarmsim.simulator.check.CustomCheck;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.Failure;
-import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
@@ -22,6 +21,7 @@ import dev.swarmsim.simulator.shrink.ShrinkResult;
 import dev.swarmsim.simulator.shrink.Shrinker;
 import dev.swarmsim.simulator.shrink.ShrunkScenario;
 import dev.swarmsim.simulator.shrink.WorldTrial;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -103,8 +103,8 @@ public final class SwarmCampaign {
     var deadline = ShrinkDeadline.after(System::nanoTime, SHRINK_LIMIT.toNanos(), () -> false);
     try (ExecutorService threads = Executors.newFixedThreadPool(jobs)) {
       return new Shrinker(
-              new WorldTrial(ScenarioRunner::run, options),
-              from -> ResolvedScenarios.of(from, ScenarioRunner::run, options),
+              new WorldTrial(ScenarioRun::run, options.toSettings()),
+              from -> ResolvedScenarios.of(from, ScenarioRun::run, options.toSettings()),
               Orchestrators.parser(),
               new OrderedExecutor(threads, jobs, deadline),
               progress -> {})
@@ -132,7 +132,7 @@ public final class SwarmCampaign {
             List.of(new SeededScenario(scenario, seeds)),
             Shard.WHOLE,
             rules,
-            options,
+            options.toSettings(),
             System::nanoTime);
     ExecutorService threads = Executors.newFixedThreadPool(jobs);
     try {

@@ -11,7 +11,7 @@ import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.server.session.SessionException;
 import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Orchestrator;
 import dev.swarmsim.simulator.scenario.ScenarioException;
@@ -187,11 +187,12 @@ class ServedClusterTest {
         SessionWorld.open(
             past.header(),
             scenario,
-            RunOptions.DEFAULT,
+            RunSettings.DEFAULT,
             EngineServer.handlers(scenario.cluster(), ScenarioRunner.reader().parser()),
             Journal.NONE);
     assertTrue(again.restore(past, Long.MAX_VALUE, () -> false).same());
-    assertEquals("data\n", again.stage().docker("m1", "volume ls -q", PATIENCE.toNanos()).stdout());
+    assertEquals(
+        "data\n", again.cluster().docker("m1", "volume ls -q", PATIENCE.toNanos()).stdout());
     Files.delete(journal);
     Files.delete(journal.getParent());
   }

@@ -1,13 +1,13 @@
 package dev.swarmsim.cli.command;
 
-import dev.swarmsim.simulator.run.QuorumExperiment;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.RunLogLine;
-import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.subsets.QuorumExperiment;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -24,10 +24,10 @@ public interface Simulator {
    *
    * @param log receives the log lines in order of virtual time
    */
-  RunResult run(ScenarioSpec scenario, RunOptions options, Consumer<RunLogLine> log);
+  RunResult run(ScenarioSpec scenario, RunSettings options, Consumer<RunLogLine> log);
 
   /** Runs a scenario and discards its log. */
-  default RunResult run(ScenarioSpec scenario, RunOptions options) {
+  default RunResult run(ScenarioSpec scenario, RunSettings options) {
     return run(scenario, options, line -> {});
   }
 
@@ -37,7 +37,7 @@ public interface Simulator {
    * @param seed the seed of all random streams
    * @param log receives the log lines in order of virtual time
    */
-  WorldStage stage(ScenarioSpec scenario, long seed, Consumer<RunLogLine> log);
+  SimStage stage(ScenarioSpec scenario, long seed, Consumer<RunLogLine> log);
 
   /** Returns the experiment that crashes subsets of managers and attempts a write. */
   QuorumExperiment quorumExperiment();

@@ -1,21 +1,20 @@
 package dev.swarmsim.cli.command;
 
-import dev.swarmsim.simulator.check.Checks;
-import dev.swarmsim.simulator.run.Orchestrators;
-import dev.swarmsim.simulator.run.QuorumExperiment;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.RunLogLine;
-import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.run.SubsetExperiment;
-import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.subsets.QuorumExperiment;
+import dev.swarmsim.simulator.subsets.SubsetExperiment;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The production {@link Simulator}, backed by {@link ScenarioRunner}. */
+/** The production {@link Simulator}, backed by {@link ScenarioRun}. */
 public final class WorldSimulator implements Simulator {
   @Override
   public ScenarioParser reader() {
@@ -24,19 +23,17 @@ public final class WorldSimulator implements Simulator {
 
   @Override
   public List<ScenarioCatalogue.Entry> checks() {
-    return Checks.available().stream()
-        .map(kind -> new ScenarioCatalogue.Entry(kind.name(), kind.about()))
-        .toList();
+    return Orchestrators.plugin(Orchestrators.profiles().getFirst()).checks();
   }
 
   @Override
-  public RunResult run(ScenarioSpec scenario, RunOptions options, Consumer<RunLogLine> log) {
-    return ScenarioRunner.run(scenario, options.loggedTo(log));
+  public RunResult run(ScenarioSpec scenario, RunSettings options, Consumer<RunLogLine> log) {
+    return ScenarioRun.run(scenario, options.loggedTo(log));
   }
 
   @Override
-  public WorldStage stage(ScenarioSpec scenario, long seed, Consumer<RunLogLine> log) {
-    return WorldStage.open(scenario, RunOptions.DEFAULT.withSeed(seed).loggedTo(log));
+  public SimStage stage(ScenarioSpec scenario, long seed, Consumer<RunLogLine> log) {
+    return Orchestrators.open(scenario, RunSettings.DEFAULT.withSeed(seed).loggedTo(log), 0);
   }
 
   @Override

@@ -10,13 +10,12 @@ import dev.swarmsim.cli.recording.RunSelection;
 import dev.swarmsim.cli.recording.Session;
 import dev.swarmsim.cli.text.DurationConverter;
 import dev.swarmsim.server.session.Journal;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.inspect.NodePage;
 import dev.swarmsim.simulator.inspect.PageText;
 import dev.swarmsim.simulator.inspect.PageTree;
 import dev.swarmsim.simulator.record.RunStepper;
-import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.StageLook;
-import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.Suggestions;
@@ -100,12 +99,7 @@ public final class InspectCommand extends CliCommand {
 
   private List<NodePage> ofRun() throws ScenarioException {
     ScenarioSpec scenario = selection.scenario(simulator, this::printError);
-    if (!scenario.orchestrator().equals(OrchestratorProfile.SWARM)) {
-      throw new UserErrorException(
-          ExitCode.USAGE,
-          "inspect needs a swarm, and %s runs Kubernetes; use explain or report"
-              .formatted(selection.named()));
-    }
+
     var walk = new RunStepper(scenario, selection.options(), line -> {});
     List<String> selectedNodes = selectedNodes(walk.nodes());
     RerunNotice notice = selection.notice();
@@ -117,17 +111,16 @@ public final class InspectCommand extends CliCommand {
 
   private List<NodePage> ofSession(Session session) {
     List<String> selectedNodes = selectedNodes(session.scenario().cluster().names());
-    StageLook look =
+    SimStage stage =
         session
             .replay(
-                RunOptions.DEFAULT,
+                RunSettings.DEFAULT,
                 Journal.NONE,
                 simulator.reader(),
                 context.interrupted(),
                 this::printError)
-            .stage()
-            .look();
-    return selectedNodes.stream().map(look::page).toList();
+            .cluster();
+    return selectedNodes.stream().map(node -> stage.view().page(node, stage.beganNanos())).toList();
   }
 
   private List<String> selectedNodes(List<String> known) {

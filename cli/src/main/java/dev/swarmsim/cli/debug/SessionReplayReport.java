@@ -3,6 +3,7 @@ package dev.swarmsim.cli.debug;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.Simulator;
+import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.recording.Session;
 import dev.swarmsim.cli.recording.SessionBuildNotice;
 import dev.swarmsim.cli.recording.SessionDirectory;
@@ -13,13 +14,13 @@ import dev.swarmsim.server.session.SessionLine;
 import dev.swarmsim.server.session.SessionReplay;
 import dev.swarmsim.server.session.SessionReplayResult;
 import dev.swarmsim.server.session.TracePosition;
-import dev.swarmsim.simulator.advice.Prose;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.record.Difference;
 import dev.swarmsim.simulator.record.TraceBuffer;
 import dev.swarmsim.simulator.record.TraceException;
 import dev.swarmsim.simulator.record.TraceFile;
 import dev.swarmsim.simulator.record.TraceRecord;
-import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -71,7 +72,7 @@ final class SessionReplayReport {
           SessionReplay.run(
               session.past(),
               session.scenario(),
-              RunOptions.DEFAULT,
+              RunSettings.DEFAULT,
               EngineServer.handlers(session.scenario().cluster(), simulator.reader()),
               Files.exists(directory.trace()) ? TraceBuffer.whole() : TraceBuffer.lastOf(RING),
               !other.isOther(),

@@ -10,8 +10,7 @@ import dev.swarmsim.cli.recording.RerunNotice;
 import dev.swarmsim.cli.recording.RunSelection;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.cli.text.ShellQuoting;
-import dev.swarmsim.simulator.advice.Prose;
-import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
@@ -19,6 +18,7 @@ import dev.swarmsim.simulator.shrink.ResolvedScenarios;
 import dev.swarmsim.simulator.shrink.Shrinker;
 import dev.swarmsim.simulator.shrink.ShrunkScenario;
 import dev.swarmsim.simulator.shrink.WorldTrial;
+import dev.swarmsim.simulator.text.Prose;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -60,7 +60,7 @@ public final class ShrinkCommand extends CliCommand {
   @Override
   public Integer call() throws ScenarioException {
     ScenarioSpec scenario = selection.scenario(simulator, this::printError);
-    RunOptions options = selection.options();
+    RunSettings options = selection.options();
     compare(scenario, options);
     try (var pool = searchOptions.startPool(context)) {
       var shrinker =
@@ -91,7 +91,7 @@ public final class ShrinkCommand extends CliCommand {
   }
 
   /** Reruns a recording from another build to report whether its trace still matches. */
-  private void compare(ScenarioSpec scenario, RunOptions options) {
+  private void compare(ScenarioSpec scenario, RunSettings options) {
     RerunNotice notice = selection.notice();
     if (notice.isNeeded()) {
       notice.printOrigin(this::printError);

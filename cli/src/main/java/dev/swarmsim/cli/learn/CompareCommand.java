@@ -15,14 +15,14 @@ import dev.swarmsim.cli.text.DurationConverter;
 import dev.swarmsim.cli.text.JsonOutput;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.Journal;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.compare.KubernetesComparison;
 import dev.swarmsim.simulator.compare.SwarmInput;
 import dev.swarmsim.simulator.compare.Twin;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.report.DiagramRecorder;
-import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.scenario.OrchestratorProfile;
+import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.JsonObject;
@@ -79,18 +79,13 @@ public final class CompareCommand extends CliCommand {
 
   private KubernetesComparison run() throws ScenarioException {
     ScenarioSpec scenario = selection.scenario(simulator, this::printError);
-    if (!scenario.orchestrator().equals(OrchestratorProfile.SWARM)) {
-      throw new UserErrorException(
-          ExitCode.USAGE,
-          "%s runs only on Kubernetes. compare needs a scenario with docker commands, and translates its services"
-              .formatted(selection.named()));
-    }
+    scenario.orchestrator().require(Capability.TWIN, "compare");
     RerunNotice notice = selection.notice();
     notice.printOrigin(this::printError);
     var recorder = new DiagramRecorder(0);
     SwarmInput input =
         SwarmInput.ofRun(ScenarioGenerator.concrete(scenario, scenario.seed()), recorder);
-    RunOptions options = selection.options().watchedBy(recorder).watchedBy(input);
+    RunSettings options = selection.options().watchedBy(recorder).watchedBy(input);
     RunResult result = simulator.run(scenario, at.map(options::until).orElse(options), line -> {});
     if (at.isEmpty()) {
       notice.printComparison(result.traceHash(), this::printError);
@@ -106,7 +101,7 @@ public final class CompareCommand extends CliCommand {
     LiveWorld world =
         session
             .replay(
-                RunOptions.DEFAULT,
+                RunSettings.DEFAULT,
                 Journal.NONE,
                 simulator.reader(),
                 context.interrupted(),

@@ -12,9 +12,6 @@ import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.experiment.ExperimentCache;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
-import dev.swarmsim.simulator.run.ClusterStage;
-import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -73,10 +70,7 @@ public final class DemoCommand extends CliCommand {
             inputs ->
                 new LessonPlay(
                         lesson,
-                        lesson.scenario().orchestrator().equals(OrchestratorProfile.SWARM)
-                            ? simulator.stage(lesson.scenario(), usedSeed, line -> {})
-                            : ClusterStage.open(
-                                lesson.scenario(), RunOptions.DEFAULT.withSeed(usedSeed), 0),
+                        simulator.stage(lesson.scenario(), usedSeed, line -> {}),
                         usedSeed,
                         cache,
                         inputs)

@@ -10,10 +10,9 @@ import dev.swarmsim.cli.recording.RunSelection;
 import dev.swarmsim.cli.recording.Session;
 import dev.swarmsim.cli.text.DurationConverter;
 import dev.swarmsim.server.session.Journal;
-import dev.swarmsim.simulator.explain.ExplainRecorder;
-import dev.swarmsim.simulator.explain.Explanations;
+import dev.swarmsim.simulator.cluster.Explainer;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.explain.NoSuchSubjectException;
-import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -63,7 +62,7 @@ public final class ExplainCommand extends CliCommand {
   @Override
   public Integer call() throws ScenarioException {
     Optional<Session> session = selection.anySession(simulator, at);
-    Explanations explanations = session.isPresent() ? ofSession(session.get()) : ofRun();
+    Explainer explanations = session.isPresent() ? ofSession(session.get()) : ofRun();
     for (String subject : subjects) {
       try {
         explanations.of(subject).forEach(this::print);
@@ -74,32 +73,32 @@ public final class ExplainCommand extends CliCommand {
     return ExitCode.SUCCESS;
   }
 
-  private Explanations ofRun() throws ScenarioException {
-    var explainRecorder = new ExplainRecorder();
+  private Explainer ofRun() throws ScenarioException {
+    var explainer = new Explainer();
     ScenarioSpec scenario = selection.scenario(simulator, this::printError);
     RerunNotice notice = selection.notice();
     notice.printOrigin(this::printError);
-    RunResult result = simulator.run(scenario, options(explainRecorder), line -> {});
+    RunResult result = simulator.run(scenario, options(explainer), line -> {});
     if (at.isEmpty()) {
       notice.printComparison(result.traceHash(), this::printError);
     }
-    return new Explanations(explainRecorder);
+    return explainer;
   }
 
-  private Explanations ofSession(Session session) {
+  private Explainer ofSession(Session session) {
     return session
         .replay(
-            RunOptions.DEFAULT,
+            RunSettings.DEFAULT,
             Journal.NONE,
             simulator.reader(),
             context.interrupted(),
             this::printError)
         .cluster()
-        .explanations();
+        .explainer();
   }
 
-  private RunOptions options(ExplainRecorder explainRecorder) {
-    RunOptions options = selection.options().explainedBy(explainRecorder);
+  private RunSettings options(Explainer explainer) {
+    RunSettings options = selection.options().watchedBy(explainer);
     return at.isPresent() ? options.until(at.get()) : options;
   }
 }

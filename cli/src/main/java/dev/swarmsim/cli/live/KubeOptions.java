@@ -43,12 +43,9 @@ final class KubeOptions {
   private Optional<Path> temporary = Optional.empty();
 
   /** Rejects options that the session's orchestrator does not have. */
-  void check(SessionHeader header, ListenOptions plan) {
+  void check(SessionHeader header) {
     if (header.kubernetes().isEmpty() && (port.isPresent() || file.isPresent())) {
       throw error("--api-port and --kubeconfig need --orchestrator kubernetes");
-    } else if (header.kubernetes().isPresent() && plan.publishes()) {
-      throw error(
-          "--publish needs a swarm; the services of Kubernetes are reachable only from its pods");
     }
   }
 

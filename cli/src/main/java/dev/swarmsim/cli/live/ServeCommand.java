@@ -12,9 +12,10 @@ import dev.swarmsim.server.ListenOptions;
 import dev.swarmsim.server.lesson.LessonSessions;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.BrokenInvariantException;
-import dev.swarmsim.simulator.run.ClusterStage;
-import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.ScenarioException;
@@ -126,14 +127,17 @@ public final class ServeCommand extends CliCommand {
           "--resume uses the recorded swarm and speed; omit the options that describe a new swarm");
     }
     Session session = resumed.isPresent() ? resumed.get() : fresh.begin(simulator.reader());
-    kube.check(session.header(), plan);
+    kube.check(session.header());
+    if (plan.publishes()) {
+      session.scenario().orchestrator().require(Capability.PUBLISHED_PORTS, "--publish");
+    }
     long begunNanos = System.nanoTime();
     var recorder = SessionRecording.begin(recording.directory(), session.header());
     try {
       var notes = new ArrayList<String>();
       SessionWorld world =
           session.replay(
-              recorder.watching(RunOptions.DEFAULT),
+              recorder.watching(RunSettings.DEFAULT),
               recorder.journal(),
               simulator.reader(),
               context.interrupted(),
@@ -160,7 +164,10 @@ public final class ServeCommand extends CliCommand {
     ClusterLayout cluster = session.scenario().cluster();
     try (LiveWorld live = world.live();
         EngineServer server = EngineServer.open(world, world.cluster().names(), plan)) {
-      List<String> access = live.isSwarm() ? List.of() : kube.serve(server, world, cluster, plan);
+      List<String> access =
+          live.orchestrator().has(Capability.KUBERNETES_API)
+              ? kube.serve(server, world, cluster, plan)
+              : List.of();
       if (stopOnBreach) {
         live.stopAtViolation();
       }
@@ -169,7 +176,7 @@ public final class ServeCommand extends CliCommand {
       }
       Optional<Path> replaced = recorder.settle(!notes.isEmpty());
       live.start(System::nanoTime, sinceNanos);
-      if (live.isSwarm()) {
+      if (access.isEmpty()) {
         printAddresses(cluster, server);
       } else {
         print("page:    http://%s/".formatted(text(server.control())));
@@ -195,7 +202,7 @@ public final class ServeCommand extends CliCommand {
     }
   }
 
-  private int untilInterrupted(LiveWorld world, ClusterStage stage, SessionRecording recorder)
+  private int untilInterrupted(LiveWorld world, SimStage stage, SessionRecording recorder)
       throws InterruptedException {
     var warnings = new ServeWarnings(world, stage.beganNanos(), recorder, this::printError);
     while (!context.interrupted().getAsBoolean()) {

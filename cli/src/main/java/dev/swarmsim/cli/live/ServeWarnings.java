@@ -1,7 +1,7 @@
 package dev.swarmsim.cli.live;
 
 import dev.swarmsim.server.live.LiveWorld;
-import dev.swarmsim.simulator.check.Violation;
+import dev.swarmsim.simulator.machine.check.CheckFailure;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.List;
 import java.util.function.Consumer;
@@ -28,8 +28,8 @@ final class ServeWarnings {
 
   /** Prints the warnings that are new since the last call. */
   void poll() {
-    List<Violation> breaches = world.violations().first();
-    for (Violation breach : breaches.subList(reported, breaches.size())) {
+    List<CheckFailure> breaches = world.violations().first();
+    for (CheckFailure breach : breaches.subList(reported, breaches.size())) {
       errors.accept(
           "check broken at %s: %s: %s"
               .formatted(

@@ -1,5 +1,6 @@
 package dev.swarmsim.cli.live;
 
+import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.output.OutputDirectory;
 import dev.swarmsim.cli.recording.SessionDirectory;
 import dev.swarmsim.cli.text.IoErrorText;
@@ -8,8 +9,8 @@ import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionJournal;
 import dev.swarmsim.server.session.SessionTrace;
-import dev.swarmsim.simulator.run.ClusterStage;
-import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,8 +90,8 @@ final class SessionRecording implements AutoCloseable {
   }
 
   /** Returns the options with the recording observers added. */
-  RunOptions watching(RunOptions options) {
-    RunOptions watched = journal.map(options::watchedBy).orElse(options);
+  RunSettings watching(RunSettings options) {
+    RunSettings watched = journal.map(options::watchedBy).orElse(options);
     return trace.map(watched::watchedBy).orElse(watched);
   }
 
@@ -110,12 +111,12 @@ final class SessionRecording implements AutoCloseable {
   }
 
   /** Records a clean shutdown; call it on the world's thread. */
-  void end(ClusterStage stage) {
+  void end(SimStage stage) {
     journal.ifPresent(kept -> kept.end(stage));
   }
 
   /** Records the failure that stopped the simulation. */
-  void failed(ClusterStage stage, Throwable failure) {
+  void failed(SimStage stage, Throwable failure) {
     journal.ifPresent(kept -> kept.failed(stage, failure));
   }
 

@@ -9,18 +9,20 @@ import dev.swarmsim.cli.recording.Session;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionHeader;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.lesson.LessonScript;
-import dev.swarmsim.simulator.run.KubeStage;
-import dev.swarmsim.simulator.run.Orchestrators;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
+import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
+import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -157,8 +159,7 @@ final class WorldOptions {
             Version.build(),
             ScenarioWriter.write(scenario),
             Optional.of(new SessionHeader.Kubernetes(!noCloud))
-                .filter(
-                    settings -> scenario.orchestrator().equals(OrchestratorProfile.KUBERNETES))),
+                .filter(settings -> scenario.orchestrator().has(Capability.KUBERNETES_API))),
         scenario);
   }
 
@@ -171,26 +172,28 @@ final class WorldOptions {
                         .orElseThrow(
                             () ->
                                 error(
-                                    "--orchestrator must be swarm or kubernetes, not \""
-                                        + name
-                                        + "\"")))
+                                    "--orchestrator must be %s, not \"%s\""
+                                        .formatted(Orchestrators.choices(), name))))
             .orElseGet(scenario::orchestrator);
-    if (!chosen.has(Capability.LOAD_BALANCERS) && noCloud) {
-      throw error("--no-cloud needs --orchestrator kubernetes");
-    } else if (chosen.equals(scenario.orchestrator())) {
+    if (noCloud) {
+      chosen.require(Capability.LOAD_BALANCERS, "--no-cloud");
+    }
+    if (chosen.equals(scenario.orchestrator())) {
       return scenario;
     } else if (lesson.isPresent()) {
       throw error("the lesson defines its orchestrator; omit --orchestrator");
-    } else if (scenario.steps().stream()
-        .anyMatch(step -> step.action() instanceof Action.Kubectl)) {
-      throw error("the scenario has kubectl steps, which need Kubernetes; omit --orchestrator");
-    } else if (chosen.equals(OrchestratorProfile.KUBERNETES)) {
-      KubeStage.unsupported(scenario)
-          .ifPresent(
-              problem -> {
-                throw error(problem);
-              });
     }
+    for (Step step : scenario.steps()) {
+      if (steps || step.action() instanceof Action.Command) {
+        ScenarioCatalogue.needs(step.action())
+            .ifPresent(needed -> chosen.require(needed, "the step \"" + step.action() + "\""));
+      }
+    }
+    SimStage.problem(scenario.runBy(chosen))
+        .ifPresent(
+            problem -> {
+              throw error(problem);
+            });
     return scenario.runBy(chosen);
   }
 

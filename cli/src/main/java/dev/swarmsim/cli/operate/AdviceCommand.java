@@ -17,13 +17,13 @@ import dev.swarmsim.cli.text.ShellQuoting;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
-import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.scenario.OrchestratorProfile;
+import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
@@ -130,9 +130,7 @@ abstract class AdviceCommand extends CliCommand {
     }
     protect(file);
     ScenarioSpec scenario = new ScenarioLoader(simulator.reader(), this::printError).read(file);
-    require(
-        scenario.orchestrator().equals(OrchestratorProfile.SWARM),
-        "\"" + file + "\" runs Kubernetes, and " + parsed.name() + " needs a swarm");
+    scenario.orchestrator().require(Capability.IMPORT, parsed.name());
     SwarmFile.of(scenario).ifPresent(this::noteOrigin);
     return scenario.but().seed(seed.orElse(scenario.seed())).build();
   }
@@ -257,7 +255,7 @@ abstract class AdviceCommand extends CliCommand {
   private void printRun(ScenarioSpec run, Paint paint, ReportSink sink) {
     int width = run.cluster().names().stream().mapToInt(String::length).max().orElse(0);
     var condenser = new LogCondenser(new LogPrinter(width, paint, sink::line)::print);
-    RunResult result = simulator.run(run, RunOptions.DEFAULT, condenser);
+    RunResult result = simulator.run(run, RunSettings.DEFAULT, condenser);
     condenser.end();
     sink.line("seed " + Seeds.format(result.seed()) + ", trace " + result.traceHash());
   }

@@ -5,7 +5,7 @@ import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.input.ScenarioLoader;
 import dev.swarmsim.cli.text.Seeds;
-import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.nio.file.Path;
@@ -89,8 +89,8 @@ public final class RunSelection {
   }
 
   /** Returns options that end the run where the recording ended, if there is one. */
-  public RunOptions options() {
-    return found().options(RunOptions.DEFAULT);
+  public RunSettings options() {
+    return found().options(RunSettings.DEFAULT);
   }
 
   /** Returns the notice to print if another build recorded the run. */

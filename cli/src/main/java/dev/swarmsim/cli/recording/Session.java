@@ -10,12 +10,10 @@ import dev.swarmsim.server.session.SessionException;
 import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.check.Checks;
-import dev.swarmsim.simulator.check.Violation;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.machine.check.CheckFailure;
 import dev.swarmsim.simulator.run.CheckResult;
-import dev.swarmsim.simulator.run.ClusterStage;
-import dev.swarmsim.simulator.run.KubeStage;
-import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioParser;
@@ -127,7 +125,7 @@ public record Session(SessionFile past, ScenarioSpec scenario, long untilNanos) 
    * @throws UserErrorException if the simulation fails during the replay, or on Ctrl-C
    */
   public SessionWorld replay(
-      RunOptions options,
+      RunSettings options,
       Journal journal,
       ScenarioParser reader,
       BooleanSupplier interrupted,
@@ -156,30 +154,26 @@ public record Session(SessionFile past, ScenarioSpec scenario, long untilNanos) 
   /** Returns the result so far, with the first violation of each invariant. */
   public RunResult result(SessionWorld world) {
     long began = past.header().beginsNanos();
-    SortedMap<String, Violation> breaches = world.live().violations().firstOfEach();
+    SortedMap<String, CheckFailure> breaches = world.live().violations().firstOfEach();
     List<CheckResult> checks =
-        (world.cluster() instanceof KubeStage cluster
-                ? cluster.software().checks()
-                : Checks.names())
-            .stream()
-                .map(
-                    name ->
-                        breaches.containsKey(name) ? broken(breaches.get(name), began) : held(name))
-                .toList();
-    ClusterStage stage = world.cluster();
+        world.cluster().cluster().checks().stream()
+            .map(
+                name -> breaches.containsKey(name) ? broken(breaches.get(name), began) : held(name))
+            .toList();
+    SimStage stage = world.cluster();
     return new RunResult(
         scenario.name(),
         past.header().seed(),
         breaches.isEmpty(),
         stage.traceHash(),
         stage.nowNanos() - began,
-        stage.look().events(),
+        stage.events(),
         checks,
         List.of(),
         new TreeMap<>());
   }
 
-  private static CheckResult broken(Violation breach, long began) {
+  private static CheckResult broken(CheckFailure breach, long began) {
     return new CheckResult(
         RunResult.title(breach.check()),
         CheckResult.Outcome.BROKEN,

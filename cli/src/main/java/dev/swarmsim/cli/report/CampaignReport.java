@@ -2,7 +2,6 @@ package dev.swarmsim.cli.report;
 
 import dev.swarmsim.cli.text.JsonOutput;
 import dev.swarmsim.cli.text.Seeds;
-import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.campaign.CampaignStopReason;
 import dev.swarmsim.simulator.campaign.CampaignTotals;
 import dev.swarmsim.simulator.campaign.RunRecord;
@@ -10,6 +9,7 @@ import dev.swarmsim.simulator.campaign.RunRecord.Verdict;
 import dev.swarmsim.simulator.campaign.ShardCoverage;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.stored.Build;
+import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.io.StringWriter;
 import java.util.ArrayList;

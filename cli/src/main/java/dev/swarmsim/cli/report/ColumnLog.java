@@ -4,12 +4,11 @@ import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftNode;
-import dev.swarmsim.simulator.check.MemberStart;
-import dev.swarmsim.simulator.check.MemberStep;
-import dev.swarmsim.simulator.check.StoreCommit;
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.machine.check.RaftStart;
+import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.FaultEnded;
-import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.run.WorldChange.MachineState;
@@ -24,7 +23,7 @@ import java.util.function.Consumer;
  * manager's role after the change, and names the affected manager with its term and commits. The
  * format suits grep: {@code grep ' \* '} finds every leader.
  */
-public final class ColumnLog implements Observer {
+public final class ColumnLog implements ClusterObserver {
   private final ColumnTable table;
   private final Map<MemberId, String> names = new TreeMap<>();
   private WorldChange lastChange = WorldChange.NONE;
@@ -49,14 +48,14 @@ public final class ColumnLog implements Observer {
   }
 
   @Override
-  public void started(MemberStart start) {
+  public void started(String group, MemberId member, RaftStart start) {
     flushCommits();
     table.role(start.node(), 'F', start.durable().hardState().term());
     table.line(start.timeNanos(), '+', start.node(), "starts");
   }
 
   @Override
-  public void stepped(MemberStep step) {
+  public void stepped(String group, RaftStep step) {
     names.putIfAbsent(step.raft().id(), step.node());
     for (Effect effect : step.effects()) {
       if (effect instanceof Effect.RoleChanged changed) {
@@ -65,7 +64,7 @@ public final class ColumnLog implements Observer {
     }
   }
 
-  private void roleChanged(MemberStep step, Effect.RoleChanged changed) {
+  private void roleChanged(RaftStep step, Effect.RoleChanged changed) {
     flushCommits();
     boolean led = table.role(step.node()) == 'L';
     table.role(step.node(), sign(changed.role()), changed.term());
@@ -100,15 +99,15 @@ public final class ColumnLog implements Observer {
   }
 
   @Override
-  public void committed(StoreCommit commit) {
-    boolean continues = commit.node().equals(commitNode) && commit.index() > commitTo;
+  public void committed(long timeNanos, String node, long index) {
+    boolean continues = node.equals(commitNode) && index > commitTo;
     if (!continues) {
       flushCommits();
-      commitNode = commit.node();
-      commitFrom = commit.index();
+      commitNode = node;
+      commitFrom = index;
     }
-    commitTo = commit.index();
-    commitNanos = commit.timeNanos();
+    commitTo = index;
+    commitNanos = timeNanos;
   }
 
   /** Prints consecutive commits as one line. */

@@ -2,6 +2,7 @@ package dev.swarmsim.cli.report;
 
 import dev.swarmsim.cli.text.InertText;
 import dev.swarmsim.cli.text.Paint;
+import dev.swarmsim.simulator.cluster.WorkloadStatus;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.text.VirtualTimes;
@@ -43,7 +44,7 @@ public final class LogPrinter {
   }
 
   /** Prints a line of a {@link StatusLog}. */
-  public void print(long timeNanos, StatusLog.Line line) {
+  public void print(long timeNanos, WorkloadStatus.Line line) {
     String text = "= " + InertText.of(line.text());
     lines.accept(full(timeNanos, "", line.good() ? paint.good(text) : paint.bad(text)));
   }

@@ -1,16 +1,15 @@
 package dev.swarmsim.cli.report;
 
 import dev.swarmsim.cli.text.Paint;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.run.RunLogLine;
-import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.function.Consumer;
 
 /** The log that {@code run} prints: the run's own lines, and those of a {@link StatusLog}. */
 public final class RunLog {
   private final boolean verbose;
-  private final boolean isSwarm;
+
   private final LogPrinter printer;
   private final LogCondenser condenser;
   private final StatusLog status;
@@ -22,7 +21,7 @@ public final class RunLog {
   public RunLog(ScenarioSpec scenario, boolean verbose, Paint paint, Consumer<String> lines) {
     int width = scenario.cluster().names().stream().mapToInt(String::length).max().orElse(0);
     this.verbose = verbose;
-    this.isSwarm = scenario.orchestrator().equals(OrchestratorProfile.SWARM);
+
     this.printer = new LogPrinter(width, paint, lines);
     this.condenser = new LogCondenser(printer::print);
     this.status =
@@ -34,8 +33,8 @@ public final class RunLog {
   }
 
   /** Returns the options with the observer that this log needs. */
-  public RunOptions on(RunOptions options) {
-    return isSwarm ? options.watchedBy(status) : options;
+  public RunSettings on(RunSettings options) {
+    return options.watchedBy(status);
   }
 
   /** Prints one of the run's lines, possibly later. */

@@ -1,38 +1,39 @@
 package dev.swarmsim.cli.report;
 
-import dev.swarmsim.simulator.advice.Prose;
-import dev.swarmsim.simulator.check.MemberStart;
-import dev.swarmsim.simulator.check.MemberStep;
-import dev.swarmsim.simulator.check.StoreCommit;
-import dev.swarmsim.simulator.run.ClusterLook;
-import dev.swarmsim.simulator.run.KubeLook;
-import dev.swarmsim.simulator.run.Observer;
-import dev.swarmsim.simulator.run.Quorum;
-import dev.swarmsim.simulator.run.QuorumTracker;
+import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.simulator.cluster.Cluster;
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.ClusterView;
+import dev.swarmsim.simulator.cluster.WorkloadStatus;
+import dev.swarmsim.simulator.cluster.WorkloadStatus.Line;
+import dev.swarmsim.simulator.cluster.quorum.Quorum;
+import dev.swarmsim.simulator.cluster.quorum.QuorumTracker;
+import dev.swarmsim.simulator.machine.check.RaftStart;
+import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.run.RunLogLine;
-import dev.swarmsim.simulator.run.StageLook;
 import dev.swarmsim.simulator.run.WorldChange;
+import dev.swarmsim.simulator.text.Prose;
 import java.util.Optional;
 
 /**
  * Adds lines to a printed log that say when the quorum is lost and back ({@link Quorum}), and when
- * a service is short of tasks and whole again ({@link ServiceStatus}).
+ * a service is short of tasks and whole again ({@link WorkloadStatus}).
  *
  * <p>They state what is the case on the machines, which the managers learn later or never. They are
  * not part of the run's own log, so {@code shows:}, reports and recordings do not have them. All
  * changes at one virtual time are reported together, after the other lines of that time.
  */
-public final class StatusLog implements Observer, KubeLook.Viewer {
+public final class StatusLog implements ClusterObserver {
   private final Sink sink;
-  private ClusterLook look;
-  private String member = "manager";
+  private ClusterView look;
+  private String member;
   private QuorumTracker tracker;
   private boolean formed;
 
   /** The quorum as it was reported lost, until it is reported back. */
   private Optional<Quorum> lost = Optional.empty();
 
-  private final ServiceStatus services = new ServiceStatus();
+  private Optional<WorkloadStatus> services = Optional.empty();
 
   /** Time of the changes that have not been reported. */
   private long timeNanos;
@@ -43,59 +44,35 @@ public final class StatusLog implements Observer, KubeLook.Viewer {
     void status(long timeNanos, Line line);
   }
 
-  /**
-   * A line without its time.
-   *
-   * @param good whether it reports a recovery
-   */
-  public record Line(boolean good, String text) {}
-
   public StatusLog(Sink sink) {
     this.sink = sink;
   }
 
   @Override
-  public void attached(StageLook look) {
-    this.look = look;
+  public void attached(Cluster cluster) {
+    this.look = cluster.view();
     this.tracker = new QuorumTracker(look);
-    this.formed = true;
-    look.listenToContainers(
-        (service, by) -> {
-          advance();
-          services.containersChanged(service, by, look.healthyContainers(service));
-        });
-  }
-
-  /** On Kubernetes only the quorum is reported; the log has the state of each pod. */
-  @Override
-  public void attached(KubeLook look) {
-    this.look = look;
-    this.tracker = new QuorumTracker(look);
-    this.member = "etcd member";
+    this.member = cluster.orchestrator().words().member();
+    this.formed = cluster.setup().scenario().cluster().imported().isPresent();
+    this.services = cluster.trackStatus(this::advance);
   }
 
   @Override
-  public void started(MemberStart start) {
+  public void started(String group, MemberId member, RaftStart start) {
     advance();
     tracker.started(start);
   }
 
   @Override
-  public void stepped(MemberStep step) {
+  public void stepped(String group, RaftStep step) {
     advance();
-    tracker.stepped(step);
+    tracker.stepped(group, step);
   }
 
   @Override
   public void worldChanged(WorldChange change) {
     advance();
     tracker.update();
-  }
-
-  @Override
-  public void committed(StoreCommit commit) {
-    advance();
-    services.committed(commit);
   }
 
   @Override
@@ -108,7 +85,7 @@ public final class StatusLog implements Observer, KubeLook.Viewer {
     if (look != null) {
       advance();
       report();
-      services.summary().ifPresent(line -> sink.status(timeNanos, line));
+      services.flatMap(WorkloadStatus::summary).ifPresent(line -> sink.status(timeNanos, line));
     }
   }
 
@@ -116,9 +93,9 @@ public final class StatusLog implements Observer, KubeLook.Viewer {
     long nowNanos = look.nowNanos();
     if (nowNanos > timeNanos) {
       report();
-      long dueNanos = services.windowEndNanos();
+      long dueNanos = services.map(WorkloadStatus::windowEndNanos).orElse(Long.MAX_VALUE);
       if (dueNanos <= nowNanos) {
-        services.summary().ifPresent(line -> sink.status(dueNanos, line));
+        services.flatMap(WorkloadStatus::summary).ifPresent(line -> sink.status(dueNanos, line));
       }
       timeNanos = nowNanos;
     }
@@ -126,13 +103,12 @@ public final class StatusLog implements Observer, KubeLook.Viewer {
 
   private void report() {
     reportQuorum(tracker.quorum());
-    for (Line line : services.changes(timeNanos)) {
-      sink.status(timeNanos, line);
-    }
+    services.ifPresent(
+        status -> status.changes(timeNanos).forEach(line -> sink.status(timeNanos, line)));
   }
 
   private void reportQuorum(Quorum now) {
-    // The members of etcd start one after the other, so it has no quorum to lose at first.
+    // The members of a new cluster start one after the other, so it has no quorum to lose at first.
     formed |= now.writable();
     if (!formed || now.voters().isEmpty() || now.writable() == lost.isEmpty()) {
       return;

@@ -2,10 +2,10 @@ package dev.swarmsim.cli.report;
 
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.cli.text.Seeds;
-import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Problem;
+import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.List;
 import java.util.Locale;

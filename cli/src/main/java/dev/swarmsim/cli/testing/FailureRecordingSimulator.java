@@ -4,11 +4,11 @@ import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.recording.RunDirectory;
 import dev.swarmsim.cli.text.Seeds;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.record.Recording;
 import dev.swarmsim.simulator.record.RunRecorder;
 import dev.swarmsim.simulator.record.TraceLevel;
 import dev.swarmsim.simulator.run.RunLogLine;
-import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ final class FailureRecordingSimulator extends ForwardingSimulator {
   }
 
   @Override
-  public RunResult run(ScenarioSpec scenario, RunOptions options, Consumer<RunLogLine> log) {
+  public RunResult run(ScenarioSpec scenario, RunSettings options, Consumer<RunLogLine> log) {
     kept = Optional.empty();
     var recorder = new RunRecorder(scenario, options, TraceLevel.LAST);
     List<RunLogLine> lines = new ArrayList<>();

@@ -1,14 +1,14 @@
 package dev.swarmsim.cli.testing;
 
 import dev.swarmsim.cli.command.Simulator;
-import dev.swarmsim.simulator.run.QuorumExperiment;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.RunLogLine;
-import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.subsets.QuorumExperiment;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -31,12 +31,12 @@ public abstract class ForwardingSimulator implements Simulator {
   }
 
   @Override
-  public RunResult run(ScenarioSpec scenario, RunOptions options, Consumer<RunLogLine> log) {
+  public RunResult run(ScenarioSpec scenario, RunSettings options, Consumer<RunLogLine> log) {
     return delegate.run(scenario, options, log);
   }
 
   @Override
-  public WorldStage stage(ScenarioSpec scenario, long seed, Consumer<RunLogLine> log) {
+  public SimStage stage(ScenarioSpec scenario, long seed, Consumer<RunLogLine> log) {
     return delegate.stage(scenario, seed, log);
   }
 

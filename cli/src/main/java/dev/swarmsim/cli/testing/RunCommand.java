@@ -10,7 +10,7 @@ import dev.swarmsim.cli.report.GitHubAnnotations;
 import dev.swarmsim.cli.report.Outcome;
 import dev.swarmsim.cli.report.ReportFormat;
 import dev.swarmsim.cli.text.Seeds;
-import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -97,8 +97,8 @@ public final class RunCommand extends CliCommand {
       throw new UserErrorException(ExitCode.USAGE, "--columns works only with --format text");
     }
     recording.check();
-    RunOptions options =
-        recording.options(seed.map(RunOptions.DEFAULT::withSeed).orElse(RunOptions.DEFAULT));
+    RunSettings options =
+        recording.options(seed.map(RunSettings.DEFAULT::withSeed).orElse(RunSettings.DEFAULT));
     try (var sink = reporting.open(this)) {
       var batch =
           new ScenarioBatch(

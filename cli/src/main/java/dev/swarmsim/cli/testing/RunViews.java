@@ -5,9 +5,9 @@ import dev.swarmsim.cli.output.ReportSink;
 import dev.swarmsim.cli.recording.HtmlReportWriter;
 import dev.swarmsim.cli.report.ColumnLog;
 import dev.swarmsim.cli.text.Paint;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.record.ClientLog;
 import dev.swarmsim.simulator.report.ReportRecorder;
-import dev.swarmsim.simulator.run.ClientLog;
-import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -44,10 +44,10 @@ final class RunViews {
   }
 
   /** Returns the options with an observer for each requested view. */
-  RunOptions on(RunOptions options, ScenarioSpec scenario, Paint paint, Consumer<String> lines) {
+  RunSettings on(RunSettings options, ScenarioSpec scenario, Paint paint, Consumer<String> lines) {
     html.ifPresent(ReportSink::requireWritable);
     history.ifPresent(ReportSink::requireWritable);
-    RunOptions watched = options;
+    RunSettings watched = options;
     if (html.isPresent()) {
       recorder = Optional.of(new ReportRecorder(scenario));
       watched = recorder.get().on(watched);

@@ -13,8 +13,8 @@ import dev.swarmsim.cli.report.TextReport;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.cli.text.ShellQuoting;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.run.RunLogLine;
-import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 final class ScenarioBatch {
   private final Simulator simulator;
   private final ScenarioLoader loader;
-  private final RunOptions options;
+  private final RunSettings options;
   private final boolean verbose;
   private final CliContext context;
   private final Paint paint;
@@ -43,7 +43,7 @@ final class ScenarioBatch {
    */
   ScenarioBatch(
       Simulator simulator,
-      RunOptions options,
+      RunSettings options,
       boolean verbose,
       CliContext context,
       Paint paint,
@@ -134,8 +134,8 @@ final class ScenarioBatch {
             logLines.add(line);
           }
         };
-    RunOptions viewed = views.on(options, scenario, paint, lines);
-    RunOptions watched = printed.map(open -> open.on(viewed)).orElse(viewed);
+    RunSettings viewed = views.on(options, scenario, paint, lines);
+    RunSettings watched = printed.map(open -> open.on(viewed)).orElse(viewed);
     long beganNanos = System.nanoTime();
     RunResult result = simulator.run(scenario, watched, log);
     long wallNanos = System.nanoTime() - beganNanos;

@@ -13,7 +13,7 @@ import dev.swarmsim.server.classroom.StartingPoint;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.simulator.lesson.LessonLibrary;
 import dev.swarmsim.simulator.lesson.LessonScript;
-import dev.swarmsim.simulator.run.Orchestrators;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Build;

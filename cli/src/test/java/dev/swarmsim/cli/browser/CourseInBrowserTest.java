@@ -10,7 +10,7 @@ import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.page.CoursePage;
 import dev.swarmsim.simulator.lesson.page.LessonPage;
 import dev.swarmsim.simulator.lesson.play.LessonRehearsal;
-import dev.swarmsim.simulator.run.Orchestrators;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -8,8 +8,8 @@ import dev.swarmsim.server.session.Branches;
 import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.run.Orchestrators;
-import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -40,7 +40,7 @@ final class ServedPage implements AutoCloseable {
         SessionWorld.open(
             header,
             scenario,
-            RunOptions.DEFAULT,
+            RunSettings.DEFAULT,
             EngineServer.handlers(scenario.cluster(), reader),
             Journal.NONE);
     server = EngineServer.open(world, scenario.cluster().names(), ListenOptions.free());

@@ -24,7 +24,7 @@ import dev.swarmsim.scheduler.model.StoreSnapshot;
 import dev.swarmsim.scheduler.store.Store;
 import dev.swarmsim.server.ListenOptions;
 import dev.swarmsim.simulator.imported.SwarmFile;
-import dev.swarmsim.simulator.run.Orchestrators;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.FileLimit;
 import dev.swarmsim.simulator.scenario.ScenarioException;

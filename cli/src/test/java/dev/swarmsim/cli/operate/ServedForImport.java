@@ -6,8 +6,9 @@ import dev.swarmsim.server.ListenOptions;
 import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.run.Orchestrators;
-import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.io.IOException;
@@ -25,7 +26,7 @@ final class ServedForImport implements AutoCloseable {
         SessionWorld.open(
             header,
             scenario,
-            RunOptions.DEFAULT,
+            RunSettings.DEFAULT,
             EngineServer.handlers(scenario.cluster(), Orchestrators.parser()),
             Journal.NONE);
     server = EngineServer.open(world, scenario.cluster().names(), options);
@@ -35,7 +36,7 @@ final class ServedForImport implements AutoCloseable {
   }
 
   <T> T with(Function<WorldStage, T> action) {
-    return world.live().submit(action).join();
+    return world.live().enter(stage -> action.apply((WorldStage) ClusterStage.of(stage))).join();
   }
 
   String host(String node) {

@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
-import dev.swarmsim.simulator.check.MemberStep;
-import dev.swarmsim.simulator.run.Observer;
-import dev.swarmsim.simulator.run.Orchestrators;
-import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.machine.check.RaftStep;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.text.VirtualTimes;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -140,10 +140,10 @@ final class StatusLogTest {
               }
             });
     var writes = new Writes();
-    RunOptions options = RunOptions.DEFAULT.withSeed(seed);
+    RunSettings options = RunSettings.DEFAULT.withSeed(seed);
 
     RunResult watched =
-        ScenarioRunner.run(DefaultCampaign.spec(), options.watchedBy(log).watchedBy(writes));
+        ScenarioRun.run(DefaultCampaign.spec(), options.watchedBy(log).watchedBy(writes));
     log.end();
 
     assertFalse(writes.committedNanos.isEmpty());
@@ -154,19 +154,18 @@ final class StatusLogTest {
               state.getValue() && state.equals(lost.floorEntry(committedNanos)),
               entry + " in " + lost);
         });
-    assertEquals(
-        ScenarioRunner.run(DefaultCampaign.spec(), options).traceHash(), watched.traceHash());
+    assertEquals(ScenarioRun.run(DefaultCampaign.spec(), options).traceHash(), watched.traceHash());
   }
 
   /** Notes when leaders append and commit their entries. */
-  private static final class Writes implements Observer {
+  private static final class Writes implements ClusterObserver {
     private final Map<String, Long> appendedNanos = new TreeMap<>();
     private final Map<String, Long> committedNanos = new TreeMap<>();
 
     @Override
-    public void stepped(MemberStep step) {
+    public void stepped(String group, RaftStep step) {
       if (step.raft().role() == Effect.Role.LEADER) {
-        String term = step.group() + " " + step.raft().term() + " ";
+        String term = group + " " + step.raft().term() + " ";
         appendedNanos.putIfAbsent(term + step.raft().log().lastIndex(), step.timeNanos());
         if (appendedNanos.containsKey(term + step.raft().commitIndex())) {
           committedNanos.putIfAbsent(term + step.raft().commitIndex(), step.timeNanos());
@@ -183,8 +182,8 @@ final class StatusLogTest {
     var log =
         new StatusLog((time, line) -> lines.add(VirtualTimes.clock(time) + " " + line.text()));
     RunResult result =
-        ScenarioRunner.run(
-            Orchestrators.parser().read("status.yaml", text), RunOptions.DEFAULT.watchedBy(log));
+        ScenarioRun.run(
+            Orchestrators.parser().read("status.yaml", text), RunSettings.DEFAULT.watchedBy(log));
     log.end();
     assertTrue(result.held(), result.checks().toString());
     return lines;

@@ -1,11 +1,11 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.engine.ChangedFile;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerErrors;
 import dev.swarmsim.simulator.json.ProcessTable;
-import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -120,7 +120,7 @@ final class ContainerViewOperations {
   }
 
   private static Map<String, Object> statsJson(
-      EngineCall call, ClusterStage stage, Container container) {
+      EngineCall call, SimStage stage, Container container) {
     return StatsJson.of(
         container,
         call.node().daemon(stage).containers().stats(container),
@@ -135,12 +135,12 @@ final class ContainerViewOperations {
       this(call, id, outlet, new AtomicBoolean());
     }
 
-    void begin(ClusterStage stage) {
+    void begin(SimStage stage) {
       outlet.onClose(() -> gone.set(true));
       send(stage);
     }
 
-    private void send(ClusterStage stage) {
+    private void send(SimStage stage) {
       var engine = stage.engine(call.node().node());
       var container =
           engine.flatMap(

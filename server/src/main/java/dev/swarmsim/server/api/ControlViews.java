@@ -6,14 +6,11 @@ import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.page.LiveState;
 import dev.swarmsim.server.page.PageFiles;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.explain.NoSuchSubjectException;
 import dev.swarmsim.simulator.report.DiagramReasons;
-import dev.swarmsim.simulator.run.ClusterStage;
-import dev.swarmsim.simulator.run.KubeStage;
-import dev.swarmsim.simulator.run.NodeView;
-import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.text.json.Json;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -66,25 +63,21 @@ final class ControlViews implements HttpHandler {
 
   @Override
   public CompletableFuture<HttpResponse> handle(HttpRequest request) {
-    if (!world.isSwarm() && request.path().matches("/(state|metrics|kubernetes)")) {
+    if (!world.orchestrator().has(Capability.SWARM_API)
+        && request.path().matches("/(state|metrics|kubernetes)")) {
       return CompletableFuture.completedFuture(
           text(501, request.path() + " needs a swarm, and this session serves Kubernetes"));
     }
     return switch (request.path()) {
       case "/nodes" ->
           world.enter(
-              stage ->
-                  text(
-                      200,
-                      stage instanceof KubeStage cluster
-                          ? String.join("\n", cluster.describeNodes())
-                          : nodes(stage.nodes())));
+              stage -> text(200, String.join("\n", stage.view().describeNodes()).stripTrailing()));
       case "/explain" -> {
         String what = request.parameter("what").orElse("");
         yield world.enter(stage -> explain(stage, what));
       }
       case "/reasons" -> world.enter(stage -> reasons(stage, request.parameter("of").orElse("")));
-      case "/metrics" -> world.submit(this::metrics);
+      case "/metrics" -> world.enter(this::metrics);
       case "/kubernetes" ->
           world
               .twin()
@@ -114,7 +107,7 @@ final class ControlViews implements HttpHandler {
         .orElseGet(
             () ->
                 world
-                    .submit(stage -> fresh(links).orElseGet(() -> render(stage, links)))
+                    .enter(stage -> fresh(links).orElseGet(() -> render(stage, links)))
                     .exceptionally(failure -> json(failed())));
   }
 
@@ -124,8 +117,8 @@ final class ControlViews implements HttpHandler {
         .map(state -> json(state.json()));
   }
 
-  private HttpResponse render(WorldStage stage, LiveState.Links links) {
-    int cut = stage.look().machines().cut().size();
+  private HttpResponse render(SimStage stage, LiveState.Links links) {
+    int cut = stage.view().machines().cut().size();
     if (links == LiveState.Links.ALL && cut > MAX_CUT_LINKS) {
       return text(
           409,
@@ -149,37 +142,22 @@ final class ControlViews implements HttpHandler {
     return HttpResponse.json(200, json);
   }
 
-  private static HttpResponse explain(ClusterStage stage, String what) {
+  private static HttpResponse explain(SimStage stage, String what) {
     try {
-      return text(200, String.join("\n", stage.explanations().of(what)));
+      return text(200, String.join("\n", stage.explainer().of(what)));
     } catch (NoSuchSubjectException unknown) {
       return text(404, unknown.getMessage());
     }
   }
 
-  private HttpResponse reasons(ClusterStage stage, String subject) {
-    new DiagramReasons(world.recorder(), stage.explanations().recorder()).write(subject);
+  private HttpResponse reasons(SimStage stage, String subject) {
+    new DiagramReasons(world.recorder(), stage.explainer()).write(subject);
     return text(200, "ok");
   }
 
-  private HttpResponse metrics(WorldStage stage) {
+  private HttpResponse metrics(SimStage stage) {
     return new HttpResponse.Complete(
         200, Exposition.CONTENT_TYPE, Map.of(), Metrics.of(world, stage));
-  }
-
-  private static String nodes(List<NodeView> nodes) {
-    var lines = new StringBuilder();
-    for (NodeView node : nodes) {
-      lines.append(
-          "%-6s %-8s %-5s %-10s %s%n"
-              .formatted(
-                  node.name(),
-                  node.manager() ? "manager" : "worker",
-                  node.up() ? "up" : "down",
-                  node.role(),
-                  String.join(" ", node.running())));
-    }
-    return lines.toString().stripTrailing();
   }
 
   private static HttpResponse text(int status, String text) {

@@ -2,10 +2,10 @@ package dev.swarmsim.server.api;
 
 import static dev.swarmsim.server.api.Exposition.label;
 
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineInfo;
-import dev.swarmsim.simulator.run.WorldStage;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -13,12 +13,12 @@ import java.util.TreeMap;
 final class EngineMetrics {
   private static final double NANO_CPUS = 1e9;
 
-  private final WorldStage stage;
+  private final SimStage stage;
   private final Exposition out;
   private final SortedMap<String, Engine> engines = new TreeMap<>();
   private final SortedMap<String, EngineInfo> infos = new TreeMap<>();
 
-  EngineMetrics(WorldStage stage, Exposition out) {
+  EngineMetrics(SimStage stage, Exposition out) {
     this.stage = stage;
     this.out = out;
   }

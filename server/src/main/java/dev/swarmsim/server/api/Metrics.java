@@ -4,9 +4,9 @@ import static dev.swarmsim.server.api.Exposition.label;
 
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.check.Checks;
+import dev.swarmsim.simulator.cluster.quorum.Quorum;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.NodeView;
-import dev.swarmsim.simulator.run.Quorum;
-import dev.swarmsim.simulator.run.WorldStage;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -23,15 +23,15 @@ final class Metrics {
 
   private final Exposition out = new Exposition();
   private final LiveWorld world;
-  private final WorldStage stage;
+  private final SimStage stage;
 
-  private Metrics(LiveWorld world, WorldStage stage) {
+  private Metrics(LiveWorld world, SimStage stage) {
     this.world = world;
     this.stage = stage;
   }
 
   /** Renders the current metrics. Runs on the world's thread. */
-  static String of(LiveWorld world, WorldStage stage) {
+  static String of(LiveWorld world, SimStage stage) {
     var metrics = new Metrics(world, stage);
     metrics.time();
     metrics.checks();
@@ -57,7 +57,7 @@ final class Metrics {
         "swarmsim_events_total",
         "counter",
         "Number of simulation events processed.",
-        (double) stage.look().events());
+        (double) stage.events());
     out.single("swarmsim_speed", "gauge", "Virtual seconds per real second.", world.speed());
     out.single(
         "swarmsim_behind_seconds",

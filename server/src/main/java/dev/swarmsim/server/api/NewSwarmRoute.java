@@ -6,7 +6,7 @@ import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.page.DiagramFeed;
 import dev.swarmsim.server.session.Branches;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.run.Orchestrators;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioParser;
@@ -21,9 +21,6 @@ import java.util.concurrent.CompletableFuture;
  */
 final class NewSwarmRoute implements HttpHandler {
   static final String PATH = "/swarms";
-
-  private static final String LABEL = "New swarm";
-  private static final String KUBERNETES_LABEL = "New cluster";
   private static final int MAX_MANAGERS = 9;
   private static final int MAX_WORKERS = 50;
 
@@ -55,21 +52,29 @@ final class NewSwarmRoute implements HttpHandler {
             count(request, "workers", 0, MAX_WORKERS));
     Branches branches = served.branches();
     branches.all().stream()
-        .filter(branch -> branch.label().equals(LABEL) || branch.label().equals(KUBERNETES_LABEL))
+        .filter(
+            branch ->
+                Orchestrators.profiles().stream()
+                    .map(NewSwarmRoute::label)
+                    .anyMatch(branch.label()::equals))
         .forEach(branch -> branches.remove(branch.id()));
     Branches.Branch branch =
         branches.open(
-            scenario.orchestrator().equals(OrchestratorProfile.SWARM) ? LABEL : KUBERNETES_LABEL,
+            label(scenario.orchestrator()),
             scenario,
             (live, control) -> new SimulationControlApi(live, scenario.cluster(), reader),
             world -> {});
     return HttpResponse.json(200, Json.compact(DiagramFeed.json(branch)));
   }
 
+  private static String label(OrchestratorProfile orchestrator) {
+    return "New " + orchestrator.words().cluster();
+  }
+
   private ScenarioSpec scenario(OrchestratorProfile orchestrator, int managers, int workers) {
     try {
       return reader.read(
-          LABEL,
+          label(orchestrator),
           "{scenario: 1, name: new-swarm, seed: %s, cluster: {orchestrator: %s, managers: %s, workers: %s}}"
               .formatted(served.header().seed(), orchestrator, managers, workers));
     } catch (ScenarioException invalid) {
@@ -88,11 +93,13 @@ final class NewSwarmRoute implements HttpHandler {
   }
 
   private static OrchestratorProfile orchestrator(HttpRequest request) {
-    String name = request.parameter("orchestrator").orElse("swarm");
+    String name =
+        request.parameter("orchestrator").orElse(Orchestrators.profiles().getFirst().name());
     return Orchestrators.named(name)
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "\"orchestrator\" must be swarm or kubernetes, not \"" + name + "\""));
+                    "\"orchestrator\" must be %s, not \"%s\""
+                        .formatted(Orchestrators.choices(), name)));
   }
 }

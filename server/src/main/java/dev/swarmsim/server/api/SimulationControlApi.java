@@ -6,14 +6,14 @@ import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.lesson.LessonMoves;
 import dev.swarmsim.server.lesson.LessonSessions;
 import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.simulator.cluster.EngineClient;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.lesson.play.LessonStages;
 import dev.swarmsim.simulator.report.DiagramRecorder;
-import dev.swarmsim.simulator.run.ClusterStage;
-import dev.swarmsim.simulator.run.KubeStage;
 import dev.swarmsim.simulator.run.Stage.Printed;
+import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
-import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.text.Durations;
@@ -156,19 +156,22 @@ public final class SimulationControlApi implements HttpHandler {
           Optional<LessonStages> both =
               world.lesson().map(LessonPlay::stages).filter(stages -> stages.swarm().isPresent());
           if (both.isPresent()) {
-            String manager = OrchestratorProfile.SWARM.nodeName(node);
+            SimStage swarm = both.get().swarm().orElseThrow();
+            String manager = swarm.nodeName(node);
             return run(
                 both.get().swarmDrawing().orElseThrow(),
                 manager,
                 "docker " + command,
                 () ->
-                    both.get().swarm().orElseThrow().type(manager, command, COMMAND_TIMEOUT_NANOS));
+                    swarm
+                        .commands()
+                        .type(EngineClient.NAME, manager, command, COMMAND_TIMEOUT_NANOS));
           }
           return run(
               world.recorder(),
               node,
               "docker " + command,
-              () -> stage.type(node, command, COMMAND_TIMEOUT_NANOS));
+              () -> stage.commands().type(EngineClient.NAME, node, command, COMMAND_TIMEOUT_NANOS));
         });
   }
 
@@ -176,16 +179,13 @@ public final class SimulationControlApi implements HttpHandler {
     KubectlRequest typed = KubectlRequest.of(request);
     return world.enterAsync(
         stage -> {
-          if (!(stage instanceof KubeStage kubernetes)) {
-            throw new IllegalArgumentException(
-                "this is a swarm; kubectl needs: swarmsim serve --orchestrator kubernetes");
-          }
+          stage.orchestrator().require(Capability.KUBERNETES_API, "kubectl");
           String node =
               node(
                   request,
                   stage,
                   stage.names().stream()
-                      .filter(name -> kubernetes.software().node(name).apiServer().isPresent())
+                      .filter(stage.cluster()::acceptsCommands)
                       .findFirst()
                       .orElse(stage.names().getFirst()));
           return run(
@@ -193,11 +193,15 @@ public final class SimulationControlApi implements HttpHandler {
               node,
               "kubectl " + typed.line(),
               () ->
-                  kubernetes.typeKubectl(node, typed.line(), typed.files(), COMMAND_TIMEOUT_NANOS));
+                  typed
+                      .files()
+                      .map(stage::commands)
+                      .orElse(stage.commands())
+                      .type("kubectl", node, typed.line(), COMMAND_TIMEOUT_NANOS));
         });
   }
 
-  private static String node(HttpRequest request, ClusterStage stage, String usual) {
+  private static String node(HttpRequest request, SimStage stage, String usual) {
     String node = request.parameter("on").orElse(usual);
     if (!stage.names().contains(node)) {
       throw new IllegalArgumentException(

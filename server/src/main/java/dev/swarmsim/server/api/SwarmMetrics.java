@@ -8,18 +8,19 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.json.TaskJson;
-import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.swarm.SwarmCluster;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Writes SwarmKit's object counts for each manager's store. */
 final class SwarmMetrics {
-  private final WorldStage stage;
+  private final SimStage stage;
   private final Exposition out;
 
-  SwarmMetrics(WorldStage stage, Exposition out) {
+  SwarmMetrics(SimStage stage, Exposition out) {
     this.stage = stage;
     this.out = out;
   }
@@ -31,19 +32,26 @@ final class SwarmMetrics {
     count("swarm_manager_configs_total", "configs", ObjectKind.CONFIG);
     out.family("swarm_manager_nodes", "gauge", "The number of nodes");
     for (String name : stage.names()) {
-      stage.objects(name).ifPresent(store -> out.states("swarm_manager_nodes", name, nodes(store)));
+      SwarmCluster.of(stage.cluster())
+          .world()
+          .objects(name)
+          .ifPresent(store -> out.states("swarm_manager_nodes", name, nodes(store)));
     }
     String tasks = "swarm_manager_tasks_total";
     out.family(tasks, "gauge", "The number of tasks in the cluster object store");
     for (String name : stage.names()) {
-      stage.objects(name).ifPresent(store -> out.states(tasks, name, tasks(store)));
+      SwarmCluster.of(stage.cluster())
+          .world()
+          .objects(name)
+          .ifPresent(store -> out.states(tasks, name, tasks(store)));
     }
   }
 
   private void count(String name, String things, ObjectKind<?> kind) {
     out.family(name, "gauge", "The number of " + things + " in the cluster object store");
     for (String node : stage.names()) {
-      stage
+      SwarmCluster.of(stage.cluster())
+          .world()
           .objects(node)
           .ifPresent(store -> out.line(name, label("node", node), store.all(kind).size()));
     }

@@ -2,10 +2,11 @@ package dev.swarmsim.server.classroom;
 
 import dev.swarmsim.server.lesson.LessonMoves;
 import dev.swarmsim.server.session.SessionHeader;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
-import dev.swarmsim.simulator.run.ClusterStage;
-import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import java.util.OptionalInt;
 
 /** Finds the answer to a revealed question before any student's swarm has reached its result. */
@@ -23,9 +24,9 @@ final class AnswerKey {
         .anyMatch(step -> !step.choices().isEmpty())) {
       return OptionalInt.empty();
     }
-    ClusterStage stage =
-        ClusterStage.open(
-            lesson.scenario(), RunOptions.DEFAULT.withSeed(header.seed()), header.beginsNanos());
+    SimStage stage =
+        Orchestrators.open(
+            lesson.scenario(), RunSettings.DEFAULT.withSeed(header.seed()), header.beginsNanos());
     LessonPlay play =
         LessonPlay.alone(lesson, stage, lesson.scenario().seed(), LessonMoves.EXPERIMENTS);
     while (play.stepNumber() < question.step() || play.result().isEmpty()) {

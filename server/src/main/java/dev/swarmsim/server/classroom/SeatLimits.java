@@ -6,6 +6,8 @@ import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.swarm.SwarmCluster;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.TextException;
 import java.util.List;
@@ -103,5 +105,10 @@ final class SeatLimits {
       case GLOBAL, GLOBAL_JOB -> nodes;
       case MODE_NOT_SET -> 1;
     };
+  }
+
+  /** Limits the control requests of all Engines of a swarm. A replay needs the same limit. */
+  static void applyTo(SimStage stage) {
+    SwarmCluster.of(stage.cluster()).world().limitRequests(SeatLimits::rejection);
   }
 }

@@ -2,9 +2,9 @@ package dev.swarmsim.server.classroom;
 
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.run.ClusterStage;
+import dev.swarmsim.simulator.cluster.quorum.Quorum;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.NodeView;
-import dev.swarmsim.simulator.run.Quorum;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
@@ -35,7 +35,7 @@ final class SeatOverview {
         .completeOnTimeout(status("none", "Busy"), TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  private static JsonObject summary(LiveWorld live, ClusterStage stage) {
+  private static JsonObject summary(LiveWorld live, SimStage stage) {
     Quorum quorum = live.recorder().quorum();
     boolean writable = quorum.writable();
     List<NodeView> nodes = stage.nodes();

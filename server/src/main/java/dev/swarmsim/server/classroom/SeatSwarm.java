@@ -15,9 +15,9 @@ import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionJournal;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.run.Observer;
-import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioParser;
 import java.io.IOException;
@@ -132,7 +132,7 @@ final class SeatSwarm {
         SessionWorld.open(
             origin.header(),
             origin.scenario(),
-            journal.map(RunOptions.DEFAULT::watchedBy).orElse(RunOptions.DEFAULT),
+            journal.map(RunSettings.DEFAULT::watchedBy).orElse(RunSettings.DEFAULT),
             handlers(origin, reader),
             journal.isPresent() ? journal.get() : Journal.NONE);
     confine(world);
@@ -166,13 +166,13 @@ final class SeatSwarm {
   }
 
   private void confine(SessionWorld world) {
-    if (world.cluster() instanceof WorldStage swarm) {
-      swarm.limitRequests(SeatLimits::rejection);
+    if (world.cluster().orchestrator().has(Capability.SWARM_API)) {
+      SeatLimits.applyTo(world.cluster());
     }
     world
         .cluster()
         .watchedBy(
-            new Observer() {
+            new ClusterObserver() {
               @Override
               public boolean onlyRecords() {
                 return true;

@@ -10,11 +10,11 @@ import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.plane.ApiServerProcess;
+import dev.swarmsim.simulator.kube.plugin.KubeCluster;
 import dev.swarmsim.simulator.net.PacketFilters;
-import dev.swarmsim.simulator.run.ClusterStage;
-import dev.swarmsim.simulator.run.KubeStage;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.TextException;
 import java.util.Objects;
@@ -33,15 +33,15 @@ public final class KubeApi implements HttpHandler {
   private final LiveWorld world;
   private final String node;
 
-  /** Creates the API of a world whose stage is a {@link KubeStage}. */
+  /** Creates the API of a world that runs Kubernetes. */
   public KubeApi(LiveWorld world, String node) {
     this.world = world;
     this.node = node;
   }
 
   /** Returns whether a node's API server runs. */
-  public static boolean runs(ClusterStage stage, String node) {
-    return ((KubeStage) stage).software().node(node).apiServer().isPresent();
+  public static boolean runs(SimStage stage, String node) {
+    return stage.cluster().acceptsCommands(node);
   }
 
   @Override
@@ -51,7 +51,7 @@ public final class KubeApi implements HttpHandler {
             stage -> {
               var response = new CompletableFuture<HttpResponse>();
               Runnable hangUp = () -> response.complete(HttpResponse.hangUp());
-              KubeSoftware cluster = ((KubeStage) stage).software();
+              KubeSoftware cluster = KubeCluster.of(stage.cluster()).software();
               cluster
                   .node(node)
                   .apiServer()

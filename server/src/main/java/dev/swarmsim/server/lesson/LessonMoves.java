@@ -4,11 +4,11 @@ import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.lesson.LessonReader;
 import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.experiment.ExperimentCache;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
-import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioParser;
 import java.util.OptionalInt;
@@ -42,7 +42,7 @@ public final class LessonMoves implements HttpHandler {
                     .orElseGet(() -> HttpResponse.text(409, "this swarm has no lesson\n")));
   }
 
-  private HttpResponse begin(ClusterStage stage, String source) {
+  private HttpResponse begin(SimStage stage, String source) {
     try {
       LessonScript lesson = LessonReader.read("the lesson", source, reader);
       world.attach(

@@ -1,10 +1,11 @@
 package dev.swarmsim.server.live;
 
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.compare.SwarmInput;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.report.DiagramRecorder;
-import dev.swarmsim.simulator.run.ClusterStage;
-import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.scenario.Capability;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +37,7 @@ public final class LiveWorld implements AutoCloseable {
   /** Maximum virtual time that {@link #skipToChange} advances. */
   private static final long MAX_QUIET_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-  private final ClusterStage stage;
+  private final SimStage stage;
   private final Pacer pacer;
   private final WorldLoop loop;
   private final ViolationLog violations = new ViolationLog();
@@ -51,7 +52,7 @@ public final class LiveWorld implements AutoCloseable {
    *
    * @param speed virtual seconds per real second after the start, 0 to 10,000
    */
-  public LiveWorld(ClusterStage stage, double speed) {
+  public LiveWorld(SimStage stage, double speed) {
     this.stage = stage;
     this.pacer = new Pacer(stage::nowNanos, speed);
     this.loop = new WorldLoop(stage, pacer);
@@ -61,12 +62,12 @@ public final class LiveWorld implements AutoCloseable {
     this.recorder = new DiagramRecorder(stage.beganNanos());
     stage.watchedBy(recorder);
 
-    stage.breaches().listen(violations::add);
+    stage.violations().listen(violations::add);
   }
 
   /** Makes a check violation stop the world. Call it before {@link #start}. */
   public void stopAtViolation() {
-    stage.breaches().throwing();
+    stage.violations().throwing();
   }
 
   /**
@@ -130,8 +131,8 @@ public final class LiveWorld implements AutoCloseable {
 
   /** Lets a swarm of this scenario have a twin. Call it before its first input. */
   public void allowTwin(ScenarioSpec scenario) {
-    if (stage instanceof WorldStage swarm) {
-      twin = Optional.of(new LiveTwin(this, SwarmInput.attach(scenario, swarm, recorder)));
+    if (orchestrator().has(Capability.TWIN)) {
+      twin = Optional.of(new LiveTwin(this, SwarmInput.attach(scenario, stage, recorder)));
     }
   }
 
@@ -145,13 +146,9 @@ public final class LiveWorld implements AutoCloseable {
     return recorder;
   }
 
-  /** Returns whether this world is a swarm. */
-  public boolean isSwarm() {
-    return stage instanceof WorldStage;
-  }
-
-  private static IllegalArgumentException needsSwarm() {
-    return new IllegalArgumentException("this needs a swarm, and the session serves Kubernetes");
+  /** Returns what runs on its machines. */
+  public OrchestratorProfile orchestrator() {
+    return stage.orchestrator();
   }
 
   /** Returns the value of the real clock in nanoseconds. */
@@ -178,7 +175,7 @@ public final class LiveWorld implements AutoCloseable {
   public void attach(LessonPlay play) {
     lesson = Optional.of(play);
     play.drawnBy(recorder);
-    play.stages().swarm().ifPresent(swarm -> swarm.breaches().listen(violations::add));
+    play.stages().swarm().ifPresent(swarm -> swarm.violations().listen(violations::add));
   }
 
   /** Returns the check violations so far. */
@@ -262,47 +259,22 @@ public final class LiveWorld implements AutoCloseable {
     return loop.await(condition, timeoutMillis);
   }
 
-  /**
-   * Runs a task at the current time.
-   *
-   * @deprecated use {@link #submit}, which does the same
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // The annotations of Error Prone are no dependency.
-  public <T> CompletableFuture<T> submitAtCurrentTime(Function<WorldStage, T> task) {
-    return submit(task);
-  }
-
   /** Adds a callback that runs when the world is closed. */
   public void onClose(Runnable callback) {
     loop.onClose(callback);
   }
 
   /**
-   * Runs a task that needs a swarm on the world's thread.
+   * Runs a task on the world's thread.
    *
    * @return the task's result; fails with its exception, or with the error that stopped the world
    */
-  public <T> CompletableFuture<T> submit(Function<WorldStage, T> task) {
-    return submitAsync(stage -> CompletableFuture.completedFuture(task.apply(stage)));
-  }
-
-  /** Runs a task that takes virtual time. The result completes on the world's thread. */
-  public <T> CompletableFuture<T> submitAsync(Function<WorldStage, CompletableFuture<T>> task) {
-    return enterAsync(
-        any ->
-            any instanceof WorldStage swarm
-                ? task.apply(swarm)
-                : CompletableFuture.failedFuture(needsSwarm()));
-  }
-
-  /** Like {@link #submit}, for a task that works under any orchestrator. */
-  public <T> CompletableFuture<T> enter(Function<ClusterStage, T> task) {
+  public <T> CompletableFuture<T> enter(Function<SimStage, T> task) {
     return enterAsync(any -> CompletableFuture.completedFuture(task.apply(any)));
   }
 
-  /** Like {@link #submitAsync}, for a task that works under any orchestrator. */
-  public <T> CompletableFuture<T> enterAsync(Function<ClusterStage, CompletableFuture<T>> task) {
+  /** Runs a task that takes virtual time. The result completes on the world's thread. */
+  public <T> CompletableFuture<T> enterAsync(Function<SimStage, CompletableFuture<T>> task) {
     return loop.submit(task);
   }
 
@@ -310,7 +282,7 @@ public final class LiveWorld implements AutoCloseable {
    * Sets a callback that runs on the world's thread whenever the world may have changed. An
    * exception in it stops the world.
    */
-  public void watch(Consumer<ClusterStage> callback) {
+  public void watch(Consumer<SimStage> callback) {
     loop.watch(callback);
   }
 

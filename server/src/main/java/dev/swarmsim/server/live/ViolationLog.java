@@ -1,6 +1,6 @@
 package dev.swarmsim.server.live;
 
-import dev.swarmsim.simulator.check.Violation;
+import dev.swarmsim.simulator.machine.check.CheckFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -10,11 +10,11 @@ import java.util.TreeMap;
 public final class ViolationLog {
   private static final int MAX_KEPT = 100;
 
-  private final List<Violation> first = new ArrayList<>();
-  private final SortedMap<String, Violation> firstOfEach = new TreeMap<>();
+  private final List<CheckFailure> first = new ArrayList<>();
+  private final SortedMap<String, CheckFailure> firstOfEach = new TreeMap<>();
   private final SortedMap<String, Long> counts = new TreeMap<>();
 
-  synchronized void add(Violation violation) {
+  synchronized void add(CheckFailure violation) {
     firstOfEach.putIfAbsent(violation.check(), violation);
     counts.merge(violation.check(), 1L, Long::sum);
     if (first.size() < MAX_KEPT) {
@@ -23,12 +23,12 @@ public final class ViolationLog {
   }
 
   /** Returns the first 100 violations, in order. */
-  public synchronized List<Violation> first() {
+  public synchronized List<CheckFailure> first() {
     return List.copyOf(first);
   }
 
   /** Returns the first violation of each violated check. */
-  public synchronized SortedMap<String, Violation> firstOfEach() {
+  public synchronized SortedMap<String, CheckFailure> firstOfEach() {
     return new TreeMap<>(firstOfEach);
   }
 

@@ -1,6 +1,6 @@
 package dev.swarmsim.server.live;
 
-import dev.swarmsim.simulator.run.ClusterStage;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -30,7 +30,7 @@ final class WorldLoop {
   /** Work of a client for which time passes in lockstep, up to a virtual time. */
   private record Demand(BooleanSupplier satisfied, long untilNanos) {}
 
-  private final ClusterStage stage;
+  private final SimStage stage;
   private final Pacer pacer;
   private final LinkedBlockingQueue<Runnable> posted = new LinkedBlockingQueue<>();
   private final List<Waiter> waiters = new ArrayList<>();
@@ -40,9 +40,9 @@ final class WorldLoop {
   private volatile boolean lockstep;
   private volatile boolean closed;
   private volatile Throwable failure;
-  private volatile Consumer<ClusterStage> watcher = stage -> {};
+  private volatile Consumer<SimStage> watcher = stage -> {};
 
-  WorldLoop(ClusterStage stage, Pacer pacer) {
+  WorldLoop(SimStage stage, Pacer pacer) {
     this.stage = stage;
     this.pacer = pacer;
   }
@@ -65,7 +65,7 @@ final class WorldLoop {
   }
 
   /** Sets the callback that runs whenever the world may have changed. */
-  void watch(Consumer<ClusterStage> callback) {
+  void watch(Consumer<SimStage> callback) {
     watcher = callback;
   }
 
@@ -77,7 +77,7 @@ final class WorldLoop {
   }
 
   /** Runs a task on the world's thread; immediately, if that is the calling thread. */
-  <T> CompletableFuture<T> submit(Function<ClusterStage, CompletableFuture<T>> task) {
+  <T> CompletableFuture<T> submit(Function<SimStage, CompletableFuture<T>> task) {
     if (Thread.currentThread().equals(owner)) {
       return execute(task);
     }
@@ -105,7 +105,7 @@ final class WorldLoop {
     return future;
   }
 
-  private <T> CompletableFuture<T> execute(Function<ClusterStage, CompletableFuture<T>> task) {
+  private <T> CompletableFuture<T> execute(Function<SimStage, CompletableFuture<T>> task) {
     if (failure != null) {
       return CompletableFuture.failedFuture(failure);
     }

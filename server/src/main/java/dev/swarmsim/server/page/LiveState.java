@@ -4,15 +4,17 @@ import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.simulator.cluster.quorum.Quorum;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.inspect.RaftPage;
 import dev.swarmsim.simulator.json.Rfc3339;
 import dev.swarmsim.simulator.run.NodeView;
-import dev.swarmsim.simulator.run.Quorum;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.run.WorldChange.CutLink;
-import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.swarm.SwarmCluster;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.world.Inspector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +30,7 @@ public final class LiveState {
   private static final int MAX_NODES = 200;
 
   private final LiveWorld world;
-  private final WorldStage stage;
+  private final SimStage stage;
   private final WorldChange machines;
   private final SortedMap<String, RaftPage> members = new TreeMap<>();
 
@@ -39,13 +41,15 @@ public final class LiveState {
     OF_MANAGERS
   }
 
-  private LiveState(LiveWorld world, WorldStage stage) {
+  private LiveState(LiveWorld world, SimStage stage) {
     this.world = world;
     this.stage = stage;
-    this.machines = stage.look().machines();
+    this.machines = stage.view().machines();
     for (String node : stage.names()) {
-      if (stage.look().member(node).isPresent()) {
-        stage.look().raft(node).ifPresent(raft -> members.put(node, raft));
+      if (stage.view().member(node).isPresent()) {
+        new Inspector(SwarmCluster.of(stage.cluster()).world(), stage.beganNanos())
+            .raft(node)
+            .ifPresent(raft -> members.put(node, raft));
       }
     }
   }
@@ -56,13 +60,13 @@ public final class LiveState {
    * @param recording status line of the session's recording
    * @param command how swarmsim is invoked on this machine, for the commands that the page shows
    */
-  public static String json(LiveWorld world, WorldStage stage, String recording, String command) {
+  public static String json(LiveWorld world, SimStage stage, String recording, String command) {
     return json(world, stage, recording, command, Links.ALL);
   }
 
   /** Returns the state as JSON, with some of the cut links. */
   public static String json(
-      LiveWorld world, WorldStage stage, String recording, String command, Links links) {
+      LiveWorld world, SimStage stage, String recording, String command, Links links) {
     return Json.compact(
         new LiveState(world, stage).state(recording, links).put("command", command).build());
   }
@@ -70,15 +74,16 @@ public final class LiveState {
   private JsonObject state(String recording, Links links) {
     Quorum quorum = world.recorder().quorum();
     Optional<String> sourceManager = sourceManager(quorum);
-    Optional<StoreView> store = sourceManager.flatMap(stage::objects);
+    Optional<StoreView> store =
+        sourceManager.flatMap(SwarmCluster.of(stage.cluster()).world()::objects);
     var state =
         new JsonObject()
             .put("nanos", stage.nowNanos() - stage.beganNanos())
             .put("date", Rfc3339.text(stage.nowNanos()))
             .put("speed", plain(world.speed()))
             .put("behindMillis", world.behindNanos() / 1_000_000)
-            .put("events", stage.look().recorded())
-            .put("hash", stage.look().traceHash())
+            .put("events", stage.recorded())
+            .put("hash", stage.traceHash())
             .put("recording", recording)
             .put("breaches", breaches())
             .put("quorum", quorum(quorum))
@@ -92,7 +97,7 @@ public final class LiveState {
   }
 
   private List<CutLink> cut(Links links) {
-    return links == Links.ALL ? machines.cut() : machines.cutTouching(stage.look()::isManager);
+    return links == Links.ALL ? machines.cut() : machines.cutTouching(stage.view()::holdsMember);
   }
 
   private static String plain(double speed) {

@@ -8,8 +8,8 @@ import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.model.UpdateStatus;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.engine.ImageName;
-import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,11 +22,11 @@ final class ServiceStates {
   private static final int MAX_SERVICES = 100;
   private static final int MAX_TASKS = 400;
 
-  private final WorldStage stage;
+  private final SimStage stage;
   private final StoreView store;
   private final Map<String, String> hostnames = new TreeMap<>();
 
-  ServiceStates(WorldStage stage, StoreView store) {
+  ServiceStates(SimStage stage, StoreView store) {
     this.stage = stage;
     this.store = store;
     for (Node node : store.all(ObjectKind.NODE)) {

@@ -2,7 +2,7 @@ package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.run.ClusterStage;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -100,7 +100,7 @@ final class BranchReplay implements JournalReplayer.Comparison {
   }
 
   @Override
-  public void responded(Exchange recorded, HttpResponse response, ClusterStage stage) {
+  public void responded(Exchange recorded, HttpResponse response, SimStage stage) {
     // Responses are not kept in memory.
   }
 }

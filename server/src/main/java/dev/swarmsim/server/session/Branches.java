@@ -3,8 +3,8 @@ package dev.swarmsim.server.session;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.live.LiveWorld;
-import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.scenario.OrchestratorProfile;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import java.io.IOException;
@@ -39,7 +39,7 @@ public final class Branches {
   public record Branch(int id, String label, int parent, long atNanos, SessionWorld world) {}
 
   private interface WorldFactory {
-    SessionWorld open(RunOptions options, Journal journal);
+    SessionWorld open(RunSettings options, Journal journal);
   }
 
   private final SessionWorld main;
@@ -110,8 +110,7 @@ public final class Branches {
             main.header().build(),
             ScenarioWriter.write(scenario),
             Optional.of(new SessionHeader.Kubernetes(true))
-                .filter(
-                    settings -> scenario.orchestrator().equals(OrchestratorProfile.KUBERNETES)));
+                .filter(settings -> scenario.orchestrator().has(Capability.KUBERNETES_API)));
     return build(
         header,
         (options, journal) -> SessionWorld.open(header, scenario, options, handlerFactory, journal),
@@ -263,9 +262,9 @@ public final class Branches {
       throws IOException {
     Optional<SessionJournal> journal = main.journal().beginBranch(id, header);
     if (journal.isEmpty()) {
-      return factory.open(RunOptions.DEFAULT, Journal.NONE);
+      return factory.open(RunSettings.DEFAULT, Journal.NONE);
     }
-    SessionWorld world = factory.open(RunOptions.DEFAULT.watchedBy(journal.get()), journal.get());
+    SessionWorld world = factory.open(RunSettings.DEFAULT.watchedBy(journal.get()), journal.get());
     world
         .live()
         .onClose(

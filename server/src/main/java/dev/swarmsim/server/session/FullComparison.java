@@ -2,9 +2,9 @@ package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.machine.TraceHash;
-import dev.swarmsim.simulator.run.ClusterStage;
-import dev.swarmsim.simulator.run.Observer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,8 +56,8 @@ final class FullComparison implements Journal, JournalReplayer.Comparison {
   }
 
   /** Returns an observer that compares the trace hashes. */
-  Observer events() {
-    return new Observer() {
+  ClusterObserver events() {
+    return new ClusterObserver() {
       @Override
       public void recorded(
           long number, long timeNanos, String node, String what, long detail, long hash) {
@@ -110,26 +110,26 @@ final class FullComparison implements Journal, JournalReplayer.Comparison {
 
   /** Returns the recorded request number, which identifies the stream to compare with. */
   @Override
-  public long called(ClusterStage stage, String endpoint, HttpRequest request) {
+  public long called(SimStage stage, String endpoint, HttpRequest request) {
     return current;
   }
 
   @Override
-  public void responded(Exchange recorded, HttpResponse response, ClusterStage stage) {
+  public void responded(Exchange recorded, HttpResponse response, SimStage stage) {
     responses.responded(recorded, response, stage, diverged());
   }
 
   @Override
-  public void ended(long number, ClusterStage stage, ResponseDigest streamed) {
+  public void ended(long number, SimStage stage, ResponseDigest streamed) {
     streamed(number, stage, streamed);
   }
 
   @Override
-  public void disconnected(long number, ClusterStage stage, Optional<ResponseDigest> streamed) {
+  public void disconnected(long number, SimStage stage, Optional<ResponseDigest> streamed) {
     streamed.ifPresent(digest -> streamed(number, stage, digest));
   }
 
-  private void streamed(long number, ClusterStage stage, ResponseDigest now) {
+  private void streamed(long number, SimStage stage, ResponseDigest now) {
     ResponseDigest expected = streams.get(number);
     if (expected != null && !expected.equals(now) && !diverged()) {
       responses.streamed(exchanges.get(number), expected, now, stage);
@@ -147,7 +147,7 @@ final class FullComparison implements Journal, JournalReplayer.Comparison {
   }
 
   /** Returns the differing responses and, unless the replay stopped early, the missing ones. */
-  List<String> differingResponses(ClusterStage stage) {
+  List<String> differingResponses(SimStage stage) {
     return diverged() && stopsAtDivergence ? responses.lines() : responses.linesAtTheEnd(stage);
   }
 }

@@ -2,7 +2,7 @@ package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.run.ClusterStage;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -58,7 +58,7 @@ final class InputLog implements Journal {
   }
 
   @Override
-  public long called(ClusterStage stage, String endpoint, HttpRequest request) {
+  public long called(SimStage stage, String endpoint, HttpRequest request) {
     numbers.put(++calls, next.called(stage, endpoint, request));
     boolean control = endpoint.equals("control");
     if (!control) {
@@ -73,7 +73,7 @@ final class InputLog implements Journal {
   }
 
   @Override
-  public void responded(long number, ClusterStage stage, HttpResponse response) {
+  public void responded(long number, SimStage stage, HttpResponse response) {
     next.responded(nextNumber(number), stage, response);
     if (!(response instanceof HttpResponse.Streamed)) {
       numbers.remove(number);
@@ -81,25 +81,25 @@ final class InputLog implements Journal {
   }
 
   @Override
-  public void opened(long number, ClusterStage stage) {
+  public void opened(long number, SimStage stage) {
     next.opened(nextNumber(number), stage);
     openStreams++;
     keep(new SessionLine.Opened(number, TracePosition.of(stage)), 0);
   }
 
   @Override
-  public void sent(long number, ClusterStage stage, Optional<String> text) {
+  public void sent(long number, SimStage stage, Optional<String> text) {
     next.sent(nextNumber(number), stage, text);
     keep(new SessionLine.Sent(number, TracePosition.of(stage), text), text.orElse("").length());
   }
 
   @Override
-  public void ended(long number, ClusterStage stage, ResponseDigest streamed) {
+  public void ended(long number, SimStage stage, ResponseDigest streamed) {
     next.ended(nextNumber(number), stage, streamed);
   }
 
   @Override
-  public void disconnected(long number, ClusterStage stage, Optional<ResponseDigest> streamed) {
+  public void disconnected(long number, SimStage stage, Optional<ResponseDigest> streamed) {
     next.disconnected(nextNumber(number), stage, streamed);
     openStreams -= numbers.remove(number) == null ? 0 : 1;
     keep(new SessionLine.Disconnected(number, TracePosition.of(stage), streamed), 0);

@@ -1,7 +1,7 @@
 package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.run.ClusterStage;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -35,7 +35,7 @@ final class JournalReplayer {
   private static final long DRAIN_NANOS = TimeUnit.MINUTES.toNanos(4);
 
   private final SessionWorld world;
-  private final ClusterStage stage;
+  private final SimStage stage;
   private final List<SessionLine> lines;
   private final Comparison comparison;
   private final RequestTranslator translation;
@@ -74,7 +74,7 @@ final class JournalReplayer {
     void submitted(Exchange recorded);
 
     /** Called with the response to a replayed request; after retries, with the last one. */
-    void responded(Exchange recorded, HttpResponse response, ClusterStage stage);
+    void responded(Exchange recorded, HttpResponse response, SimStage stage);
   }
 
   private long requests;

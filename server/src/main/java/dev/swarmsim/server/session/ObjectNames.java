@@ -7,10 +7,11 @@ import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
-import dev.swarmsim.simulator.run.ClusterStage;
-import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.scenario.Capability;
+import dev.swarmsim.simulator.swarm.SwarmCluster;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -47,9 +48,9 @@ final class ObjectNames {
   private static final List<ObjectKind<?>> NAMED =
       List.of(ObjectKind.SERVICE, ObjectKind.NETWORK, ObjectKind.SECRET, ObjectKind.CONFIG);
 
-  private final ClusterStage stage;
+  private final SimStage stage;
 
-  ObjectNames(ClusterStage stage) {
+  ObjectNames(SimStage stage) {
     this.stage = stage;
   }
 
@@ -107,14 +108,9 @@ final class ObjectNames {
 
   /** Returns the leader's store, or else that of any manager. */
   private Optional<StoreView> store() {
-    if (!(stage instanceof WorldStage swarm)) {
-      return Optional.empty();
-    }
-    return swarm
-        .facts()
-        .leader()
-        .flatMap(swarm::objects)
-        .or(() -> swarm.names().stream().flatMap(node -> swarm.objects(node).stream()).findFirst());
+    return stage.orchestrator().has(Capability.SWARM_API)
+        ? SwarmCluster.of(stage.cluster()).store()
+        : Optional.empty();
   }
 
   private Optional<String> name(String id) {

@@ -1,7 +1,7 @@
 package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.run.ClusterStage;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import java.util.Optional;
 
 /** Compares trace positions only at inputs, which is enough to detect that a replay diverged. */
@@ -35,12 +35,12 @@ final class PositionComparison implements JournalReplayer.Comparison {
   }
 
   @Override
-  public void responded(Exchange recorded, HttpResponse response, ClusterStage stage) {
+  public void responded(Exchange recorded, HttpResponse response, SimStage stage) {
     responses.responded(recorded, response, stage, true);
   }
 
   /** Returns the result so far. */
-  RestoreResult result(long requests, ClusterStage stage) {
+  RestoreResult result(long requests, SimStage stage) {
     return new RestoreResult(
         requests, diverged, responses.linesAtTheEnd(stage), responses.otherTexts());
   }

@@ -1,7 +1,7 @@
 package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.run.ClusterStage;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,7 @@ final class ResponseDifferences {
     }
   }
 
-  void responded(Exchange recorded, HttpResponse response, ClusterStage stage, boolean diverged) {
+  void responded(Exchange recorded, HttpResponse response, SimStage stage, boolean diverged) {
     if (recorded.response().isEmpty()) {
       return;
     }
@@ -56,8 +56,7 @@ final class ResponseDifferences {
                 now.text() + beginning(response)));
   }
 
-  void streamed(
-      Exchange recorded, ResponseDigest expected, ResponseDigest now, ClusterStage stage) {
+  void streamed(Exchange recorded, ResponseDigest expected, ResponseDigest now, SimStage stage) {
     differences.add(
         "%s: streamed body\n  recorded:  %s\n  now:       %s"
             .formatted(request(recorded, stage), expected.text(), now.text()));
@@ -71,7 +70,7 @@ final class ResponseDifferences {
         : "";
   }
 
-  private static String request(Exchange recorded, ClusterStage stage) {
+  private static String request(Exchange recorded, SimStage stage) {
     SessionLine.Call call = recorded.call();
     return "call %d, %s %s at %s, received at %s"
         .formatted(
@@ -103,7 +102,7 @@ final class ResponseDifferences {
   }
 
   /** Returns the differences, followed by the requests that got no response. */
-  List<String> linesAtTheEnd(ClusterStage stage) {
+  List<String> linesAtTheEnd(SimStage stage) {
     var all = new ArrayList<>(differences);
     open.forEach(
         (number, recorded) -> {

@@ -2,11 +2,11 @@ package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.machine.TraceHash;
 import dev.swarmsim.simulator.record.Track;
-import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.run.FaultBegan;
-import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.stored.Checksum;
@@ -40,7 +40,7 @@ import java.util.TreeMap;
  * the owner can read the file, because request bodies contain the secrets that clients create.
  * Credentials are omitted, except those for simulated registries.
  */
-public final class SessionJournal implements Journal, Observer, Closeable {
+public final class SessionJournal implements Journal, ClusterObserver, Closeable {
 
   /** Offset of the locked byte: beyond the data, so that the lock does not block readers. */
   private static final long LOCKED = Long.MAX_VALUE - 1;
@@ -162,7 +162,7 @@ public final class SessionJournal implements Journal, Observer, Closeable {
   }
 
   @Override
-  public synchronized long called(ClusterStage stage, String endpoint, HttpRequest request) {
+  public synchronized long called(SimStage stage, String endpoint, HttpRequest request) {
     if (!stopped.isEmpty()) {
       return 0;
     }
@@ -189,7 +189,7 @@ public final class SessionJournal implements Journal, Observer, Closeable {
   }
 
   @Override
-  public void responded(long number, ClusterStage stage, HttpResponse response) {
+  public void responded(long number, SimStage stage, HttpResponse response) {
     var line = new JsonObject().put("answer", number).put("at", stage.nowNanos());
     if (number == stepping) {
       taken.ifPresent(step -> line.put("step", ScenarioWriter.untimed(step)));
@@ -199,25 +199,25 @@ public final class SessionJournal implements Journal, Observer, Closeable {
   }
 
   @Override
-  public void opened(long number, ClusterStage stage) {
+  public void opened(long number, SimStage stage) {
     put(TracePosition.of(stage).into(new JsonObject().put("opened", number)), stage);
   }
 
   @Override
-  public void sent(long number, ClusterStage stage, Optional<String> text) {
+  public void sent(long number, SimStage stage, Optional<String> text) {
     var line = TracePosition.of(stage).into(new JsonObject().put("sent", number));
     text.ifPresent(known -> line.put("text", known));
     put(line, stage);
   }
 
   @Override
-  public void ended(long number, ClusterStage stage, ResponseDigest streamed) {
+  public void ended(long number, SimStage stage, ResponseDigest streamed) {
     var line = new JsonObject().put("ended", number).put("at", stage.nowNanos());
     put(streamed.into(line), stage);
   }
 
   @Override
-  public void disconnected(long number, ClusterStage stage, Optional<ResponseDigest> streamed) {
+  public void disconnected(long number, SimStage stage, Optional<ResponseDigest> streamed) {
     var line = TracePosition.of(stage).into(new JsonObject().put("gone", number));
     streamed.ifPresent(digest -> digest.into(line));
     put(line, stage);
@@ -234,13 +234,13 @@ public final class SessionJournal implements Journal, Observer, Closeable {
   }
 
   /** Records a clean shutdown and stops recording. */
-  public void end(ClusterStage stage) {
+  public void end(SimStage stage) {
     put(TracePosition.of(stage).into(new JsonObject().put("closed", true)).build());
     stop("the session has ended");
   }
 
   /** Records the error that stopped the world and stops recording. */
-  public void failed(ClusterStage stage, Throwable failure) {
+  public void failed(SimStage stage, Throwable failure) {
     put(
         TracePosition.of(stage)
             .into(new JsonObject().put("failed", String.valueOf(failure.getMessage())))
@@ -248,7 +248,7 @@ public final class SessionJournal implements Journal, Observer, Closeable {
     stop("the simulation has failed");
   }
 
-  private void put(JsonObject line, ClusterStage stage) {
+  private void put(JsonObject line, SimStage stage) {
     put(line.build());
     if (bytes > maxBytes && stopped.isEmpty()) {
       put(TracePosition.of(stage).into(new JsonObject().put("full", true)).build());

@@ -1,6 +1,6 @@
 package dev.swarmsim.server.session;
 
-import dev.swarmsim.simulator.check.Violation;
+import dev.swarmsim.simulator.machine.check.CheckFailure;
 import dev.swarmsim.simulator.record.TraceBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ public record SessionReplayResult(
     Optional<EventRange> diverged,
     List<String> differingResponses,
     String failure,
-    List<Violation> violations,
+    List<CheckFailure> violations,
     TraceBuffer events) {
   public SessionReplayResult {
     differingResponses = List.copyOf(differingResponses);

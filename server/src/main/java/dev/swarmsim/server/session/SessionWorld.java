@@ -2,10 +2,10 @@ package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.live.LiveWorld;
-import dev.swarmsim.simulator.run.ClusterStage;
-import dev.swarmsim.simulator.run.KubeStage;
-import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.cluster.ClusterOption;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.Map;
 import java.util.UUID;
@@ -28,7 +28,7 @@ public final class SessionWorld {
   private final ScenarioSpec scenario;
   private final InputLog input;
   private final Branches branches;
-  private final ClusterStage stage;
+  private final SimStage stage;
   private final LiveWorld live;
   private final BiFunction<LiveWorld, String, HttpHandler> handlerFactory;
   private final Journal journal;
@@ -39,7 +39,7 @@ public final class SessionWorld {
   private SessionWorld(
       SessionHeader header,
       ScenarioSpec scenario,
-      ClusterStage stage,
+      SimStage stage,
       LiveWorld live,
       BiFunction<LiveWorld, String, HttpHandler> handlerFactory,
       Journal journal) {
@@ -65,15 +65,17 @@ public final class SessionWorld {
   public static SessionWorld open(
       SessionHeader header,
       ScenarioSpec scenario,
-      RunOptions options,
+      RunSettings options,
       BiFunction<LiveWorld, String, HttpHandler> handlerFactory,
       Journal journal) {
-    RunOptions seeded = options.withSeed(header.seed());
-    ClusterStage stage =
-        header.kubernetes().isPresent()
-            ? KubeStage.open(
-                scenario, seeded, header.beginsNanos(), header.kubernetes().get().cloud())
-            : ClusterStage.open(scenario, seeded, header.beginsNanos());
+    RunSettings seeded = options.withSeed(header.seed());
+    SimStage stage =
+        Orchestrators.open(
+            scenario,
+            header.kubernetes().filter(settings -> !settings.cloud()).isPresent()
+                ? seeded.with(ClusterOption.NO_CLOUD)
+                : seeded,
+            header.beginsNanos());
     var live = new LiveWorld(stage, header.speed());
     live.allowTwin(scenario.but().seed(header.seed()).build());
     if (header.steps()) {
@@ -106,20 +108,8 @@ public final class SessionWorld {
     return live;
   }
 
-  /**
-   * Returns the stage that holds the swarm.
-   *
-   * @throws IllegalArgumentException if the world is no swarm
-   */
-  public WorldStage stage() {
-    if (stage instanceof WorldStage swarm) {
-      return swarm;
-    }
-    throw new IllegalArgumentException("this needs a swarm, and the session serves Kubernetes");
-  }
-
   /** Returns the stage that holds the world, whatever its orchestrator. */
-  public ClusterStage cluster() {
+  public SimStage cluster() {
     return stage;
   }
 
@@ -168,7 +158,7 @@ public final class SessionWorld {
   }
 
   /** Creates this world again in its initial state, not yet started. */
-  SessionWorld reopen(RunOptions options, Journal other) {
+  SessionWorld reopen(RunSettings options, Journal other) {
     return open(header, scenario, options, handlerFactory, other);
   }
 }

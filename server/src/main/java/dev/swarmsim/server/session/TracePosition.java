@@ -1,6 +1,6 @@
 package dev.swarmsim.server.session;
 
-import dev.swarmsim.simulator.run.ClusterStage;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.text.json.JsonObject;
 
 /**
@@ -11,7 +11,7 @@ import dev.swarmsim.simulator.text.json.JsonObject;
  * @param hash trace hash at that position, 16 hexadecimal digits
  */
 public record TracePosition(long atNanos, long events, String hash) {
-  static TracePosition of(ClusterStage stage) {
+  static TracePosition of(SimStage stage) {
     return new TracePosition(stage.nowNanos(), stage.recorded(), stage.traceHash());
   }
 

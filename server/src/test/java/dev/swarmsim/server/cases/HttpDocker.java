@@ -47,7 +47,7 @@ final class HttpDocker implements AutoCloseable {
   HttpDocker(WorldStage stage, Path directory) throws IOException {
     this.stage = stage;
     this.directory = directory;
-    var world = new LiveWorld(stage, 0);
+    var world = new LiveWorld(stage.toSimStage(), 0);
     world.stopAtViolation();
     for (String node : stage.names()) {
       HttpHandler api = EngineApi.of(world, node);

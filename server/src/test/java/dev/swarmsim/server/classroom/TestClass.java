@@ -6,7 +6,7 @@ import dev.swarmsim.server.ListenOptions;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.simulator.lesson.LessonReader;
 import dev.swarmsim.simulator.lesson.LessonScript;
-import dev.swarmsim.simulator.run.Orchestrators;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Build;

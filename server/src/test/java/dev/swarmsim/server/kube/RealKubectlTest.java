@@ -9,10 +9,11 @@ import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpServer;
 import dev.swarmsim.server.http.Limits;
 import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.kube.plugin.KubeCluster;
 import dev.swarmsim.simulator.machine.CommandClient;
-import dev.swarmsim.simulator.run.KubeStage;
-import dev.swarmsim.simulator.run.Orchestrators;
-import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
@@ -51,7 +52,7 @@ class RealKubectlTest {
   @TempDir private Path home;
   private final List<Executable> comparisons = new ArrayList<>();
   private final HttpServer server = new HttpServer(Limits.DEFAULT);
-  private KubeStage stage;
+  private SimStage stage;
   private LiveWorld world;
   private ScenarioSpec scenario;
 
@@ -64,7 +65,7 @@ class RealKubectlTest {
     scenario =
         Orchestrators.parser()
             .read("kube.yaml", "{scenario: 1, name: kube, cluster: {managers: 3, workers: 2}}");
-    stage = KubeStage.open(scenario, RunOptions.DEFAULT, 0, true);
+    stage = Orchestrators.open(scenario, RunSettings.DEFAULT, 0);
     world = new LiveWorld(stage, 0);
     world.start(System::nanoTime);
     var urls = new LinkedHashMap<String, String>();
@@ -176,7 +177,11 @@ class RealKubectlTest {
         world
             .enterAsync(
                 same ->
-                    finish(stage.software().kubectl(files, (path, text) -> {}).run("cp1", line)))
+                    finish(
+                        KubeCluster.of(stage.cluster())
+                            .software()
+                            .kubectl(files, (path, text) -> {})
+                            .run("cp1", line)))
             .join();
     return printed(result.exitCode(), result.stdout(), result.stderr());
   }

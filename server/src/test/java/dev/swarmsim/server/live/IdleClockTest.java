@@ -2,8 +2,9 @@ package dev.swarmsim.server.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.run.Orchestrators;
-import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,7 +18,7 @@ class IdleClockTest {
     var scenario =
         Orchestrators.parser()
             .read("idle", "{scenario: 1, name: idle, cluster: {managers: 0, spare: 1}}");
-    WorldStage stage = WorldStage.open(scenario, scenario.seed());
+    SimStage stage = Orchestrators.open(scenario, RunSettings.DEFAULT.withSeed(scenario.seed()), 0);
     stage.runFor(HOUR);
     long start = stage.nowNanos();
     var real = new AtomicLong();
@@ -26,7 +27,7 @@ class IdleClockTest {
 
       real.set(HOUR);
 
-      assertEquals(start + HOUR, world.submit(WorldStage::nowNanos).join());
+      assertEquals(start + HOUR, world.enter(SimStage::nowNanos).join());
     }
   }
 }

@@ -2,7 +2,7 @@ package dev.swarmsim.server.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.check.Violation;
+import dev.swarmsim.simulator.machine.check.CheckFailure;
 import org.junit.jupiter.api.Test;
 
 /** Tests which violations a live world keeps. */
@@ -11,9 +11,9 @@ class ViolationLogTest {
   void violationAfterHundredsOfOthersIsKept() {
     var breaches = new ViolationLog();
     for (int i = 0; i < 300; i++) {
-      breaches.add(new Violation("unique-ports", i, "again"));
+      breaches.add(new CheckFailure("unique-ports", i, "again"));
     }
-    var late = new Violation("log-matching", 300, "for the first time");
+    var late = new CheckFailure("log-matching", 300, "for the first time");
     breaches.add(late);
 
     assertEquals(late, breaches.firstOfEach().get("log-matching"));

@@ -1,6 +1,7 @@
 package dev.swarmsim.cli.learn.lesson;
 
 import dev.swarmsim.cli.text.Paint;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.LessonStep;
 import dev.swarmsim.simulator.lesson.ScriptStep;
@@ -11,7 +12,6 @@ import dev.swarmsim.simulator.lesson.play.Mistake;
 import dev.swarmsim.simulator.lesson.play.Rewind;
 import dev.swarmsim.simulator.lesson.play.StepResult;
 import dev.swarmsim.simulator.report.DiagramLayer;
-import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.Problem;
@@ -81,7 +81,7 @@ public final class TerminalLesson {
             screen.prose(
                 (play().lesson().both()
                         ? "Kubernetes and a swarm, simulated"
-                        : isKubernetes() ? "A simulated Kubernetes" : "A simulated swarm")
+                        : "A simulated " + orchestrator().title())
                     + " with seed "
                     + seed
                     + ". Times are virtual. Columns of tables that do not fit are left"
@@ -103,8 +103,8 @@ public final class TerminalLesson {
     }
   }
 
-  private boolean isKubernetes() {
-    return play().lesson().scenario().orchestrator().equals(OrchestratorProfile.KUBERNETES);
+  private OrchestratorProfile orchestrator() {
+    return play().stage().orchestrator();
   }
 
   private LessonPlay play() {
@@ -217,10 +217,11 @@ public final class TerminalLesson {
         List<String> lines = play().solution().stream().map(TypedStep::words).toList();
         pager.print(
             screen.prose(
-                (isKubernetes()
-                        ? "Commands look like `kubectl get pods` or `crash cp2 cp3`."
-                        : "Commands look like `docker node ls`, `w1 docker ps`, `crash m2 m3` or"
-                            + " `kill web.1`.")
+                "Commands begin with `%s`, and faults look like `crash %s %s`."
+                        .formatted(
+                            orchestrator().client(),
+                            orchestrator().nodeName("m2"),
+                            orchestrator().nodeName("m3"))
                     + " For this task, type:\n  "
                     + String.join("\n  ", lines)));
       } else {
@@ -231,7 +232,7 @@ public final class TerminalLesson {
   }
 
   private Optional<Step> parse(String line) {
-    ClusterStage stage = play().stage();
+    SimStage stage = play().stage();
     try {
       return Optional.of(
           reader.step(
@@ -251,7 +252,7 @@ public final class TerminalLesson {
 
   /** Returns where the task's own commands run, or else the leader or any running machine. */
   private String dockerNode() {
-    ClusterStage stage = play().stage();
+    SimStage stage = play().stage();
     return play().solution().stream()
         .flatMap(
             step ->
@@ -269,7 +270,7 @@ public final class TerminalLesson {
     sitting.move(
         play -> {
           play.attempt(typed);
-          ClusterStage stage = play.stage();
+          SimStage stage = play.stage();
           while (play.evidence().size() == shown) {
             stage.runTo(stage.nextNanos());
           }

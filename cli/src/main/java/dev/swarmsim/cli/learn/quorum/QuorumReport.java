@@ -1,8 +1,8 @@
 package dev.swarmsim.cli.learn.quorum;
 
 import dev.swarmsim.cli.text.Paint;
-import dev.swarmsim.simulator.advice.Prose;
-import dev.swarmsim.simulator.run.QuorumExperiment;
+import dev.swarmsim.simulator.subsets.QuorumExperiment;
+import dev.swarmsim.simulator.text.Prose;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -1,8 +1,8 @@
 package dev.swarmsim.cli.operate.advice;
 
 import dev.swarmsim.simulator.advice.Block;
-import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.text.Prose;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,27 +1,25 @@
 package dev.swarmsim.cli.operate.advice;
 
-import dev.swarmsim.simulator.check.ControlCall;
-import dev.swarmsim.simulator.check.MemberStart;
-import dev.swarmsim.simulator.check.MemberStep;
-import dev.swarmsim.simulator.check.StoreCommit;
+import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.simulator.cluster.Cluster;
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.CommandEnd;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.machine.check.RaftStart;
+import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.report.DiagramRecorder;
-import dev.swarmsim.simulator.run.DockerEnd;
-import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
-import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.run.StageLook;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.stream.Collectors;
 
 /**
  * Records a run for the player, without the variables, arguments and output of its docker commands.
  * Only the events that are passed on here can enter the page.
  */
-final class RedactedDiagram implements Observer {
-  private static final String DOCKER = "docker ";
+final class RedactedDiagram implements ClusterObserver {
 
   private final DiagramRecorder diagram = new DiagramRecorder(0);
 
@@ -30,7 +28,7 @@ final class RedactedDiagram implements Observer {
   /** Runs a scenario and returns its recording as JSON. */
   static String record(ScenarioSpec run) {
     var redacted = new RedactedDiagram();
-    ScenarioRunner.run(run, RunOptions.DEFAULT.watchedBy(redacted));
+    ScenarioRun.run(run, RunSettings.DEFAULT.watchedBy(redacted));
     return redacted.diagram.json();
   }
 
@@ -54,28 +52,22 @@ final class RedactedDiagram implements Observer {
   }
 
   @Override
-  public void dockerEnded(DockerEnd end) {
-    String line = redacted(DOCKER + end.line()).substring(DOCKER.length());
-    diagram.dockerEnded(
-        new DockerEnd(end.startNanos(), end.endNanos(), end.node(), line, end.exitCode(), ""));
+  public void commandEnded(CommandEnd end) {
+    String line = redacted(end.line()).substring(end.program().length() + 1);
+    diagram.commandEnded(
+        new CommandEnd(
+            end.startNanos(), end.endNanos(), end.node(), end.program(), line, end.exitCode(), ""));
   }
 
   @Override
-  public void controlled(ControlCall call) {
-    // An error message may quote a value.
-    if (call.failure().isEmpty()) {
-      diagram.controlled(call);
-    }
+  public void attached(Cluster cluster) {
+    diagram.hideRejections();
+    diagram.attached(cluster);
   }
 
   @Override
-  public void attached(StageLook world) {
-    diagram.attached(world);
-  }
-
-  @Override
-  public void started(MemberStart start) {
-    diagram.started(start);
+  public void started(String group, MemberId member, RaftStart start) {
+    diagram.started(group, member, start);
   }
 
   @Override
@@ -85,13 +77,8 @@ final class RedactedDiagram implements Observer {
   }
 
   @Override
-  public void stepped(MemberStep step) {
-    diagram.stepped(step);
-  }
-
-  @Override
-  public void committed(StoreCommit commit) {
-    diagram.committed(commit);
+  public void stepped(String group, RaftStep step) {
+    diagram.stepped(group, step);
   }
 
   @Override

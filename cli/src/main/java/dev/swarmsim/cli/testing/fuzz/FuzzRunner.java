@@ -17,7 +17,7 @@ import dev.swarmsim.simulator.campaign.SeededScenario;
 import dev.swarmsim.simulator.campaign.Shard;
 import dev.swarmsim.simulator.campaign.ShardCoverage;
 import dev.swarmsim.simulator.campaign.StopRules;
-import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.SeedRange;
@@ -92,7 +92,7 @@ final class FuzzRunner {
             scenarios.stream().map(this::seeded).toList(),
             plan.shard(),
             new StopRules(plan.timeNanos(), plan.failures(), this::interrupted),
-            RunOptions.DEFAULT,
+            RunSettings.DEFAULT,
             progress.nanoClock());
     long began = progress.nanoClock().getAsLong();
     CampaignStopReason ending =

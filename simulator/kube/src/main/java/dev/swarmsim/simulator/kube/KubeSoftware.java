@@ -9,7 +9,6 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.host.TaskBehaviours;
 import dev.swarmsim.simulator.kube.check.KubeRule;
-import dev.swarmsim.simulator.kube.kubectl.KubectlClient;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.kube.node.PodNetwork;
 import dev.swarmsim.simulator.kube.plane.EtcdGroup;
@@ -18,26 +17,22 @@ import dev.swarmsim.simulator.kube.plane.PlaneEvents;
 import dev.swarmsim.simulator.kube.wire.MessagePort;
 import dev.swarmsim.simulator.kubectl.KubectlCli;
 import dev.swarmsim.simulator.machine.Bootstrap;
-import dev.swarmsim.simulator.machine.ClusterSoftware;
 import dev.swarmsim.simulator.machine.FaultHolds;
 import dev.swarmsim.simulator.machine.Infrastructure;
-import dev.swarmsim.simulator.machine.InfrastructurePlan;
 import dev.swarmsim.simulator.machine.Injection;
+import dev.swarmsim.simulator.machine.MachineSoftware;
 import dev.swarmsim.simulator.machine.check.GroupLinks;
+import dev.swarmsim.simulator.machine.raft.RaftMembers;
 import dev.swarmsim.simulator.net.PacketFilters;
 import dev.swarmsim.simulator.net.SimAddress;
 import dev.swarmsim.simulator.net.SimNetwork;
 import dev.swarmsim.simulator.scenario.ClusterFacts;
 import dev.swarmsim.simulator.scenario.ContainerFault;
 import dev.swarmsim.simulator.scenario.Fault;
-import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.NodePlan;
-import dev.swarmsim.simulator.scenario.Orchestrator;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
-import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Settings;
 import dev.swarmsim.simulator.scenario.SiteFault;
 import dev.swarmsim.simulator.scenario.expression.Facts;
@@ -56,7 +51,7 @@ import java.util.stream.Stream;
  * A Kubernetes cluster as kubeadm stacks it: each manager of the plan is a control-plane node with
  * its own etcd member.
  */
-public final class KubeSoftware implements ClusterSoftware, GroupLinks {
+public final class KubeSoftware implements MachineSoftware, GroupLinks {
 
   private static final long LOOPBACK_NANOS = 30_000;
   private static final long POLL_NANOS = Times.SECOND / 10;
@@ -68,7 +63,7 @@ public final class KubeSoftware implements ClusterSoftware, GroupLinks {
   private final List<Runnable> onChange = new ArrayList<>();
   private final EtcdGroup etcd;
   private final PodNetwork network;
-  private final NetworkFaults networkFaults;
+  private final PlaneNetworkFaults networkFaults;
   private final Map<String, KubeNode> nodes = new LinkedHashMap<>();
 
   /**
@@ -80,11 +75,11 @@ public final class KubeSoftware implements ClusterSoftware, GroupLinks {
   public record Setup(
       TaskBehaviours behaviours,
       Settings settings,
-      EtcdGroup.Members members,
+      RaftMembers members,
       boolean cloud,
       List<String> checks) {}
 
-  /** Creates the software for machines of {@link #plan}. */
+  /** Creates the software for machines whose messages travel as objects. */
   public KubeSoftware(Infrastructure infrastructure, Setup setup) {
     this.infrastructure = infrastructure;
     this.checks = setup.checks();
@@ -105,7 +100,7 @@ public final class KubeSoftware implements ClusterSoftware, GroupLinks {
               }
             });
     this.network = new PodNetwork(infrastructure);
-    this.networkFaults = new NetworkFaults(this, infrastructure);
+    this.networkFaults = new PlaneNetworkFaults(this, infrastructure);
     infrastructure.network().filterConnections(networkFaults);
     Stream.of(KubeRule.values())
         .filter(rule -> checks.contains(rule.checkName()))
@@ -121,36 +116,6 @@ public final class KubeSoftware implements ClusterSoftware, GroupLinks {
                         shared, new PodHost(infrastructure, name, setup.behaviours(), network))));
     controlPlanes.forEach(
         name -> infrastructure.network().delay(name, name, random -> LOOPBACK_NANOS));
-  }
-
-  /**
-   * Returns machines with a scenario's network, disks and clocks for Kubernetes, whose messages
-   * travel as objects.
-   */
-  public static InfrastructurePlan plan(ScenarioSpec scenario, List<NodePlan> machines, long seed) {
-    InfrastructurePlan plan = InfrastructurePlan.of(scenario);
-    return new InfrastructurePlan(
-        seed,
-        machines,
-        plan.delay(),
-        NetworkModel.Wire.DIRECT,
-        plan.sync(),
-        plan.clocks(),
-        Optional.empty());
-  }
-
-  /** Returns why a scenario's machines cannot run Kubernetes. */
-  public static Optional<String> unsupported(ScenarioSpec scenario) {
-    return scenario
-        .cluster()
-        .runBy(OrchestratorProfile.KUBERNETES)
-        .problem()
-        .or(
-            () ->
-                scenario
-                    .network()
-                    .datagrams()
-                    .map(model -> "Kubernetes runs only on streams; omit the datagrams"));
   }
 
   /** Returns the transaction in a recent entry of etcd's log; empty for an old one. */
@@ -243,8 +208,8 @@ public final class KubeSoftware implements ClusterSoftware, GroupLinks {
     return nodes.get(machine);
   }
 
-  @Override
-  public Bootstrap bootstrap(Scenario scenario) {
+  /** Powers on the machines and starts to form the cluster. */
+  public Bootstrap bootstrap() {
     infrastructure.boot();
     var formed = new CompletableFuture<Void>();
     poll(formed);
@@ -269,7 +234,7 @@ public final class KubeSoftware implements ClusterSoftware, GroupLinks {
     }
   }
 
-  @Override
+  /** Returns what conditions read. */
   public Facts facts() {
     return new KubeFacts(this, infrastructure);
   }
@@ -284,7 +249,7 @@ public final class KubeSoftware implements ClusterSoftware, GroupLinks {
     return new KubeFacts(this, infrastructure).targets(program);
   }
 
-  @Override
+  /** Returns the names of the checks that report. */
   public List<String> checks() {
     return checks;
   }
@@ -310,18 +275,6 @@ public final class KubeSoftware implements ClusterSoftware, GroupLinks {
   }
 
   @Override
-  @SuppressWarnings("deprecation") // The return type is released.
-  public KubectlClient client(ScenarioFiles files, BiConsumer<String, String> onRead) {
-    return new KubectlClient(
-        infrastructure, controlPlanes, name -> node(name).apiServer(), files, onRead);
-  }
-
-  @Override
-  public Orchestrator orchestrator() {
-    return Orchestrator.KUBERNETES;
-  }
-
-  @Override
   public void inject(Fault fault, Injection injection, FaultHolds holds) {
     switch (fault) {
       case ContainerFault ofContainers ->
@@ -330,7 +283,7 @@ public final class KubeSoftware implements ClusterSoftware, GroupLinks {
       case SiteFault.Mtu mtu -> networkFaults.mtu(mtu, injection);
       case NodeFault.Readdress(var target, var ip) ->
           networkFaults.readdress(target.names().getFirst(), ip, injection);
-      default -> ClusterSoftware.super.inject(fault, injection, holds);
+      default -> MachineSoftware.super.inject(fault, injection, holds);
     }
   }
 

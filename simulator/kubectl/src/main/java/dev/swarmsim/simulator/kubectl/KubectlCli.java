@@ -40,13 +40,6 @@ public final class KubectlCli implements CommandClient {
     this.files = new ManifestFiles(files, onRead);
   }
 
-  /**
-   * A started command.
-   *
-   * @param interrupt sends Ctrl-C; requests that were sent remain
-   */
-  public record Command(CompletableFuture<Result> result, Runnable interrupt) {}
-
   /** Returns what is wrong with the command, flags or quotes of a line, without running it. */
   public static Optional<String> validate(String line) {
     try {
@@ -64,7 +57,12 @@ public final class KubectlCli implements CommandClient {
 
   @Override
   public CompletableFuture<Result> run(String machine, String line) {
-    return start(machine, DockerCommandLine.parse(line)).result();
+    return start(machine, line).result();
+  }
+
+  @Override
+  public Running start(String machine, String line) {
+    return start(machine, DockerCommandLine.parse(line));
   }
 
   /**
@@ -74,7 +72,7 @@ public final class KubectlCli implements CommandClient {
    * @param args the words after {@code kubectl}; the last two may be {@code <<<} and a text for
    *     standard input
    */
-  public Command start(String machine, List<String> args) {
+  public Running start(String machine, List<String> args) {
     KubectlRun run;
     try {
       KubectlLine line = KubectlLine.parse(args);
@@ -92,11 +90,11 @@ public final class KubectlCli implements CommandClient {
               new ApiConnection(
                   infrastructure, node, () -> servers.apply(node), line.nanos("request-timeout")));
     } catch (KubectlException rejected) {
-      return new Command(
+      return new Running(
           CompletableFuture.completedFuture(new Result(rejected.exitCode(), "", rejected.alone())),
           () -> {});
     }
-    return new Command(run.start(), () -> run.end(INTERRUPTED));
+    return new Running(run.start(), () -> run.end(INTERRUPTED));
   }
 
   /** Returns the files that a line names, from a directory, by their paths. */

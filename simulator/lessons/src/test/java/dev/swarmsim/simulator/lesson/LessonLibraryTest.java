@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.lesson.play.LessonRehearsal;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.report.DiagramRecorder;
-import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.machine;
 
-import dev.swarmsim.simulator.scenario.ClusterFacts;
 import dev.swarmsim.simulator.scenario.Orchestrator;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
@@ -9,9 +8,11 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * What runs on the machines: an orchestrator such as Swarm, or any other distributed system. Faults
- * and the steps of a scenario reach it only through this interface.
+ * What runs on the machines, as the steps of a scenario see it.
+ *
+ * @deprecated an orchestrator is a plug-in of the module {@code cluster}
  */
+@Deprecated
 public interface ClusterSoftware extends MachineSoftware {
 
   /** Powers on the machines and starts to form the scenario's cluster. */
@@ -24,11 +25,6 @@ public interface ClusterSoftware extends MachineSoftware {
 
   /** Returns what a scenario's conditions read. */
   Facts facts();
-
-  /** Like {@link #targets}, for a fault of one program, which may have a leader of its own. */
-  default ClusterFacts targetsOf(String program) {
-    return targets();
-  }
 
   /**
    * Returns the names of the checks that run. They report to {@link Infrastructure#checkFailed}.

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.machine;
 
 import java.util.concurrent.CompletableFuture;
 
-/** The command-line client of a {@link ClusterSoftware}, on virtual time. */
+/** The command-line client of the software on the machines, on virtual time. */
 public interface CommandClient {
   /** Exit code and output of a command. */
   record Result(int exitCode, String stdout, String stderr) {
@@ -21,4 +21,16 @@ public interface CommandClient {
    * @param line the command without the name of the program
    */
   CompletableFuture<Result> run(String machine, String line);
+
+  /**
+   * A started command.
+   *
+   * @param interrupt sends Ctrl-C
+   */
+  record Running(CompletableFuture<Result> result, Runnable interrupt) {}
+
+  /** Like {@link #run}, and lets the caller interrupt it. By default that has no effect. */
+  default Running start(String machine, String line) {
+    return new Running(run(machine, line), () -> {});
+  }
 }

@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
 /**
- * Machines, network and clocks on one event queue, and the {@link ClusterSoftware} that runs on
+ * Machines, network and clocks on one event queue, and the {@link MachineSoftware} that runs on
  * them.
  *
  * <p>Events are ordered by time and then insertion, and each use of randomness has its own stream
@@ -70,7 +70,12 @@ public final class Infrastructure implements VirtualClock {
     software = installed;
   }
 
-  /** Returns the software for the steps of a scenario. */
+  /**
+   * Returns the software for the steps of a scenario.
+   *
+   * @deprecated use {@link #installed}, or the stage's {@code Cluster}
+   */
+  @Deprecated
   public ClusterSoftware software() {
     if (installed() instanceof ClusterSoftware cluster) {
       return cluster;

@@ -5,8 +5,8 @@ import dev.swarmsim.simulator.scenario.ClusterFacts;
 import dev.swarmsim.simulator.scenario.Fault;
 
 /**
- * What runs on the machines, as far as power and faults need it. A scenario needs a {@link
- * ClusterSoftware}.
+ * What runs on the machines, as far as power and faults need it. A scenario also needs the {@code
+ * Cluster} of a plug-in.
  */
 public interface MachineSoftware {
   /** Returns the part on one machine, which starts and stops its processes. */
@@ -14,6 +14,11 @@ public interface MachineSoftware {
 
   /** Returns what resolves a scenario's targets, such as {@code leader}, to machines. */
   ClusterFacts targets();
+
+  /** Like {@link #targets}, for a fault of one program, which may have a leader of its own. */
+  default ClusterFacts targetsOf(String program) {
+    return targets();
+  }
 
   /** Called after machines, processes or links have changed, and at the end of a run. */
   void changed();

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The part of a {@link ClusterSoftware} on one machine. Software without containers implements only
+ * The part of a {@link MachineSoftware} on one machine. Software without containers implements only
  * the first methods.
  */
 public interface NodeSoftware {
@@ -73,6 +73,6 @@ public interface NodeSoftware {
     return 0;
   }
 
-  /** Ends those of the faults of {@link ClusterSoftware#inject} that last. */
+  /** Ends those of the faults of {@link MachineSoftware#inject} that last. */
   default void repair() {}
 }

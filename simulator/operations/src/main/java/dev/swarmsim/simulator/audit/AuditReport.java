@@ -2,10 +2,10 @@ package dev.swarmsim.simulator.audit;
 
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Block;
-import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.rehearsal.StepWords;
 import dev.swarmsim.simulator.rehearsal.Unknowns;
+import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.audit;
 
-import dev.swarmsim.simulator.advice.Prose;
+import dev.swarmsim.simulator.text.Prose;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumSet;

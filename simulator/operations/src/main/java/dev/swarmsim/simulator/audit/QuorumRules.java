@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.audit;
 
 import dev.swarmsim.scheduler.model.Node;
-import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.rehearsal.SwarmState;
 import dev.swarmsim.simulator.survive.Loss;
+import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

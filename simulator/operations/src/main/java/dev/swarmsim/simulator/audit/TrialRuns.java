@@ -1,12 +1,12 @@
 package dev.swarmsim.simulator.audit;
 
-import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.rehearsal.Impact;
 import dev.swarmsim.simulator.rehearsal.ImpactWatch;
 import dev.swarmsim.simulator.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.rehearsal.SwarmState;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,16 +1,16 @@
 package dev.swarmsim.simulator.audit;
 
 import dev.swarmsim.scheduler.model.Service;
-import dev.swarmsim.simulator.advice.Prose;
+import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.rehearsal.Impact;
 import dev.swarmsim.simulator.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.rehearsal.Shortfalls;
 import dev.swarmsim.simulator.rehearsal.SwarmState;
-import dev.swarmsim.simulator.run.DockerEnd;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.survive.Loss;
+import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -99,7 +99,7 @@ record WeaknessTrial(
     if (words.getFirst().equals("service") || words.get(1).equals("ca")) {
       line.add(2, "--detach");
     }
-    DockerEnd end = run.docker(run.manager(), line);
+    CommandEnd end = run.docker(run.manager(), line);
     if (end.exitCode() != 0) {
       throw new RehearsalException(
           "docker " + words.get(0) + " " + words.get(1) + " failed: " + end.output().strip());

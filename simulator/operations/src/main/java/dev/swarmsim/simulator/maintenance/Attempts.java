@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.maintenance;
 
 import dev.swarmsim.simulator.advice.Block;
-import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.rehearsal.Impact;
 import dev.swarmsim.simulator.rehearsal.Runs;
+import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;

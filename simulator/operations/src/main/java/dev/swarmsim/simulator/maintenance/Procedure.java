@@ -5,8 +5,8 @@ import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Block;
-import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.rehearsal.Finding;
 import dev.swarmsim.simulator.rehearsal.Impact;
 import dev.swarmsim.simulator.rehearsal.ImpactWatch;
@@ -15,10 +15,10 @@ import dev.swarmsim.simulator.rehearsal.Shortfalls;
 import dev.swarmsim.simulator.rehearsal.StepWords;
 import dev.swarmsim.simulator.rehearsal.SwarmState;
 import dev.swarmsim.simulator.rehearsal.Unknowns;
-import dev.swarmsim.simulator.run.DockerEnd;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.text.NaturalOrder;
+import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -71,7 +71,7 @@ final class Procedure {
     if (line.getFirst().equals("service")) {
       line.add(2, "--detach");
     }
-    DockerEnd end = rehearsal.docker(rehearsal.manager(), line);
+    CommandEnd end = rehearsal.docker(rehearsal.manager(), line);
     rejected = end.exitCode() != 0;
     if (rejected) {
       find(Tone.BAD, "docker rejects it: " + end.output().strip().replace('\n', ' '));

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.plan;
 
 import dev.swarmsim.simulator.advice.Block;
-import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.rehearsal.Impact;
 import dev.swarmsim.simulator.rehearsal.Runs;
+import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.List;
 import java.util.Map;

@@ -9,11 +9,11 @@ import dev.swarmsim.scheduler.model.Secret;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.rehearsal.Impact;
 import dev.swarmsim.simulator.rehearsal.ImpactWatch;
 import dev.swarmsim.simulator.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.rehearsal.SwarmState;
-import dev.swarmsim.simulator.run.DockerEnd;
 import dev.swarmsim.simulator.text.NaturalOrder;
 import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ public final class Planner {
   private final Rehearsal rehearsal;
   private final boolean withValues;
   private final SwarmState before;
-  private final DockerEnd end;
+  private final CommandEnd end;
 
   /** The swarm when the command exits. Specs are read here, since a rollback undoes them. */
   private final SwarmState submitted;

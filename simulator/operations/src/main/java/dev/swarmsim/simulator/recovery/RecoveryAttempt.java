@@ -4,8 +4,8 @@ import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Block;
-import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.imported.ImportGap;
 import dev.swarmsim.simulator.rehearsal.Finding;
 import dev.swarmsim.simulator.rehearsal.Impact;
@@ -15,10 +15,10 @@ import dev.swarmsim.simulator.rehearsal.Shortfalls;
 import dev.swarmsim.simulator.rehearsal.StepWords;
 import dev.swarmsim.simulator.rehearsal.SwarmState;
 import dev.swarmsim.simulator.rehearsal.Unknowns;
-import dev.swarmsim.simulator.run.DockerEnd;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Target;
+import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -110,7 +110,7 @@ final class RecoveryAttempt {
     }
     commands.add(
         new Block.Command(shown, "on " + machine + (comment.isEmpty() ? "" : ": " + comment)));
-    DockerEnd end = rehearsal.docker(machine, words);
+    CommandEnd end = rehearsal.docker(machine, words);
     rejected = end.exitCode() != 0;
     if (rejected) {
       lose(Tone.BAD, "docker rejects the last step: " + end.output().strip().replace('\n', ' '));

@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.recovery;
 
 import dev.swarmsim.simulator.advice.Block;
-import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.imported.ImportGap;
 import dev.swarmsim.simulator.rehearsal.Impact;
@@ -9,6 +8,7 @@ import dev.swarmsim.simulator.rehearsal.Pictures;
 import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.rehearsal.SwarmState;
 import dev.swarmsim.simulator.rehearsal.Unknowns;
+import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;

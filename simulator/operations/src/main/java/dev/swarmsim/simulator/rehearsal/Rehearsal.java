@@ -6,12 +6,12 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.simulator.check.StoreCommit;
+import dev.swarmsim.simulator.check.SwarmObserver;
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.CommandEnd;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.docker.Workspace;
-import dev.swarmsim.simulator.run.DockerEnd;
 import dev.swarmsim.simulator.run.Failure;
-import dev.swarmsim.simulator.run.Observer;
-import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Behaviour;
@@ -25,7 +25,9 @@ import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.Target;
+import dev.swarmsim.simulator.swarm.SwarmCluster;
 import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import dev.swarmsim.simulator.world.node.MachineState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -70,13 +72,13 @@ public final class Rehearsal {
 
   private final ScenarioSpec base;
   private final BooleanSupplier cancelled;
-  private final ScenarioRunner runner;
+  private final ScenarioRun runner;
   private final SwarmProbe probe;
   private final Quiescence quiescence;
   private final List<Step> steps;
   private final SortedMap<String, String> files;
   private final List<ImpactWatch> watches = new ArrayList<>();
-  private final Map<Long, DockerEnd> endsByStart = new HashMap<>();
+  private final Map<Long, CommandEnd> endsByStart = new HashMap<>();
   private long nowNanos;
   private boolean rootRotated;
 
@@ -95,8 +97,8 @@ public final class Rehearsal {
     this.cancelled = cancelled;
     this.steps = new ArrayList<>(base.steps());
     this.files = new TreeMap<>(base.files().inline());
-    this.runner = ScenarioRunner.open(base, RunOptions.DEFAULT.watchedBy(new Events()));
-    this.probe = new SwarmProbe(runner.simWorld());
+    this.runner = ScenarioRun.open(base, RunSettings.DEFAULT.watchedBy(new Events()));
+    this.probe = new SwarmProbe(SwarmCluster.of(runner.stage().cluster()).world());
     this.quiescence = new Quiescence(probe);
   }
 
@@ -214,7 +216,7 @@ public final class Rehearsal {
   }
 
   /** Runs a docker command that reads no files. */
-  public DockerEnd docker(String node, List<String> words) {
+  public CommandEnd docker(String node, List<String> words) {
     return docker(node, words, Workspace.EMPTY);
   }
 
@@ -224,7 +226,7 @@ public final class Rehearsal {
    * @param words the words after {@code docker}, preceded by any {@code NAME=VALUE}
    * @throws RehearsalException if it does not exit
    */
-  public DockerEnd docker(String node, List<String> words, Workspace workspace) {
+  public CommandEnd docker(String node, List<String> words, Workspace workspace) {
     Step step =
         add(
             command(node, words, Optional.empty()),
@@ -238,7 +240,7 @@ public final class Rehearsal {
       }
       pass(STEP_NANOS);
     }
-    DockerEnd end = endsByStart.get(step.atNanos());
+    CommandEnd end = endsByStart.get(step.atNanos());
     steps.set(steps.size() - 1, step.doing(command(node, words, Optional.of(end.exitCode()))));
     return end;
   }
@@ -296,7 +298,7 @@ public final class Rehearsal {
             0,
             targetsContainers);
     steps.add(step);
-    runner.add(step, workspace);
+    runner.add(step, probe.world().client(workspace));
     runTo(atNanos);
     if (!targetsContainers) {
       quiescence.disturb(nowNanos);
@@ -404,7 +406,12 @@ public final class Rehearsal {
     return probe.world().trace().hash();
   }
 
-  private final class Events implements Observer {
+  private final class Events implements ClusterObserver, SwarmObserver {
+    @Override
+    public void attached(dev.swarmsim.simulator.cluster.Cluster cluster) {
+      SwarmCluster.of(cluster).watchedBy(this);
+    }
+
     @Override
     public void committed(StoreCommit commit) {
       // Imported objects are no changes, and they arrive while the run is being opened.
@@ -431,7 +438,7 @@ public final class Rehearsal {
     }
 
     @Override
-    public void dockerEnded(DockerEnd end) {
+    public void commandEnded(CommandEnd end) {
       endsByStart.put(end.startNanos(), end);
     }
 

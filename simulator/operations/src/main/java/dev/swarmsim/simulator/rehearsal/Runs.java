@@ -2,8 +2,8 @@ package dev.swarmsim.simulator.rehearsal;
 
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Block;
-import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -2,8 +2,8 @@ package dev.swarmsim.simulator.survive;
 
 import dev.swarmsim.scheduler.model.Resources;
 import dev.swarmsim.scheduler.placement.NodeUsage;
-import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.text.Prose;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package dev.swarmsim.simulator.survive;
 
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.store.ObjectKind;
-import dev.swarmsim.simulator.advice.Prose;
 import dev.swarmsim.simulator.rehearsal.Shortfalls;
 import dev.swarmsim.simulator.rehearsal.SwarmState;
+import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.compare;
 
+import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
 import dev.swarmsim.simulator.report.DiagramRecorder;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -15,7 +16,7 @@ import java.util.TreeSet;
  * The rows and the {@link Outages} of one side of a comparison. It reads the recording that the
  * page draws, so that both orchestrators are measured in the same way. Its memory is bounded.
  */
-final class ComparedSide implements DiagramRecorder.StateListener {
+final class ComparedSide implements DiagramRows.StateListener {
 
   static final int MAX_ROWS = 5_000;
 

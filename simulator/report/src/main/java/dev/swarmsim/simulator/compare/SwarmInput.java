@@ -12,15 +12,17 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.check.StoreCommit;
+import dev.swarmsim.simulator.check.SwarmObserver;
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.CommandEnd;
+import dev.swarmsim.simulator.cluster.FaultInjected;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.report.DiagramRecorder;
-import dev.swarmsim.simulator.run.DockerEnd;
 import dev.swarmsim.simulator.run.FaultBegan;
-import dev.swarmsim.simulator.run.FaultInjected;
-import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
-import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.swarm.SwarmCluster;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +37,7 @@ import java.util.regex.Pattern;
  * Observer that queues what a {@link Twin} repeats: a swarm's faults, and the committed changes
  * that its users made. It also measures the swarm. It loads nothing of Kubernetes.
  */
-public final class SwarmInput implements Observer {
+public final class SwarmInput implements ClusterObserver, SwarmObserver {
 
   /** The most inputs that wait for a twin. */
   static final int MAX_INPUTS = 50_000;
@@ -106,16 +108,20 @@ public final class SwarmInput implements Observer {
   }
 
   /** Starts to observe a swarm that has had no faults yet. */
-  public static SwarmInput attach(
-      ScenarioSpec scenario, WorldStage stage, DiagramRecorder recorder) {
+  public static SwarmInput attach(ScenarioSpec scenario, SimStage stage, DiagramRecorder recorder) {
     var input = new SwarmInput(scenario, stage.beganNanos(), recorder);
     stage
         .facts()
         .leader()
-        .flatMap(stage::objects)
+        .flatMap(SwarmCluster.of(stage.cluster()).world()::objects)
         .ifPresent(store -> input.load(stage.nowNanos(), store));
     stage.watchedBy(input);
     return input;
+  }
+
+  @Override
+  public void attached(dev.swarmsim.simulator.cluster.Cluster cluster) {
+    SwarmCluster.of(cluster).watchedBy(this);
   }
 
   ScenarioSpec scenario() {
@@ -187,14 +193,15 @@ public final class SwarmInput implements Observer {
   }
 
   @Override
-  public void dockerEnded(DockerEnd end) {
-    Matcher command = UNMATCHED.matcher(end.line());
+  public void commandEnded(CommandEnd end) {
+    Matcher command = UNMATCHED.matcher(end.arguments());
     if (end.exitCode() == 0 && command.lookingAt()) {
       add(new Unmatched(end.endNanos(), command.group()));
     } else if (end.exitCode() != 0) {
       timeline.event(
           end.endNanos(),
-          "docker %s fails".formatted(end.line().replaceFirst("^(\\S+( [a-z]+(?= |$))?).*", "$1")));
+          "docker %s fails"
+              .formatted(end.arguments().replaceFirst("^(\\S+( [a-z]+(?= |$))?).*", "$1")));
     }
   }
 

@@ -7,16 +7,22 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeSpec;
-import dev.swarmsim.simulator.explain.PlaneOutlook;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.kube.explain.PlaneOutlook;
 import dev.swarmsim.simulator.kube.plane.CommittedChange;
 import dev.swarmsim.simulator.kube.plane.PlaneListener;
+import dev.swarmsim.simulator.kube.plugin.KubeCluster;
+import dev.swarmsim.simulator.kube.plugin.KubePlugin;
 import dev.swarmsim.simulator.report.DiagramRecorder;
-import dev.swarmsim.simulator.run.KubeStage;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.HostSetup;
 import dev.swarmsim.simulator.scenario.NetworkModel;
+import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.NodePlan;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Settings;
 import java.util.Comparator;
@@ -49,7 +55,8 @@ public final class Twin {
   private static final int MAX_NOTES = 100;
 
   private final SwarmInput swarm;
-  private final KubeStage stage;
+  private final SimStage stage;
+  private final KubeSoftware software;
   private final DiagramRecorder recorder;
   private final ComparedSide timeline;
   private final PhaseTracker phases;
@@ -79,29 +86,29 @@ public final class Twin {
     this.swarm = swarm;
     ScenarioSpec scenario = swarm.scenario();
     scenario.cluster().nodes().forEach(node -> machines.put(node.name(), node));
-    this.stage = KubeStage.openOn(models(scenario), plans(scenario.cluster()), swarm.beganNanos());
+    this.stage = open(models(scenario), plans(scenario.cluster()), swarm.beganNanos());
+    this.software = KubeCluster.of(stage.cluster()).software();
     this.recorder = new DiagramRecorder(swarm.beganNanos());
     stage.watchedBy(recorder);
     this.timeline = new ComparedSide(ComparisonRow.Side.KUBERNETES, swarm.beganNanos(), recorder);
-    this.phases = new PhaseTracker(stage.software(), timeline);
+    this.phases = new PhaseTracker(software, timeline);
     this.operator = new TwinOperator(stage, this::note);
     this.targets =
         new TwinTargets(
             scenario.cluster().nodes(),
-            stage.software().targets(),
-            stage.software().infrastructure().streams().stream("twin-targets"));
+            software.targets(),
+            software.infrastructure().streams().stream("twin-targets"));
     this.faults = new TwinFaults(stage, targets);
     stage.watchedBy(faults);
     stage
-        .breaches()
+        .violations()
         .listen(
             violation ->
                 note(
                     "the check %s fails on Kubernetes: %s"
                         .formatted(violation.check(), violation.text())));
-    stage.software().onChange(() -> changed = true);
-    stage
-        .software()
+    software.onChange(() -> changed = true);
+    software
         .events()
         .listen(
             new PlaneListener() {
@@ -146,6 +153,27 @@ public final class Twin {
         .network(new NetworkModel(scenario.network().delay(), NetworkModel.Wire.DIRECT))
         .containers(scenario.containers().but().services(services).build())
         .build();
+  }
+
+  /** Forms Kubernetes on machines of which the managers come first. */
+  private static SimStage open(ScenarioSpec models, List<NodePlan> machines, long beginsNanos) {
+    int managers =
+        (int) machines.stream().filter(one -> one.part() == NodePlan.Part.MANAGER).count();
+    if (managers == 0) {
+      throw new IllegalArgumentException(
+          "Kubernetes needs a control plane, and this cluster starts without a manager");
+    }
+    ScenarioSpec own =
+        models
+            .but()
+            .cluster(
+                ClusterLayout.of(
+                    NodeGroup.of(managers),
+                    NodeGroup.of(machines.size() - managers),
+                    NodeGroup.of(0)))
+            .build()
+            .runBy(OrchestratorProfile.KUBERNETES);
+    return SimStage.off(new KubePlugin(), own, machines, RunSettings.DEFAULT, beginsNanos).form();
   }
 
   /** A spare machine is a worker that is cordoned until it joins the swarm. */
@@ -254,7 +282,7 @@ public final class Twin {
       stage.runTo(Math.min(next, timeNanos));
       if (next <= timeNanos) {
         operator.poll();
-        if (changed || !new PlaneOutlook(stage.software()).commits()) {
+        if (changed || !new PlaneOutlook(software).commits()) {
           changed = false;
           phases.poll();
         }

@@ -1,12 +1,12 @@
 package dev.swarmsim.simulator.compare;
 
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.FaultInjected;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.node.PodNetwork;
 import dev.swarmsim.simulator.kube.wire.MessagePort;
 import dev.swarmsim.simulator.machine.Injection;
 import dev.swarmsim.simulator.run.FaultBegan;
-import dev.swarmsim.simulator.run.FaultInjected;
-import dev.swarmsim.simulator.run.KubeStage;
-import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.ContainerFault;
@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Repeats a swarm's faults on its twin, and records those that have hit only one of the two. */
-final class TwinFaults implements Observer {
+final class TwinFaults implements ClusterObserver {
   private static final int MAX_MISSED = 100;
 
   /**
@@ -37,7 +37,7 @@ final class TwinFaults implements Observer {
    */
   record Missed(long timeNanos, String text) {}
 
-  private final KubeStage stage;
+  private final SimStage stage;
   private final TwinTargets targets;
   private final List<Missed> missed = new ArrayList<>();
 
@@ -51,7 +51,7 @@ final class TwinFaults implements Observer {
   private boolean any;
 
   /** Creates the faults of a twin, which must then be watched by them. */
-  TwinFaults(KubeStage stage, TwinTargets targets) {
+  TwinFaults(SimStage stage, TwinTargets targets) {
     this.stage = stage;
     this.targets = targets;
   }

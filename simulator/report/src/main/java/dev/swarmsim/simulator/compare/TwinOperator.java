@@ -3,10 +3,12 @@ package dev.swarmsim.simulator.compare;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.object.TreeJson;
-import dev.swarmsim.simulator.explain.PlaneOutlook;
+import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.kube.explain.PlaneOutlook;
+import dev.swarmsim.simulator.kube.plugin.KubeCluster;
 import dev.swarmsim.simulator.net.PacketFilters;
-import dev.swarmsim.simulator.report.DiagramRecorder;
-import dev.swarmsim.simulator.run.KubeStage;
 import dev.swarmsim.simulator.run.Stage;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import java.util.ArrayDeque;
@@ -35,7 +37,7 @@ final class TwinOperator {
   private record Command(
       String subject, String line, Optional<ScenarioFiles> files, boolean awaited) {}
 
-  private final KubeStage stage;
+  private final SimStage stage;
   private final Consumer<String> notes;
   private final Deque<Command> queue = new ArrayDeque<>();
   private boolean busy;
@@ -43,7 +45,7 @@ final class TwinOperator {
   /**
    * @param notes receives the rejections
    */
-  TwinOperator(KubeStage stage, Consumer<String> notes) {
+  TwinOperator(SimStage stage, Consumer<String> notes) {
     this.stage = stage;
     this.notes = notes;
   }
@@ -90,10 +92,11 @@ final class TwinOperator {
     if (busy || queue.isEmpty()) {
       return;
     }
+    KubeSoftware software = KubeCluster.of(stage.cluster()).software();
     List<String> servers =
-        new PlaneOutlook(stage.software())
+        new PlaneOutlook(software)
             .workingServers().stream()
-                .filter(name -> stage.software().reachesApi(PacketFilters.OUTSIDE, name))
+                .filter(name -> software.reachesApi(PacketFilters.OUTSIDE, name))
                 .toList();
     if (servers.isEmpty()) {
       return;
@@ -101,11 +104,14 @@ final class TwinOperator {
     Command command = queue.remove();
     busy = command.awaited();
     CompletableFuture<?> unused =
-        stage
-            .typeKubectl(
+        command
+            .files()
+            .map(stage::commands)
+            .orElse(stage.commands())
+            .type(
+                stage.orchestrator().client(),
                 servers.getFirst(),
                 command.line() + " --request-timeout 10s",
-                command.files(),
                 TIMEOUT_NANOS)
             .thenAccept(printed -> ended(command, printed));
     poll();
@@ -123,7 +129,7 @@ final class TwinOperator {
           "%s: Kubernetes rejects a change: %s"
               .formatted(
                   command.subject(),
-                  DiagramRecorder.shortened(
+                  DiagramRows.shortened(
                       printed.stderr().strip().replaceAll("\\s+", " "), MAX_ERROR_LENGTH)));
     }
     CompletableFuture<?> unused =

@@ -1,13 +1,11 @@
 package dev.swarmsim.simulator.report;
 
-import dev.swarmsim.simulator.check.ControlCall;
-import dev.swarmsim.simulator.run.DockerEnd;
+import dev.swarmsim.simulator.cluster.CommandEnd;
+import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * Writes the rows about an operator's commands: {@code command} when one starts, {@code committed}
@@ -23,8 +21,6 @@ final class DiagramCommands {
 
   /** Busy clients get one row in this time; nobody could read more. */
   private static final long CLIENT_INTERVAL_NANOS = 1_000_000_000;
-
-  private static final Pattern CHANGE = Pattern.compile("(CREATE|UPDATE|REMOVE)_.*");
 
   private final DiagramRows rows;
   private final int maxOutputLength;
@@ -59,7 +55,7 @@ final class DiagramCommands {
     rows.event(
         "command",
         command.number(),
-        List.of(node, DiagramRecorder.shortened(line, DiagramRecorder.MAX_LINE_LENGTH)));
+        List.of(node, DiagramRows.shortened(line, DiagramRows.MAX_LINE_LENGTH)));
     return command;
   }
 
@@ -70,13 +66,13 @@ final class DiagramCommands {
     // The end has the error; the beginning of a long output is mostly progress.
     String kept =
         exitCode == 0 || output.length() <= maxOutputLength
-            ? DiagramRecorder.shortened(output, maxOutputLength)
+            ? DiagramRows.shortened(output, maxOutputLength)
             : "..." + output.substring(output.length() - maxOutputLength);
     rows.event("result", command.number(), List.of(exitCode, kept));
   }
 
-  void ended(DockerEnd end) {
-    String line = end.line().startsWith("kubectl ") ? end.line() : "docker " + end.line();
+  void ended(CommandEnd end) {
+    String line = end.line();
     Open command =
         committed.keySet().stream()
             .filter(open -> !exited.equals(Optional.of(open)))
@@ -88,21 +84,6 @@ final class DiagramCommands {
             .findFirst()
             .orElseGet(() -> started(end.startNanos(), end.node(), line));
     ended(end.endNanos(), command, end.exitCode(), end.output());
-  }
-
-  void controlled(ControlCall call) {
-    String operation = call.request().getOperationCase().name();
-    if (CHANGE.matcher(operation).matches()) {
-      answered(
-          new Change(
-              call.node(),
-              operation.toLowerCase(Locale.ROOT).replace('_', ' '),
-              call.calledNanos()),
-          call.answeredNanos(),
-          call.reply().isPresent()
-              ? Optional.empty()
-              : Optional.of(call.failure().map(Throwable::getMessage).orElse("")));
-    }
   }
 
   /** Records the response to a change that a client has requested. */

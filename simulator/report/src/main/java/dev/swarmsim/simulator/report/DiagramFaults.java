@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.report;
 
+import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.FaultEnded;
 import dev.swarmsim.simulator.run.RunLogLine;

@@ -1,7 +1,14 @@
 package dev.swarmsim.simulator.report;
 
+import com.google.protobuf.ByteString;
+import dev.swarmsim.raft.Configuration;
+import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.LogView;
+import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
+import dev.swarmsim.simulator.cluster.diagram.EntryName;
+import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
+import dev.swarmsim.simulator.scenario.ClusterWords;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +27,8 @@ final class DiagramLogs {
   private static final int MAX_EARLIER_ENTRIES = 64;
 
   private final DiagramRows rows;
-  private final DiagramStore store;
+  private final ObjectDrawing store;
+  private final ClusterWords words;
 
   /** The highest index that has a name, by group and term; looked up only. */
   private final Map<List<Long>, Long> named = new HashMap<>();
@@ -29,7 +37,8 @@ final class DiagramLogs {
 
   private record Written(long group, LogPosition last, long commit) {}
 
-  DiagramLogs(DiagramRows rows, DiagramStore store) {
+  DiagramLogs(DiagramRows rows, ObjectDrawing store, ClusterWords words) {
+    this.words = words;
     this.rows = rows;
     this.store = store;
   }
@@ -66,10 +75,19 @@ final class DiagramLogs {
       long term = log.termAt(index);
       if (index > named.getOrDefault(List.of(group, term), 0L)) {
         named.put(List.of(group, term), index);
-        EntryName name = store.nameOf(node, log.entryAt(index));
+        EntryName name = nameOf(node, log.entryAt(index));
         rows.event("entry", index, List.of(group, term, name.text(), name.major()));
       }
     }
+  }
+
+  private EntryName nameOf(String node, Entry entry) {
+    return switch (entry.payload()) {
+      case Entry.Noop() -> new EntryName("new leader", true);
+      case Entry.Membership(Configuration members) ->
+          new EntryName(words.members() + ": " + members.voters().size(), true);
+      case Entry.Command(ByteString data) -> store.nameOf(node, data);
+    };
   }
 
   /** Returns the first index and the term of the latest runs of entries, oldest first. */

@@ -1,8 +1,12 @@
 package dev.swarmsim.simulator.report;
 
-import dev.swarmsim.simulator.run.ClusterLook;
+import dev.swarmsim.simulator.cluster.ClusterView;
+import dev.swarmsim.simulator.cluster.NodeStates;
+import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
+import dev.swarmsim.simulator.cluster.diagram.DiagramWorkloads;
+import dev.swarmsim.simulator.net.LinkId;
+import dev.swarmsim.simulator.net.LinkSet;
 import dev.swarmsim.simulator.run.WorldChange;
-import dev.swarmsim.simulator.world.DirectedLink;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,7 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 
 /** Writes the rows about machines, links and containers: the facts, whatever managers report. */
 final class DiagramMachines {
@@ -31,10 +35,10 @@ final class DiagramMachines {
   private final Set<String> unread = new TreeSet<>();
   private long unreadDueNanos = Long.MAX_VALUE;
   private final DiagramRows rows;
-  private final ClusterLook look;
+  private final ClusterView look;
   private final DiagramWorkloads workloads;
   private final Map<String, List<String>> containers = new HashMap<>();
-  private List<DirectedLink> slow = List.of();
+  private LinkSet slow;
   private WorldChange last = WorldChange.NONE;
 
   /** Only links of managers are written, so they are written again if the managers change. */
@@ -43,10 +47,11 @@ final class DiagramMachines {
   private long nextPollNanos;
   private int containerCount;
 
-  DiagramMachines(DiagramRows rows, ClusterLook look, DiagramWorkloads workloads) {
+  DiagramMachines(DiagramRows rows, ClusterView look, DiagramWorkloads workloads) {
     this.workloads = workloads;
     this.rows = rows;
     this.look = look;
+    this.slow = slowLinks().none();
     rows.set("names", "", look.names());
   }
 
@@ -59,19 +64,17 @@ final class DiagramMachines {
       rows.set(
           "machine",
           name,
-          state == WorldChange.MachineState.WITHOUT_ENGINE
-              ? "killed"
-              : DiagramRecorder.word(state));
+          state == WorldChange.MachineState.WITHOUT_ENGINE ? "killed" : NodeStates.word(state));
       if (state != WorldChange.MachineState.UP) {
         readContainers(name);
       }
     }
-    List<String> live = look.liveManagers();
+    List<String> live = look.liveMembers();
     boolean sameManagers = !few && live.equals(liveManagers);
     if (!sameManagers || !change.cut().equals(last.cut())) {
-      writeLinks("cut", change.cut(), WorldChange.CutLink::new);
+      writeLinks("cut", change.cut().isEmpty(), change::isCut);
     }
-    if (!sameManagers || !look.slowLinks().equals(slow)) {
+    if (!sameManagers || !slowLinks().hasSameLinks(slow)) {
       writeSlowLinks();
     }
     liveManagers = live;
@@ -80,27 +83,31 @@ final class DiagramMachines {
   }
 
   /** Called for each log line of a fault, because a delay causes no {@link WorldChange}. */
-  @SuppressWarnings("ReferenceEquality") // The world returns the same list until a link changes.
+  @SuppressWarnings("ReferenceEquality") // The world returns the same set until a link changes.
   void readSlowLinks() {
-    if (look.slowLinks() != slow) {
+    if (slowLinks() != slow) {
       writeSlowLinks();
     }
   }
 
   private void writeSlowLinks() {
-    slow = look.slowLinks();
-    writeLinks("slow", slow, DirectedLink::new);
+    slow = slowLinks();
+    writeLinks("slow", slow.isEmpty(), (from, to) -> slow.contains(new LinkId(from, to)));
+  }
+
+  private LinkSet slowLinks() {
+    return look.faults().links().slowLinks();
   }
 
   /** Omits links between workers: the diagram does not draw them, and their number is quadratic. */
-  private <L> void writeLinks(String kind, List<L> links, BiFunction<String, String, L> link) {
+  private void writeLinks(String kind, boolean none, BiPredicate<String, String> contains) {
     var targets = new TreeMap<String, List<String>>();
-    if (!links.isEmpty()) {
+    if (!none) {
       List<String> all = look.names().stream().sorted().toList();
-      List<String> managers = all.stream().filter(look::isManager).toList();
+      List<String> managers = all.stream().filter(look::holdsMember).toList();
       for (String from : all) {
-        for (String to : look.isManager(from) ? all : managers) {
-          if (links.contains(link.apply(from, to))) {
+        for (String to : look.holdsMember(from) ? all : managers) {
+          if (contains.test(from, to)) {
             targets.computeIfAbsent(from, unused -> new ArrayList<>()).add(to);
           }
         }
@@ -185,7 +192,7 @@ final class DiagramMachines {
   }
 
   private void readContainers(String name) {
-    List<String> now = look.runningTasks(name);
+    List<String> now = look.runningUnits(name);
     List<String> before = Objects.requireNonNullElse(containers.put(name, now), List.of());
     if (now.equals(before)) {
       return;

@@ -6,10 +6,12 @@ import dev.swarmsim.raft.Input;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.Message;
 import dev.swarmsim.raft.RaftNode;
-import dev.swarmsim.simulator.check.MemberStep;
-import dev.swarmsim.simulator.run.ClusterLook;
-import dev.swarmsim.simulator.run.Quorum;
-import dev.swarmsim.simulator.run.QuorumTracker;
+import dev.swarmsim.simulator.cluster.ClusterView;
+import dev.swarmsim.simulator.cluster.NodeStates;
+import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
+import dev.swarmsim.simulator.cluster.quorum.Quorum;
+import dev.swarmsim.simulator.cluster.quorum.QuorumTracker;
+import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
@@ -81,7 +83,7 @@ final class DiagramMembers {
         "raft",
         node,
         new JsonObject()
-            .put("role", DiagramRecorder.word(raft.role()))
+            .put("role", NodeStates.word(raft.role()))
             .put("term", raft.term())
             .put("vote", raft.votedFor().map(this::host).orElse(""))
             .put("leader", raft.leader().map(this::host).orElse(""))
@@ -94,10 +96,10 @@ final class DiagramMembers {
   }
 
   /** Marks the members that no longer run. Their last status stays, as it does on their disks. */
-  void removeStopped(ClusterLook look) {
+  void removeStopped(ClusterView look) {
     written.keySet().removeIf(node -> !look.hasMember(node));
     rows.retain("member", written.keySet());
-    groups.keySet().removeIf(node -> !written.containsKey(node) && !look.isManager(node));
+    groups.keySet().removeIf(node -> !written.containsKey(node) && !look.holdsMember(node));
     rows.retain("raft", groups.keySet());
   }
 
@@ -115,7 +117,7 @@ final class DiagramMembers {
                 .thenComparingLong(node -> written.get(node).commit()));
   }
 
-  void writeMessages(MemberStep step) {
+  void writeMessages(RaftStep step) {
     MemberId self = step.raft().id();
     if (step.input() instanceof Input.Received(MemberId from, Message message)) {
       inFlight

@@ -1,12 +1,12 @@
 package dev.swarmsim.simulator.report;
 
+import dev.swarmsim.simulator.cluster.Explainer;
+import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
+import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
 import dev.swarmsim.simulator.explain.ElectionHistory;
-import dev.swarmsim.simulator.explain.ExplainRecorder;
-import dev.swarmsim.simulator.explain.Explanations;
-import dev.swarmsim.simulator.explain.HistoryEvent;
+import dev.swarmsim.simulator.explain.ElectionRecorder;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Writes the rows with reasons: {@code election}, and the {@code history} of a task or service. The
@@ -15,12 +15,12 @@ import java.util.Optional;
 public final class DiagramReasons {
 
   private final DiagramRows rows;
-  private final Optional<DiagramKubernetes> kubernetes;
-  private final ExplainRecorder explained;
+  private final ObjectDrawing objects;
+  private final Explainer explained;
 
-  public DiagramReasons(DiagramRecorder diagram, ExplainRecorder explained) {
+  public DiagramReasons(DiagramRecorder diagram, Explainer explained) {
     this.rows = diagram.rows();
-    this.kubernetes = diagram.kubernetes();
+    this.objects = diagram.objects();
     this.explained = explained;
   }
 
@@ -31,29 +31,14 @@ public final class DiagramReasons {
    * @throws IllegalArgumentException for any other
    */
   public void write(String subject) {
-    String name = subject.substring(subject.indexOf(':') + 1);
-    if (subject.equals(Explanations.ELECTIONS)) {
-      explained.elections().forEach(this::write);
-    } else if (kubernetes.isPresent() && subject.matches("(?s)(task|service):.*")) {
-      kubernetes.get().writeHistory(subject);
-    } else if (subject.startsWith("task:")) {
-      explained.tasks(name).forEach(task -> write("task:" + task.id(), task.events()));
-    } else if (subject.startsWith("service:")) {
-      write(subject, explained.service(name));
+
+    if (subject.equals(ElectionRecorder.SUBJECT)) {
+      explained.elections().all().forEach(this::write);
+    } else if (subject.matches("(?s)(task|service):.*")) {
+      objects.writeHistory(subject);
     } else {
       throw new IllegalArgumentException(
           "expected elections, task:ID or service:NAME, not \"" + subject + "\"");
-    }
-  }
-
-  private void write(String subject, List<HistoryEvent> events) {
-    if (!events.isEmpty()) {
-      rows.set(
-          "history",
-          subject,
-          events.stream()
-              .map(event -> List.of(rows.micros(event.timeNanos()), event.what(), event.why()))
-              .toList());
     }
   }
 
@@ -90,9 +75,7 @@ public final class DiagramReasons {
   }
 
   void writeAll() {
-    write(Explanations.ELECTIONS);
-    kubernetes.ifPresent(objects -> objects.writeHistory(""));
-    explained.services().forEach(name -> write("service:" + name));
-    explained.tasks().forEach(task -> write("task:" + task.id(), task.events()));
+    write(ElectionRecorder.SUBJECT);
+    objects.writeHistory("");
   }
 }

@@ -1,50 +1,41 @@
 package dev.swarmsim.simulator.report;
 
-import dev.swarmsim.kubernetes.api.ApiRequest;
-import dev.swarmsim.kubernetes.api.ApiResult;
-import dev.swarmsim.kubernetes.object.Pods;
-import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.raft.Effect;
+import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftNode;
-import dev.swarmsim.scheduler.model.Config;
-import dev.swarmsim.scheduler.model.Secret;
-import dev.swarmsim.simulator.check.ControlCall;
-import dev.swarmsim.simulator.check.MemberStart;
-import dev.swarmsim.simulator.check.MemberStep;
-import dev.swarmsim.simulator.check.StoreCommit;
-import dev.swarmsim.simulator.kube.plane.CommittedChange;
-import dev.swarmsim.simulator.kube.plane.PlaneListener;
-import dev.swarmsim.simulator.run.ClusterLook;
-import dev.swarmsim.simulator.run.DockerEnd;
+import dev.swarmsim.simulator.cluster.Cluster;
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.ClusterView;
+import dev.swarmsim.simulator.cluster.CommandEnd;
+import dev.swarmsim.simulator.cluster.NodeStates;
+import dev.swarmsim.simulator.cluster.diagram.DiagramCanvas;
+import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
+import dev.swarmsim.simulator.cluster.diagram.DiagramWorkloads;
+import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
+import dev.swarmsim.simulator.cluster.quorum.Quorum;
+import dev.swarmsim.simulator.cluster.quorum.QuorumTracker;
+import dev.swarmsim.simulator.machine.check.RaftStart;
+import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.FaultEnded;
-import dev.swarmsim.simulator.run.KubeLook;
-import dev.swarmsim.simulator.run.Observer;
-import dev.swarmsim.simulator.run.Quorum;
-import dev.swarmsim.simulator.run.QuorumTracker;
 import dev.swarmsim.simulator.run.RunLogLine;
-import dev.swarmsim.simulator.run.StageLook;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.scenario.Passwords;
 import dev.swarmsim.simulator.scenario.SiteFault;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
-import java.util.function.Supplier;
 
 /**
  * Observer that records what the diagram draws, for {@code web/model/recording.js}. Its memory is
  * bounded, and it can be attached to a world at any time. Confined to the world's thread.
  */
-public final class DiagramRecorder implements Observer, KubeLook.Viewer {
+public final class DiagramRecorder implements ClusterObserver {
   private static final long DEFAULT_MAX_BYTES = 3L << 20;
   private static final int DEFAULT_MAX_OUTPUT_LENGTH = 4_000;
-  static final int MAX_LINE_LENGTH = 500;
 
   /** The id of a {@link SiteFault} that is not recorded, so that a learner can search for it. */
   private static final String HIDDEN = "hidden";
@@ -55,13 +46,14 @@ public final class DiagramRecorder implements Observer, KubeLook.Viewer {
   private final DiagramWorkloads workloads;
   private final DiagramCommands commands;
   private final DiagramFaults faults;
-  private ClusterLook look;
-  private DiagramStore store;
+  private ClusterView look;
+  private ObjectDrawing store;
   private DiagramMachines machines;
   private DiagramLogs logs;
   private DiagramVisitors visitors;
   private QuorumTracker tracker;
   private long lines;
+  private boolean hidesErrors;
 
   /** The time of a hidden fault, until another step begins. Its log lines are left out too. */
   private OptionalLong hiddenAtNanos = OptionalLong.empty();
@@ -84,20 +76,18 @@ public final class DiagramRecorder implements Observer, KubeLook.Viewer {
     this.faults = new DiagramFaults(rows);
   }
 
-  /** Receives changes of state rows. */
-  @FunctionalInterface
-  public interface StateListener {
-    /**
-     * Called for each change.
-     *
-     * @param value parsed JSON; null if the key is removed
-     */
-    void changed(long micros, String kind, String key, Object value);
+  /** Passes on the state rows of some kinds: those that hold now, and then each change. */
+  public void listen(List<String> kinds, DiagramRows.StateListener listener) {
+    rows.listen(kinds, listener);
   }
 
-  /** Passes on the state rows of some kinds: those that hold now, and then each change. */
-  public void listen(List<String> kinds, StateListener listener) {
-    rows.listen(kinds, listener);
+  /** Leaves out the rejected requests of clients, since an error may quote a value. */
+  public void hideRejections() {
+    hidesErrors = true;
+  }
+
+  ObjectDrawing objects() {
+    return store;
   }
 
   DiagramRows rows() {
@@ -188,90 +178,13 @@ public final class DiagramRecorder implements Observer, KubeLook.Viewer {
   }
 
   @Override
-  public void attached(StageLook world) {
-    attach(world, () -> new DiagramObjects(rows, workloads, members, world));
-    world.listenToContainers(
-        (service, by) -> {
-          machines.containersChanged();
-          visitors.unsettle();
-        });
-  }
-
-  @Override
-  public void attached(KubeLook world) {
-    attach(world, () -> new DiagramKubernetes(rows, workloads, world.software()));
-    world.software().events().listen(new ControlPlane((DiagramKubernetes) store));
-  }
-
-  /** Receives what only Kubernetes reports. */
-  private final class ControlPlane implements PlaneListener {
-    private final DiagramKubernetes objects;
-
-    ControlPlane(DiagramKubernetes objects) {
-      this.objects = objects;
-    }
-
-    @Override
-    public void committed(CommittedChange change) {
-      rows.advanceTo(change.timeNanos());
-      if (objects.changed(change)) {
-        visitors.unsettle();
-      }
-      if (change.kind() == ApiKind.POD && !Pods.node(change.object()).isEmpty()) {
-        machines.reported(Pods.node(change.object()));
-      } else if (change.kind() == ApiKind.LEASE
-          && !change
-              .before()
-              .text("spec.holderIdentity")
-              .equals(change.after().text("spec.holderIdentity"))) {
-        machines.pollSoon();
-      }
-      workloads.flush();
-    }
-
-    /** Only clients outside the cluster name a field manager. */
-    @Override
-    public Optional<Consumer<ApiResult>> began(String node, ApiRequest request) {
-      if (request.isRead()
-          || request.option("fieldManager").isEmpty()
-          || !request.option("dryRun").isEmpty()) {
-        return Optional.empty();
-      }
-      var change =
-          new DiagramCommands.Change(
-              node,
-              "%s %s %s"
-                  .formatted(
-                      word(request.verb()),
-                      request.kind().kind().toLowerCase(Locale.ROOT),
-                      request.name())
-                  .strip(),
-              look.nowNanos());
-      return Optional.of(
-          result -> {
-            rows.advanceTo(look.nowNanos());
-            // A message about an invalid object may quote a secret value.
-            commands.answered(
-                change,
-                look.nowNanos(),
-                Optional.of(
-                        result.isServerError() ? result.message() : result.body().text("reason"))
-                    .filter(error -> !result.succeeded()));
-          });
-    }
-  }
-
-  /** Returns the writer of Kubernetes' objects; empty for a swarm. */
-  Optional<DiagramKubernetes> kubernetes() {
-    return store instanceof DiagramKubernetes objects ? Optional.of(objects) : Optional.empty();
-  }
-
-  private void attach(ClusterLook world, Supplier<DiagramStore> stored) {
-    look = world;
+  public void attached(Cluster cluster) {
+    look = cluster.view();
     rows.advanceTo(look.nowNanos());
     machines = new DiagramMachines(rows, look, workloads);
-    store = stored.get();
-    logs = new DiagramLogs(rows, store);
+    rows.set("orchestrator", "", cluster.orchestrator().name());
+    store = cluster.drawOn(new Canvas());
+    logs = new DiagramLogs(rows, store, cluster.orchestrator().words());
     visitors = new DiagramVisitors(rows, look, store, machines);
     tracker = new QuorumTracker(look);
     machines.changed(look.machines());
@@ -288,7 +201,7 @@ public final class DiagramRecorder implements Observer, KubeLook.Viewer {
   }
 
   @Override
-  public void started(MemberStart start) {
+  public void started(String group, MemberId member, RaftStart start) {
     tracker.started(start);
   }
 
@@ -299,14 +212,14 @@ public final class DiagramRecorder implements Observer, KubeLook.Viewer {
   }
 
   @Override
-  public void stepped(MemberStep step) {
+  public void stepped(String group, RaftStep step) {
     rows.advanceTo(step.timeNanos());
-    update(step.node(), step.group(), step.raft());
-    if (tracker.stepped(step)) {
+    update(step.node(), group, step.raft());
+    if (tracker.stepped(group, step)) {
       members.write(tracker.quorum());
     }
     if (step.roleChange().isPresent()) {
-      kubernetes().ifPresent(DiagramKubernetes::poll);
+      store.roleChanged();
     }
     members.writeMessages(step);
     for (Effect effect : step.effects()) {
@@ -317,27 +230,7 @@ public final class DiagramRecorder implements Observer, KubeLook.Viewer {
   }
 
   @Override
-  public void committed(StoreCommit commit) {
-    rows.advanceTo(commit.timeNanos());
-    ((DiagramObjects) store)
-        .committed(commit, members.group(commit.node()))
-        .forEach(machines::reported);
-    workloads.flush();
-    // A busy client of configs or secrets changes no route.
-    if (!commit.events().stream()
-        .allMatch(event -> event.object() instanceof Config || event.object() instanceof Secret)) {
-      visitors.unsettle();
-    }
-  }
-
-  @Override
-  public void controlled(ControlCall call) {
-    rows.advanceTo(call.answeredNanos());
-    commands.controlled(call);
-  }
-
-  @Override
-  public void dockerEnded(DockerEnd end) {
+  public void commandEnded(CommandEnd end) {
     rows.advanceTo(end.endNanos());
     commands.ended(end);
   }
@@ -362,7 +255,7 @@ public final class DiagramRecorder implements Observer, KubeLook.Viewer {
   public void worldChanged(WorldChange change) {
     rows.advanceTo(change.timeNanos());
     faults.changed(change);
-    kubernetes().ifPresent(objects -> objects.writeProcesses(look.names()));
+    store.machinesChanged();
     machines.changed(change);
     members.removeStopped(look);
     if (tracker.update()) {
@@ -382,26 +275,74 @@ public final class DiagramRecorder implements Observer, KubeLook.Viewer {
       machines.readSlowLinks();
       faults.logged(line);
     }
-    if (line.kind() == RunLogLine.Kind.COMMAND
-        && (line.text().startsWith("docker ") || line.text().startsWith("kubectl "))) {
+    if (line.kind() == RunLogLine.Kind.COMMAND && !line.node().isEmpty()) {
       commands.started(line.timeNanos(), line.node(), line.text());
     }
     if (line.kind() != RunLogLine.Kind.OUTPUT && line.kind() != RunLogLine.Kind.LATE) {
-      line(word(line.kind()), line.node(), line.text());
+      line(NodeStates.word(line.kind()), line.node(), line.text());
     }
   }
 
   private void line(String topic, String node, String text) {
     lines++;
-    rows.event("line", node, List.of(topic, shortened(text, MAX_LINE_LENGTH)));
+    rows.event(
+        "line", node, List.of(topic, DiagramRows.shortened(text, DiagramRows.MAX_LINE_LENGTH)));
   }
 
-  static String word(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
+  private final class Canvas implements DiagramCanvas {
+    @Override
+    public DiagramRows rows() {
+      return rows;
+    }
 
-  /** Cuts a long text, and marks the cut. */
-  public static String shortened(String text, int maxLength) {
-    return text.length() > maxLength ? text.substring(0, maxLength) + "..." : text;
+    @Override
+    public DiagramWorkloads workloads() {
+      return workloads;
+    }
+
+    @Override
+    public void unitChanged(String node) {
+      machines.reported(node);
+    }
+
+    @Override
+    public void containersChanged() {
+      machines.containersChanged();
+      visitors.unsettle();
+    }
+
+    @Override
+    public void pollSoon() {
+      machines.pollSoon();
+    }
+
+    @Override
+    public void routesChanged() {
+      visitors.unsettle();
+    }
+
+    @Override
+    public void answered(String node, String words, long calledNanos, Optional<String> error) {
+      if (error.isEmpty() || !hidesErrors) {
+        rows.advanceTo(look.nowNanos());
+        commands.answered(
+            new DiagramCommands.Change(node, words, calledNanos), look.nowNanos(), error);
+      }
+    }
+
+    @Override
+    public long groupOf(String node) {
+      return members.group(node);
+    }
+
+    @Override
+    public boolean hasGroup(long group) {
+      return members.exists(group);
+    }
+
+    @Override
+    public Optional<String> newestMember() {
+      return members.newest();
+    }
   }
 }

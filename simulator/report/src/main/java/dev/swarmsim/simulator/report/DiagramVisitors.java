@@ -1,8 +1,10 @@
 package dev.swarmsim.simulator.report;
 
-import dev.swarmsim.simulator.run.ClusterLook;
+import dev.swarmsim.simulator.cluster.ClusterView;
+import dev.swarmsim.simulator.cluster.VisitorPath;
+import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
+import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
 import dev.swarmsim.simulator.text.json.JsonObject;
-import dev.swarmsim.simulator.world.traffic.Visit;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,15 +34,15 @@ final class DiagramVisitors {
   private static final int WORK_PER_INTERVAL = 100;
 
   private final DiagramRows rows;
-  private final ClusterLook look;
-  private final DiagramStore objects;
+  private final ClusterView look;
+  private final ObjectDrawing objects;
   private final DiagramMachines machines;
   private long settledNanos;
   private long dueNanos = Long.MAX_VALUE;
   private long earliestNanos;
 
   DiagramVisitors(
-      DiagramRows rows, ClusterLook look, DiagramStore objects, DiagramMachines machines) {
+      DiagramRows rows, ClusterView look, ObjectDrawing objects, DiagramMachines machines) {
     this.rows = rows;
     this.look = look;
     this.objects = objects;
@@ -100,14 +102,14 @@ final class DiagramVisitors {
     var failed = new TreeMap<String, List<String>>();
     double sum = 0;
     for (int cursor = 0; cursor < entries.size(); cursor++) {
-      List<Visit> visits =
+      List<VisitorPath> visits =
           look.preview(entries.get(cursor), port, cursor, MAX_VISITS / entries.size());
-      sum += visits.stream().filter(Visit::served).count() / (double) visits.size();
-      for (Visit visit : visits) {
+      sum += visits.stream().filter(VisitorPath::served).count() / (double) visits.size();
+      for (VisitorPath visit : visits) {
         (visit.served() ? served : failed)
             .putIfAbsent(
-                visit.node() + " " + visit.task(),
-                List.of(visit.node(), visit.task(), visit.failure()));
+                visit.node() + " " + visit.unit(),
+                List.of(visit.node(), visit.unit(), visit.failure()));
       }
     }
     double share = entries.isEmpty() ? 0 : sum / entries.size();

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.report;
 
+import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
 import dev.swarmsim.simulator.text.NaturalOrder;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.report;
 
 import dev.swarmsim.simulator.cause.Cause;
+import dev.swarmsim.simulator.cluster.NodeStates;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.scenario.NodePlan;
@@ -168,9 +169,8 @@ public final class ReportPage {
                   part == NodePlan.Part.SPARE
                       ? "standalone Engine"
                       : part == NodePlan.Part.MANAGER
-                              && report.recorder().diagram().kubernetes().isPresent()
-                          ? "control plane"
-                          : DiagramRecorder.word(part);
+                          ? report.recorder().orchestrator().words().manager()
+                          : NodeStates.word(part);
               return count + " " + noun + (count == 1 ? "" : "s");
             })
         .collect(Collectors.joining(", "));

@@ -1,14 +1,14 @@
 package dev.swarmsim.simulator.report;
 
-import dev.swarmsim.simulator.explain.ExplainRecorder;
+import dev.swarmsim.simulator.cluster.Cluster;
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.Explainer;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
 import dev.swarmsim.simulator.history.ClientOperation;
-import dev.swarmsim.simulator.run.ClusterLook;
-import dev.swarmsim.simulator.run.KubeLook;
-import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
-import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.StageLook;
 import dev.swarmsim.simulator.scenario.NodePlan;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * more room, and with rows for what only a report shows: {@code labels}, the {@code operation} of a
  * simulated client, the {@code request} of a real one, and the {@code answer} of a query step.
  */
-public final class ReportRecorder implements Observer, KubeLook.Viewer {
+public final class ReportRecorder implements ClusterObserver {
   /** A third of it holds the latest 60,000 messages or so. */
   private static final long MAX_BYTES = 72L << 20;
 
@@ -36,8 +36,9 @@ public final class ReportRecorder implements Observer, KubeLook.Viewer {
   private final DiagramRecorder diagram;
   private final DiagramRows rows;
 
-  private final ExplainRecorder explained = new ExplainRecorder();
+  private final Explainer explained = new Explainer();
   private final Map<String, NodePlan> planned = new TreeMap<>();
+  private final OrchestratorProfile orchestrator;
   private List<String> names = List.of();
 
   /** Creates a recorder for a world that starts at virtual time 0. */
@@ -51,12 +52,13 @@ public final class ReportRecorder implements Observer, KubeLook.Viewer {
   public ReportRecorder(ScenarioSpec scenario, long beganNanos) {
     this.diagram = new DiagramRecorder(beganNanos, MAX_BYTES, MAX_OUTPUT_LENGTH);
     this.rows = diagram.rows();
+    this.orchestrator = scenario.orchestrator();
     scenario.cluster().nodes().forEach(node -> planned.put(node.name(), node));
   }
 
   /** Returns the options with this recorder attached. */
-  public RunOptions on(RunOptions options) {
-    return options.explainedBy(explained).watchedBy(diagram).watchedBy(this);
+  public RunSettings on(RunSettings options) {
+    return options.watchedBy(explained).watchedBy(diagram).watchedBy(this);
   }
 
   /** Returns the recording, to which a session adds the commands of its clients. */
@@ -65,17 +67,8 @@ public final class ReportRecorder implements Observer, KubeLook.Viewer {
   }
 
   @Override
-  public void attached(StageLook look) {
-    attach(look);
-  }
-
-  @Override
-  public void attached(KubeLook look) {
-    attach(look);
-  }
-
-  private void attach(ClusterLook look) {
-    names = look.names();
+  public void attached(Cluster cluster) {
+    names = cluster.view().names();
     for (String name : names) {
       if (planned.containsKey(name) && !planned.get(name).labels().isEmpty()) {
         rows.set("labels", name, new TreeMap<>(planned.get(name).labels()));
@@ -126,6 +119,10 @@ public final class ReportRecorder implements Observer, KubeLook.Viewer {
   public void unanswered(Request request) {
     rows.event(
         "request", request.node(), List.of(rows.micros(request.timeNanos()), request.line()));
+  }
+
+  OrchestratorProfile orchestrator() {
+    return orchestrator;
   }
 
   /** Returns the recording with all reasons. */

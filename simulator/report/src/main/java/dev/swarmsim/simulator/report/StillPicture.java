@@ -1,6 +1,9 @@
 package dev.swarmsim.simulator.report;
 
+import dev.swarmsim.simulator.cluster.diagram.DiagramWorkloads;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.text.NaturalOrder;
+import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,12 +35,14 @@ public final class StillPicture {
   private record Chip(String service, String name, String look) {}
 
   private final RecordedState state;
+  private final OrchestratorProfile orchestrator;
   private final Map<?, ?> quorum;
   private final Map<String, List<Chip>> chips = new HashMap<>();
   private final Svg svg = new Svg();
   private int y;
 
-  private StillPicture(RecordedState state) {
+  private StillPicture(RecordedState state, OrchestratorProfile orchestrator) {
+    this.orchestrator = orchestrator;
     this.state = state;
     this.quorum = state.object("quorum", "");
   }
@@ -49,7 +54,7 @@ public final class StillPicture {
    */
   public static String svg(ReportRecorder recorder, long timeNanos) {
     var state = new RecordedState(recorder.diagram().rows(), Math.ceilDiv(timeNanos, 1_000));
-    return new StillPicture(state).draw(timeNanos);
+    return new StillPicture(state, recorder.orchestrator()).draw(timeNanos);
   }
 
   private String draw(long timeNanos) {
@@ -88,13 +93,9 @@ public final class StillPicture {
     return RecordedState.names(quorum.get(field));
   }
 
-  private boolean isKubernetes() {
-    return !state.all("orchestrator").isEmpty();
-  }
-
   private String headline() {
     if (quorum.isEmpty()) {
-      return isKubernetes() ? "Kubernetes is starting." : "No swarm yet.";
+      return "No %s yet.".formatted(orchestrator.words().cluster());
     }
     if (!quorum.get("rival").equals("")) {
       return "Two leaders: %s and %s.".formatted(quorum.get("leader"), quorum.get("rival"));
@@ -131,7 +132,7 @@ public final class StillPicture {
           "",
           "%s up and connected: %s of %s. Needed: %s."
               .formatted(
-                  isKubernetes() ? "Members of etcd" : "Managers",
+                  Prose.capitalized(orchestrator.words().members()),
                   of("reach").size(),
                   voters.size(),
                   quorum.get("need")));
@@ -269,11 +270,7 @@ public final class StillPicture {
               .computeIfAbsent(key.substring(0, key.indexOf(' ')), node -> new ArrayList<>())
               .add(
                   new Chip(
-                      DiagramWorkloads.serviceOf(name),
-                      isKubernetes()
-                          ? name.replaceFirst("\\.$", "").replaceFirst("\\.(?=[^.]*$)", "-")
-                          : name,
-                      look));
+                      DiagramWorkloads.serviceOf(name), orchestrator.words().unitName(name), look));
         });
   }
 
@@ -308,7 +305,7 @@ public final class StillPicture {
           CARD_WIDTH - 8,
           CARD_HEIGHT - 4,
           "small soft end",
-          all.size() + (isKubernetes() ? " pods" : " tasks"));
+          all.size() + " " + orchestrator.words().unit() + "s");
     }
   }
 

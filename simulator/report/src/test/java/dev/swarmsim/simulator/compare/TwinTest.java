@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.report.DiagramRecorder;
-import dev.swarmsim.simulator.run.Orchestrators;
-import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -34,8 +34,8 @@ class TwinTest {
     var recorder = new DiagramRecorder(0);
     SwarmInput input = SwarmInput.ofRun(scenario, recorder);
     RunResult result =
-        ScenarioRunner.run(scenario, RunOptions.DEFAULT.watchedBy(recorder).watchedBy(input));
-    assertEquals(ScenarioRunner.run(scenario, RunOptions.DEFAULT).traceHash(), result.traceHash());
+        ScenarioRun.run(scenario, RunSettings.DEFAULT.watchedBy(recorder).watchedBy(input));
+    assertEquals(ScenarioRun.run(scenario, RunSettings.DEFAULT).traceHash(), result.traceHash());
     return new Played(input, result);
   }
 
@@ -248,7 +248,7 @@ class TwinTest {
                 cluster: {managers: 3}
                 steps: [{at: 0s, crash: leader, for: 30s}]
                 """);
-    WorldStage stage = WorldStage.open(scenario, RunOptions.DEFAULT.withSeed(SEED));
+    SimStage stage = Orchestrators.open(scenario, RunSettings.DEFAULT.withSeed(SEED), 0);
     var recorder = new DiagramRecorder(stage.beganNanos());
     stage.watchedBy(recorder);
     var twin = new Twin(SwarmInput.attach(scenario, stage, recorder));

@@ -3,8 +3,9 @@ package dev.swarmsim.simulator.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.swarmsim.simulator.run.Orchestrators;
-import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.text.json.Json;
 import java.util.ArrayList;
@@ -21,12 +22,12 @@ class DiagramRecorderTest {
   private static final String WEB =
       "service create -d --name web --replicas 4 -p 80:80 --constraint node.role==worker nginx";
 
-  private WorldStage stage;
+  private SimStage stage;
   private DiagramRecorder recorder;
 
   private void open(long seed, boolean recorded) throws ScenarioException {
     stage =
-        WorldStage.open(
+        Orchestrators.open(
             Orchestrators.parser()
                 .read(
                     "drawn",
@@ -36,7 +37,8 @@ name: drawn
 network: {wire: direct}
 cluster: {managers: 3, workers: 2}
 """),
-            seed);
+            RunSettings.DEFAULT.withSeed(seed),
+            0);
     recorder = new DiagramRecorder(0);
     if (recorded) {
       stage.watchedBy(recorder);
@@ -46,7 +48,7 @@ cluster: {managers: 3, workers: 2}
   }
 
   private void docker(String line) {
-    var unused = stage.type("m1", line, TimeUnit.MINUTES.toNanos(1));
+    var unused = stage.commands().type("docker", "m1", line, TimeUnit.MINUTES.toNanos(1));
   }
 
   private void pass(long seconds) {
@@ -109,10 +111,10 @@ cluster: {managers: 3, workers: 2}
     var seen = new ArrayList<Object>();
     stage.crash(List.of("w1"));
     for (int second = 0; second < 40; second++) {
-      seen.add(stage.request("m2", 80));
+      seen.add(stage.cluster().containers().request("m2", "tcp", 80).text());
       pass(1);
     }
-    seen.add(stage.look().traceHash());
+    seen.add(stage.traceHash());
     return seen;
   }
 

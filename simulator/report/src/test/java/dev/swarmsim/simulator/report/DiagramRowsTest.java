@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
 import dev.swarmsim.simulator.text.json.Json;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.explain.ExplainRecorder;
-import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.cluster.Explainer;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -33,7 +33,7 @@ class ReportRecorderTest {
             """);
 
     assertEquals(
-        ScenarioRunner.run(scenario, RunOptions.DEFAULT).traceHash(),
+        ScenarioRun.run(scenario, RunSettings.DEFAULT).traceHash(),
         RecordedRun.run(scenario).result().traceHash());
   }
 
@@ -136,11 +136,11 @@ class ReportRecorderTest {
   @Test
   void liveRecordingGetsReasonsOnlyOnRequest() {
     var diagram = new DiagramRecorder(0);
-    var explained = new ExplainRecorder();
+    var explained = new Explainer();
     var unused =
-        ScenarioRunner.run(
+        ScenarioRun.run(
             RecordedRun.scenario("managers: 1", ""),
-            RunOptions.DEFAULT.explainedBy(explained).watchedBy(diagram));
+            RunSettings.DEFAULT.watchedBy(explained).watchedBy(diagram));
     assertFalse(diagram.json().contains("\"election\""));
 
     new DiagramReasons(diagram, explained).write("elections");

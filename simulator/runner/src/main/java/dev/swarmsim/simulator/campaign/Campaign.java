@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.campaign;
 
-import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.scenario.SeedRange;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class Campaign {
       List<SeededScenario> scenarios,
       Shard shard,
       StopRules stop,
-      RunOptions options,
+      RunSettings options,
       LongSupplier nanoClock) {
     this.scenarios = List.copyOf(scenarios);
     this.shard = shard;

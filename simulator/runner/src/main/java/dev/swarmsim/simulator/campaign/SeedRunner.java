@@ -1,15 +1,15 @@
 package dev.swarmsim.simulator.campaign;
 
 import dev.swarmsim.simulator.campaign.RunRecord.Verdict;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.record.Determinism;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.Failure;
-import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.NetworkModel.Wire;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -25,11 +25,11 @@ final class SeedRunner {
   private static final long GOLDEN_RATIO = 0x9e3779b97f4a7c15L;
   private static final String DETERMINISM = "determinism";
 
-  private final RunOptions options;
+  private final RunSettings options;
   private final LongSupplier nanoClock;
 
-  SeedRunner(RunOptions options, LongSupplier nanoClock) {
-    this.options = options.but().countingMarks().build();
+  SeedRunner(RunSettings options, LongSupplier nanoClock) {
+    this.options = options.countingMarks();
     this.nanoClock = nanoClock;
   }
 
@@ -68,14 +68,14 @@ final class SeedRunner {
     return Math.floorMod(seed, REPEATED_ONE_IN) == (hash * REPEATED_ONE_IN) >>> Integer.SIZE;
   }
 
-  private static RunResult once(ScenarioSpec scenario, RunOptions options) {
-    return ScenarioRunner.run(scenario, options);
+  private static RunResult once(ScenarioSpec scenario, RunSettings options) {
+    return ScenarioRun.run(scenario, options);
   }
 
   private Optional<Failure> differs(ScenarioSpec scenario, long seed, RunResult first) {
     Wire wire = options.wire().orElse(scenario.network().wire());
     Wire other = wire == Wire.NETTY ? Wire.DIRECT : Wire.NETTY;
-    RunOptions again = options.withSeed(seed).withWire(other);
+    RunSettings again = options.withSeed(seed).withWire(other);
     RunResult second = once(scenario, again);
     if (first.traceHash().equals(second.traceHash())) {
       return Optional.empty();

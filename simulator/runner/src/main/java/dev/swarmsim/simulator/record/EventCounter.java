@@ -1,17 +1,17 @@
 package dev.swarmsim.simulator.record;
 
 import dev.swarmsim.raft.Effect;
-import dev.swarmsim.simulator.check.MemberStart;
-import dev.swarmsim.simulator.check.MemberStep;
-import dev.swarmsim.simulator.check.StoreCommit;
-import dev.swarmsim.simulator.run.DockerEnd;
+import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.CommandEnd;
+import dev.swarmsim.simulator.machine.check.RaftStart;
+import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.run.FaultBegan;
-import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.scenario.Action;
 import java.util.TreeMap;
 
 /** Observer that collects the {@link Counters} of a run. */
-final class EventCounter implements Observer {
+final class EventCounter implements ClusterObserver {
   private long events;
   private long delivered;
   private long steps;
@@ -33,12 +33,12 @@ final class EventCounter implements Observer {
   }
 
   @Override
-  public void started(MemberStart start) {
+  public void started(String group, MemberId member, RaftStart start) {
     starts++;
   }
 
   @Override
-  public void stepped(MemberStep step) {
+  public void stepped(String group, RaftStep step) {
     steps++;
     for (Effect effect : step.effects()) {
       if (effect instanceof Effect.RoleChanged changed && changed.role() == Effect.Role.LEADER) {
@@ -48,7 +48,7 @@ final class EventCounter implements Observer {
   }
 
   @Override
-  public void committed(StoreCommit commit) {
+  public void committed(long timeNanos, String node, long index) {
     commits++;
   }
 
@@ -60,7 +60,7 @@ final class EventCounter implements Observer {
   }
 
   @Override
-  public void dockerEnded(DockerEnd end) {
+  public void commandEnded(CommandEnd end) {
     commands++;
   }
 

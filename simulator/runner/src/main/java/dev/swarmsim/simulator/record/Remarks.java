@@ -2,17 +2,17 @@ package dev.swarmsim.simulator.record;
 
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Input;
-import dev.swarmsim.simulator.check.MemberStep;
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.FaultEnded;
-import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
 /** Collects the annotations of a {@link TraceLevel#FULL} trace. */
-final class Remarks implements Observer {
+final class Remarks implements ClusterObserver {
   private static final int MAX_LENGTH = 400;
 
   private final List<Remark> remarks = new ArrayList<>();
@@ -24,7 +24,7 @@ final class Remarks implements Observer {
   }
 
   @Override
-  public void stepped(MemberStep step) {
+  public void stepped(String group, RaftStep step) {
     add(step.timeNanos(), step.node() + " takes " + words(step.input()));
     for (Effect effect : step.effects()) {
       add(step.timeNanos(), step.node() + " wants " + effect);
@@ -45,11 +45,6 @@ final class Remarks implements Observer {
   @Override
   public void faultEnded(FaultEnded fault) {
     add(fault.timeNanos(), fault.id() + " ends");
-  }
-
-  @Override
-  public void marked(String mark) {
-    add(remarks.isEmpty() ? 0 : remarks.getLast().timeNanos(), "mark " + mark);
   }
 
   List<Remark> all() {

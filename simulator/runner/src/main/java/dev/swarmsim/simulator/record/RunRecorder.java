@@ -1,14 +1,13 @@
 package dev.swarmsim.simulator.record;
 
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.run.FaultBegan;
-import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
-import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.RunOptionsBuilder;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -21,7 +20,7 @@ import java.util.function.Consumer;
  */
 public final class RunRecorder {
   private final ScenarioSpec scenario;
-  private final RunOptions options;
+  private final RunSettings options;
   private final TraceLevel level;
   private final TraceBuffer trace;
   private final Remarks remarks = new Remarks();
@@ -29,7 +28,7 @@ public final class RunRecorder {
   private final LockInputs lockInputs = new LockInputs();
 
   /** Collects the resolved steps and file contents for the lock file. */
-  private static final class LockInputs implements Observer {
+  private static final class LockInputs implements ClusterObserver {
     private final List<FaultBegan> began = new ArrayList<>();
     private final SortedMap<String, String> files = new TreeMap<>();
 
@@ -49,7 +48,7 @@ public final class RunRecorder {
    *
    * @param options the options of that run
    */
-  public RunRecorder(ScenarioSpec scenario, RunOptions options, TraceLevel level) {
+  public RunRecorder(ScenarioSpec scenario, RunSettings options, TraceLevel level) {
     this.scenario = ScenarioGenerator.concrete(scenario, options.seed().orElse(scenario.seed()));
     this.options = options;
     this.level = level;
@@ -58,16 +57,15 @@ public final class RunRecorder {
 
   /** Runs and records a scenario. */
   public static Recording record(
-      ScenarioSpec scenario, RunOptions options, TraceLevel level, Consumer<RunLogLine> log) {
+      ScenarioSpec scenario, RunSettings options, TraceLevel level, Consumer<RunLogLine> log) {
     var recorder = new RunRecorder(scenario, options, level);
-    return recorder.recording(ScenarioRunner.run(scenario, recorder.watching().loggedTo(log)));
+    return recorder.recording(ScenarioRun.run(scenario, recorder.watching().loggedTo(log)));
   }
 
   /** Returns the run options with this recorder's observers added. */
-  public RunOptions watching() {
-    RunOptionsBuilder watched =
-        options.but().watchedBy(trace).watchedBy(counting).watchedBy(lockInputs);
-    return (level == TraceLevel.FULL ? watched.watchedBy(remarks) : watched).build();
+  public RunSettings watching() {
+    RunSettings watched = options.watchedBy(trace).watchedBy(counting).watchedBy(lockInputs);
+    return level == TraceLevel.FULL ? watched.watchedBy(remarks) : watched;
   }
 
   /** Returns the recording of the finished run. */

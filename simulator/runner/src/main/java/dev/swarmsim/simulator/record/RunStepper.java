@@ -1,18 +1,16 @@
 package dev.swarmsim.simulator.record;
 
 import dev.swarmsim.raft.Effect;
-import dev.swarmsim.simulator.check.MemberStep;
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.inspect.NodePage;
 import dev.swarmsim.simulator.machine.TraceHash;
+import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.run.FaultBegan;
-import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
-import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.world.Inspector;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,9 +26,9 @@ import java.util.function.Predicate;
  */
 public final class RunStepper {
   private final ScenarioSpec scenario;
-  private final RunOptions options;
+  private final RunSettings options;
   private final Consumer<RunLogLine> log;
-  private ScenarioRunner run;
+  private ScenarioRun run;
   private TraceBuffer trace;
   private BreakpointHits hits;
   private Consumer<RunLogLine> listener;
@@ -38,7 +36,7 @@ public final class RunStepper {
   private long steps;
 
   /** Counts the occurrences of each kind of breakpoint. */
-  private static final class BreakpointHits implements Observer {
+  private static final class BreakpointHits implements ClusterObserver {
     private long faults;
     private long elections;
     private long violations;
@@ -49,7 +47,7 @@ public final class RunStepper {
     }
 
     @Override
-    public void stepped(MemberStep step) {
+    public void stepped(String group, RaftStep step) {
       for (Effect effect : step.effects()) {
         if (effect instanceof Effect.RoleChanged changed
             && changed.role() == Effect.Role.CANDIDATE) {
@@ -81,7 +79,7 @@ public final class RunStepper {
    *
    * @param log receives log lines when moving forward, but not during a rerun
    */
-  public RunStepper(ScenarioSpec scenario, RunOptions options, Consumer<RunLogLine> log) {
+  public RunStepper(ScenarioSpec scenario, RunSettings options, Consumer<RunLogLine> log) {
     this.scenario = scenario;
     this.options = options;
     this.log = log;
@@ -94,8 +92,8 @@ public final class RunStepper {
     steps = 0;
     trace = TraceBuffer.whole();
     hits = new BreakpointHits();
-    RunOptions watched = options.but().watchedBy(trace).watchedBy(hits).build();
-    run = ScenarioRunner.open(scenario, watched.loggedTo(line -> listener.accept(line)));
+    RunSettings watched = options.watchedBy(trace).watchedBy(hits);
+    run = ScenarioRun.open(scenario, watched.loggedTo(line -> listener.accept(line)));
   }
 
   /** Returns the number of the latest event; 0 before the first. */
@@ -110,7 +108,7 @@ public final class RunStepper {
 
   /** Returns the current virtual time, in nanoseconds. */
   public long nowNanos() {
-    return run.infrastructure().nowNanos();
+    return run.stage().nowNanos();
   }
 
   /** Returns whether the run has finished. */
@@ -125,21 +123,16 @@ public final class RunStepper {
 
   /** Returns the names of all machines. */
   public List<String> nodes() {
-    return run.infrastructure().names();
+    return run.stage().names();
   }
 
   /**
    * Returns the full current state of a node.
    *
-   * @throws IllegalArgumentException if the node does not exist, or is no swarm's
+   * @throws IllegalArgumentException if the node does not exist
    */
   public NodePage page(String node) {
-    if (!scenario.orchestrator().equals(OrchestratorProfile.SWARM)) {
-      throw new IllegalArgumentException(
-          "only a swarm's node can be shown; for Kubernetes use: swarmsim explain FILE %s --at TIME"
-              .formatted(node));
-    }
-    return new Inspector(run.simWorld()).page(node);
+    return run.stage().view().page(node, 0);
   }
 
   /** Returns the events from the given number up to the current position. */

@@ -1,13 +1,15 @@
 package dev.swarmsim.simulator.run;
 
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.container.shell.Printed;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.explain.Explanations;
-import dev.swarmsim.simulator.scenario.OrchestratorProfile;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Facts;
+import dev.swarmsim.simulator.swarm.SwarmCluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,9 +22,18 @@ public interface ClusterStage extends Stage {
    * @param beginsNanos start time, in virtual nanoseconds
    */
   static ClusterStage open(ScenarioSpec scenario, RunOptions options, long beginsNanos) {
-    return scenario.orchestrator().equals(OrchestratorProfile.KUBERNETES)
-        ? KubeStage.open(scenario, options, beginsNanos, true)
-        : WorldStage.open(scenario, options, beginsNanos);
+    return of(Orchestrators.open(scenario, options.toSettings(), beginsNanos));
+  }
+
+  /**
+   * Returns a view of a stage; of a swarm, it is a {@link WorldStage}.
+   *
+   * <p>Internal: not a supported API.
+   */
+  static ClusterStage of(SimStage stage) {
+    return stage.cluster() instanceof SwarmCluster
+        ? new WorldStage(stage)
+        : new ReleasedStage(stage);
   }
 
   /** Returns the start time of this world, in virtual nanoseconds. */
@@ -85,6 +96,7 @@ public interface ClusterStage extends Stage {
    *
    * <p>Internal: not a supported API.
    */
+  @SuppressWarnings("deprecation")
   Explanations explanations();
 
   /**

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.run;
 
+import dev.swarmsim.simulator.cluster.steps.FirstWording;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import java.util.HashSet;
 import java.util.Set;

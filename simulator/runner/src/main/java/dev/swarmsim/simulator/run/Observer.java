@@ -11,8 +11,8 @@ import dev.swarmsim.simulator.history.ClientOperation;
  * Callbacks for the events of a run.
  *
  * <p>Observers must not change the world: a run has the same trace with and without them, so a
- * failure can be repeated with more observers attached. Explanations, recordings, reports, coverage
- * marks and client logs are all observers.
+ * failure can be repeated with more observers attached. On Kubernetes they receive the members of
+ * etcd, and neither {@link #attached} nor {@link #committed}.
  */
 public interface Observer extends SwarmObserver {
   /** Returns whether this observer only needs {@link #recorded}; it then receives nothing else. */
@@ -41,13 +41,6 @@ public interface Observer extends SwarmObserver {
 
   /** Called when a step starts, after its targets are resolved. */
   default void faultBegan(FaultBegan fault) {}
-
-  /**
-   * Called when a step's fault has been applied.
-   *
-   * <p>Internal: not a supported API.
-   */
-  default void faultInjected(FaultInjected fault) {}
 
   /** Called when a step's fault expires. */
   default void faultEnded(FaultEnded fault) {}

@@ -69,11 +69,6 @@ public class ObserverList implements Observer {
   }
 
   @Override
-  public void faultInjected(FaultInjected fault) {
-    all.forEach(observer -> observer.faultInjected(fault));
-  }
-
-  @Override
   public void faultEnded(FaultEnded fault) {
     all.forEach(observer -> observer.faultEnded(fault));
   }

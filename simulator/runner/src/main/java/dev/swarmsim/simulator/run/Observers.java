@@ -4,26 +4,28 @@ import dev.swarmsim.simulator.check.ControlCall;
 import dev.swarmsim.simulator.check.MemberStart;
 import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.StoreCommit;
-import dev.swarmsim.simulator.check.SwarmObserver;
-import dev.swarmsim.simulator.history.ClientOperation;
+import dev.swarmsim.simulator.cluster.CostlyEvent;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.world.SimWorld;
+import dev.swarmsim.simulator.world.SwarmView;
 import dev.swarmsim.simulator.world.WorldObserver;
 import dev.swarmsim.simulator.world.WorldObserver.Topic;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Dispatches a world's events to its observers in order of registration. The log consumer receives
- * each line last.
+ * Dispatches the events of a deprecated {@code World} to its observers, in order of registration.
  */
-public final class Observers implements WorldObserver, RunEvents {
+public final class Observers implements WorldObserver {
   private final SimWorld world;
 
   private final List<Observer> all = new ArrayList<>();
   private final Observer broadcast = new ObserverList(all);
   private final List<Observer> ofDeliveries = new ArrayList<>();
   private final List<Observer> ofMachines = new ArrayList<>();
+  private Optional<SimStage> stage = Optional.empty();
 
   /** Creates a registry that receives the events of a world. */
   public Observers(SimWorld world) {
@@ -39,29 +41,34 @@ public final class Observers implements WorldObserver, RunEvents {
   @Deprecated
   public Observers(SimWorld world, Consumer<StoryLine> log) {
     this(world);
-    add(new LogObserver(StoryLine.adapt(log)));
+    add(RunOptions.logObserver(StoryLine.adapt(log)));
+  }
+
+  /** Lets the stage that drives the world dispatch its events from now on. */
+  void drivenBy(SimStage driver) {
+    stage = Optional.of(driver);
   }
 
   public void add(Observer observer) {
-    if (observer.onlyRecords()) {
+    if (stage.isPresent()) {
+      all.add(observer);
+      stage.get().watchedBy(new ReleasedObserver(observer));
+      return;
+    } else if (observer.onlyRecords()) {
       world.trace().listen(observer::recorded);
       return;
     }
-    if (CostlyEvent.RECORD.isReadBy(observer)) {
+    if (CostlyEvent.RECORD.isOverriddenBy(observer.getClass())) {
       world.trace().listen(observer::recorded);
     }
-    if (CostlyEvent.DELIVERY.isReadBy(observer)) {
+    if (CostlyEvent.DELIVERY.isOverriddenBy(observer.getClass())) {
       ofDeliveries.add(observer);
     }
-    if (CostlyEvent.WORLD_CHANGE.isReadBy(observer)) {
+    if (CostlyEvent.WORLD_CHANGE.isOverriddenBy(observer.getClass())) {
       ofMachines.add(observer);
     }
     all.add(observer);
     observer.attached(new StageLook(world, 0));
-  }
-
-  void add(SwarmObserver observer) {
-    add(Observer.of(observer));
   }
 
   /** Returns one observer that passes events to all of them. */
@@ -111,7 +118,7 @@ public final class Observers implements WorldObserver, RunEvents {
   @Override
   public void machinesChanged() {
     if (!ofMachines.isEmpty()) {
-      WorldChange change = Views.machines(world);
+      WorldChange change = new SwarmView(world).machines();
       ofMachines.forEach(observer -> observer.worldChanged(change));
     }
   }
@@ -122,14 +129,10 @@ public final class Observers implements WorldObserver, RunEvents {
     broadcast.faultEnded(fault);
   }
 
-  /** Logs a line for a scenario step at the current time. */
-  void log(RunLogLine.Kind kind, String node, String text) {
-    log(new RunLogLine(world.nowNanos(), kind, node, text));
-  }
-
-  @Override
   public void log(RunLogLine line) {
-    all.forEach(observer -> observer.logged(line));
+    stage.ifPresentOrElse(
+        driver -> driver.cluster().setup().events().log(line),
+        () -> all.forEach(observer -> observer.logged(line)));
   }
 
   /**
@@ -142,26 +145,11 @@ public final class Observers implements WorldObserver, RunEvents {
     log(line.toRunLogLine());
   }
 
-  void clientEnded(ClientOperation operation) {
-    broadcast.clientEnded(operation);
-  }
-
-  @Override
   public void faultBegan(FaultBegan fault) {
     broadcast.faultBegan(fault);
   }
 
-  @Override
-  public void faultInjected(FaultInjected fault) {
-    broadcast.faultInjected(fault);
-  }
-
-  @Override
   public void dockerEnded(DockerEnd end) {
     broadcast.dockerEnded(end);
-  }
-
-  void fileRead(String path, String text) {
-    broadcast.fileRead(path, text);
   }
 }

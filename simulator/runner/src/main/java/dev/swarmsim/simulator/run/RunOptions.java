@@ -2,12 +2,14 @@ package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.scheduler.leader.LoopFactory;
-import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.check.CustomCheck;
 import dev.swarmsim.simulator.check.CustomChecks;
 import dev.swarmsim.simulator.check.SwarmObserver;
+import dev.swarmsim.simulator.cluster.ClusterOption;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.explain.ExplainRecorder;
 import dev.swarmsim.simulator.scenario.NetworkModel;
+import dev.swarmsim.simulator.swarm.SwarmOption;
 import dev.swarmsim.simulator.why.Chronicle;
 import dev.swarmsim.simulator.world.MemberFactory;
 import java.util.List;
@@ -117,7 +119,7 @@ public record RunOptions(
 
   /** Returns a copy with an observer that passes on each line of the run's log as it occurs. */
   public RunOptions loggedTo(Consumer<RunLogLine> log) {
-    return watchedBy(new LogObserver(log));
+    return watchedBy(logObserver(log));
   }
 
   /** Returns a copy with an additional observer. */
@@ -139,13 +141,39 @@ public record RunOptions(
     return watchedBy(new AddedCheck(CustomChecks.kind(check)));
   }
 
-  /** Returns the checks from {@link #checkedBy} and from the class path. */
-  List<Checks.Kind> customChecks() {
-    return CustomChecks.installedAnd(
-        observers.stream()
-            .filter(AddedCheck.class::isInstance)
-            .map(AddedCheck.class::cast)
-            .map(AddedCheck::kind));
+  /**
+   * Returns the same options as our own code reads them.
+   *
+   * <p>Internal: not a supported API.
+   */
+  public RunSettings toSettings() {
+    var settings =
+        new RunSettings(
+            seed,
+            wire,
+            members::make,
+            loops.<ClusterOption>map(SwarmOption.Loops::new).stream().toList(),
+            trace,
+            explainRecorder().map(ExplainRecorder::observers).orElse(List.of()),
+            untilNanos,
+            marks,
+            reroll);
+    for (Observer observer : observers) {
+      settings =
+          observer instanceof AddedCheck(var kind)
+              ? settings.with(new SwarmOption.AddedCheck(kind))
+              : settings.watchedBy(new ReleasedObserver(observer));
+    }
+    return settings;
+  }
+
+  static Observer logObserver(Consumer<RunLogLine> log) {
+    return new Observer() {
+      @Override
+      public void logged(RunLogLine line) {
+        log.accept(line);
+      }
+    };
   }
 
   /** Returns a copy that stops early. Later checks remain undecided. */

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.run;
 
+import dev.swarmsim.simulator.cluster.steps.Ledger;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ClusterPlan;
 import java.util.Collections;
@@ -34,7 +35,7 @@ public record RunResult(
     List<String> findings,
     SortedMap<String, Long> marks) {
   /** Start of a finding about an expectation that was not evaluated, or had nothing to examine. */
-  public static final String NOT_CHECKED = "not checked: ";
+  public static final String NOT_CHECKED = Ledger.NOT_CHECKED;
 
   public RunResult {
     checks = List.copyOf(checks);

@@ -7,7 +7,7 @@
  * dev.swarmsim.simulator.run.WorldStage}, which tests, lessons and the server also drive directly.
  * An {@link dev.swarmsim.simulator.run.Observer} receives the events of either.
  *
- * <p>{@link dev.swarmsim.simulator.run.ScenarioRun} is the part that does not know Swarm: {@code
+ * <p>{@link dev.swarmsim.simulator.verdict.RunLoop} is the part that does not know Swarm: {@code
  * StepRunner} schedules faults and commands, {@code ExpectationWatch} evaluates conditions, and
  * {@code Ledger} collects the results. {@code SwarmQueries}, {@code HistoryWatch} and {@code
  * LivenessWatch} add the steps and expectations that only a swarm has.

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.shrink;
 
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.run.FaultBegan;
-import dev.swarmsim.simulator.run.Observer;
-import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -29,7 +29,7 @@ public final class ResolvedScenarios {
    *     inlined files
    */
   public static List<ScenarioSpec> of(
-      ScenarioSpec scenario, WorldTrial.Runs runs, RunOptions options) {
+      ScenarioSpec scenario, WorldTrial.Runs runs, RunSettings options) {
     ScenarioSpec drawn = ScenarioGenerator.concrete(scenario, scenario.seed());
     ScenarioSpec holding = drawn.but().verdict(new ExpectedVerdict.Holds()).build();
     var seen = new Seen();
@@ -48,7 +48,7 @@ public final class ResolvedScenarios {
   }
 
   /** Records the resolved steps and the files that a run reads. */
-  private static final class Seen implements Observer {
+  private static final class Seen implements ClusterObserver {
     private final Map<String, FaultBegan> begun = new TreeMap<>();
     private final SortedMap<String, String> files = new TreeMap<>();
 

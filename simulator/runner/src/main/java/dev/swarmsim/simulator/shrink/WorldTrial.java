@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.shrink;
 
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.Failure;
-import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.Optional;
 
 /**
@@ -13,26 +13,26 @@ import java.util.Optional;
  */
 public final class WorldTrial implements Trial {
   private final Runs runs;
-  private final RunOptions options;
+  private final RunSettings options;
 
-  /** Runs one scenario, as {@link ScenarioRunner#run} does. */
+  /** Runs one scenario, as {@link ScenarioRun#run} does. */
   @FunctionalInterface
   public interface Runs {
     /** Runs a scenario to its verdict. */
-    RunResult run(ScenarioSpec scenario, RunOptions options);
+    RunResult run(ScenarioSpec scenario, RunSettings options);
   }
 
   /**
    * @param options run options, such as a planted bug; each scenario keeps its own seed
    */
-  public WorldTrial(Runs runs, RunOptions options) {
+  public WorldTrial(Runs runs, RunSettings options) {
     this.runs = runs;
     this.options = options;
   }
 
   @Override
   public Result run(ScenarioSpec scenario) {
-    RunOptions seeded = options.withSeed(scenario.seed());
+    RunSettings seeded = options.withSeed(scenario.seed());
     try {
       RunResult result = runs.run(scenario, seeded);
       long broken =

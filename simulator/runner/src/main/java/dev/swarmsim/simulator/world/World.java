@@ -5,7 +5,6 @@ import dev.swarmsim.simulator.run.NodeView;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.Observers;
 import dev.swarmsim.simulator.run.StoryLine;
-import dev.swarmsim.simulator.run.Views;
 import dev.swarmsim.simulator.run.WorldChange;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -53,7 +52,7 @@ public final class World extends SimWorld {
 
   /** Returns the current state of all machines and links. */
   public WorldChange standing() {
-    return Views.machines(this);
+    return new SwarmView(this).machines();
   }
 
   /** Adds a line to the run's log. */
@@ -63,6 +62,6 @@ public final class World extends SimWorld {
 
   /** Returns the current state of one node. */
   public NodeView view(String name) {
-    return Views.node(this, name);
+    return new SwarmView(this).node(name);
   }
 }

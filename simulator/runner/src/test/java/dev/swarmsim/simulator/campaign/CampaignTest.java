@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.Failure;
-import dev.swarmsim.simulator.run.Orchestrators;
-import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
@@ -67,7 +67,7 @@ class CampaignTest {
         List.of(new SeededScenario(scenario, new SeedRange(0, seeds - 1))),
         shard,
         stop,
-        RunOptions.DEFAULT,
+        RunSettings.DEFAULT,
         () -> 0);
   }
 
@@ -109,7 +109,7 @@ class CampaignTest {
                 new SeededScenario(many, new SeedRange(10, 17))),
             shard,
             StopRules.NONE,
-            RunOptions.DEFAULT,
+            RunSettings.DEFAULT,
             () -> 0);
 
     List<RunRecord> runs = run(campaign, 1);
@@ -160,8 +160,8 @@ class CampaignTest {
   void runThatCannotBeRepeatedNamesTheFirstEventThatDiffers()
       throws ScenarioException, InterruptedException {
     var made = new AtomicInteger();
-    RunOptions unsteady =
-        RunOptions.DEFAULT.withMembers(
+    RunSettings unsteady =
+        RunSettings.DEFAULT.withMembers(
             (id, config, durable, random, now) ->
                 new RaftNode(
                     id, config, durable, new SplittableRandom(made.incrementAndGet()), now));
@@ -198,8 +198,8 @@ class CampaignTest {
 
   @Test
   void outOfMemoryIsAnErrorOfThatSeed() throws ScenarioException, InterruptedException {
-    RunOptions hungry =
-        RunOptions.DEFAULT.withMembers(
+    RunSettings hungry =
+        RunSettings.DEFAULT.withMembers(
             (id, config, durable, random, now) -> {
               throw new OutOfMemoryError("Java heap space");
             });

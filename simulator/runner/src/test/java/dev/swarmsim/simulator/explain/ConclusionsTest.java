@@ -4,11 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.run.Orchestrators;
-import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.cluster.Explainer;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +20,7 @@ class ConclusionsTest {
   private static final String PAIR = "managers: 1, workers: 1";
   private static final String CREATE = "service create -d --name api ";
 
-  private final ExplainRecorder recorder = new ExplainRecorder();
+  private final Explainer recorder = new Explainer();
 
   @ParameterizedTest
   @CsvSource(
@@ -145,8 +146,8 @@ class ConclusionsTest {
   void electionUsesTheQuorumRuleOfTheScenario() throws ScenarioException {
     run("managers: 4, quorum-rule: half", "{at: 5s, crash: m1}");
 
-    assertEquals(4, recorder.elections().getLast().managers());
-    assertEquals(2, recorder.elections().getLast().quorum());
+    assertEquals(4, recorder.elections().all().getLast().managers());
+    assertEquals(2, recorder.elections().all().getLast().quorum());
   }
 
   private void runPending(String change, String between, String last) throws ScenarioException {
@@ -168,7 +169,7 @@ class ConclusionsTest {
   }
 
   private String explain(String subject) {
-    return String.join("\n", new Explanations(recorder).of(subject));
+    return String.join("\n", recorder.of(subject));
   }
 
   private static String docker(int seconds, String command) {
@@ -189,11 +190,11 @@ class ConclusionsTest {
         expect: {always: [task-lifecycle]}
         """
             .formatted(cluster, String.join(", ", steps));
-    ScenarioRunner.run(
+    ScenarioRun.run(
         Orchestrators.parser().read("conclusions.yaml", text),
-        RunOptions.DEFAULT
+        RunSettings.DEFAULT
             .withWire(NetworkModel.Wire.DIRECT)
-            .explainedBy(recorder)
+            .watchedBy(recorder)
             .until(130_000_000_000L));
   }
 }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("deprecation") // The released classes are its subject.
 class ExplainRecorderTest {
   private static final String THREE_AND_THREE = "managers: 3, workers: 3";
 

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.raft.RaftNode;
-import dev.swarmsim.simulator.run.Observer;
-import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.world.MemberFactory;
 import java.io.IOException;
@@ -36,7 +36,7 @@ class DeterminismTest {
   void twoRunsGiveTheSameTrace() {
     ScenarioSpec scenario = Samples.read(directory, Samples.LEADER_CRASH);
 
-    var proof = Determinism.prove(scenario, RunOptions.DEFAULT);
+    var proof = Determinism.prove(scenario, RunSettings.DEFAULT);
 
     assertEquals(Optional.empty(), proof.difference());
     assertEquals(proof.first(), proof.second());
@@ -48,7 +48,7 @@ class DeterminismTest {
     ScenarioSpec scenario = Samples.read(directory, READS_A_FILE);
 
     Difference found =
-        Determinism.check(scenario, RunOptions.DEFAULT.watchedBy(new Rewriter())).orElseThrow();
+        Determinism.check(scenario, RunSettings.DEFAULT.watchedBy(new Rewriter())).orElseThrow();
 
     assertTrue(found.exact());
     TraceRecord one = found.one().orElseThrow();
@@ -67,7 +67,8 @@ class DeterminismTest {
     ScenarioSpec scenario = Samples.read(directory, Samples.LEADER_CRASH);
 
     Difference found =
-        Determinism.check(scenario, RunOptions.DEFAULT.withMembers(drawsMoreAt(6))).orElseThrow();
+        Determinism.check(scenario, RunSettings.DEFAULT.withMembers(drawsMoreAt(6)::make))
+            .orElseThrow();
 
     assertTrue(found.exact());
     assertEquals(found.equal() + 1, found.one().orElseThrow().number());
@@ -75,7 +76,7 @@ class DeterminismTest {
   }
 
   /** The second read of the file returns other content. */
-  private final class Rewriter implements Observer {
+  private final class Rewriter implements ClusterObserver {
     @Override
     public void fileRead(String path, String text) {
       try {

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.record;
 
-import dev.swarmsim.simulator.run.Orchestrators;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.io.IOException;

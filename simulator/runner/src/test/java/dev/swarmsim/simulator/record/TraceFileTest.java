@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.world.Trace;
 import java.nio.file.Path;
@@ -88,7 +88,7 @@ class TraceFileTest {
 
   private Recording recorded(TraceLevel level) {
     return RunRecorder.record(
-        Samples.read(directory, Samples.LEADER_CRASH), RunOptions.DEFAULT, level, line -> {});
+        Samples.read(directory, Samples.LEADER_CRASH), RunSettings.DEFAULT, level, line -> {});
   }
 
   private static Recording with(Recording recording, TraceBuffer buffer) {

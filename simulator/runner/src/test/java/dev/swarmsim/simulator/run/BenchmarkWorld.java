@@ -12,12 +12,12 @@ import dev.swarmsim.simulator.check.Violation;
 import dev.swarmsim.simulator.docker.DockerCli;
 import dev.swarmsim.simulator.record.TraceBuffer;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
-import dev.swarmsim.simulator.scenario.ContainerBehaviours;
 import dev.swarmsim.simulator.scenario.DiskModel;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.Settings;
+import dev.swarmsim.simulator.swarm.ScenarioWorkload;
 import dev.swarmsim.simulator.world.Faults;
 import dev.swarmsim.simulator.world.InitialSwarm;
 import dev.swarmsim.simulator.world.SimWorld;
@@ -76,12 +76,12 @@ final class BenchmarkWorld {
                 NetworkModel.standard().delay(),
                 lane.wire,
                 DiskModel.standard().sync(),
-                new ScenarioWorkload(ContainerBehaviours.standard()),
+                ScenarioWorkload.STANDARD,
                 RaftNode::new),
             new Checks(Checks.names(), breaches::add));
     this.observers = new Observers(world);
     if (lane.ring) {
-      observers.add(TraceBuffer.lastOf(RING));
+      world.trace().listen(TraceBuffer.lastOf(RING)::recorded);
     }
   }
 
@@ -128,7 +128,7 @@ final class BenchmarkWorld {
     world.queue().step();
     world.throwFailure();
     if (!breaches.isEmpty()) {
-      throw new BrokenInvariantException(breaches.getFirst());
+      throw new IllegalStateException(breaches.getFirst().toString());
     }
   }
 

@@ -42,7 +42,7 @@ record CampaignBug(
   BiFunction<Long, Long, List<String>> shrinker() {
     return source.isPresent()
         ? source.get().plant(CampaignShrinker.class, BiFunction.class)
-        : new CampaignShrinker(scenario, options);
+        : new CampaignShrinker(scenario, options.toSettings());
   }
 
   /** All bugs: first those of Raft, then those of the control loops. */

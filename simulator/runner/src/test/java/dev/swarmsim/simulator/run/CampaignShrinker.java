@@ -1,7 +1,9 @@
 package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.shrink.OrderedExecutor;
@@ -11,6 +13,7 @@ import dev.swarmsim.simulator.shrink.ShrinkDeadline;
 import dev.swarmsim.simulator.shrink.Shrinker;
 import dev.swarmsim.simulator.shrink.ShrunkScenario;
 import dev.swarmsim.simulator.shrink.WorldTrial;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ExecutorService;
@@ -26,14 +29,14 @@ public final class CampaignShrinker implements BiFunction<Long, Long, List<Strin
   private static final double NANOS = 1e9;
 
   private final ScenarioSpec scenario;
-  private final RunOptions options;
+  private final RunSettings options;
 
   /** For the default campaign, with whatever this class was loaded with. */
   public CampaignShrinker() {
-    this(DefaultCampaign.spec(), RunOptions.DEFAULT);
+    this(DefaultCampaign.spec(), RunSettings.DEFAULT);
   }
 
-  CampaignShrinker(ScenarioSpec scenario, RunOptions options) {
+  CampaignShrinker(ScenarioSpec scenario, RunSettings options) {
     this.scenario = scenario;
     this.options = options;
   }
@@ -66,8 +69,8 @@ public final class CampaignShrinker implements BiFunction<Long, Long, List<Strin
   private ShrunkScenario shrunk(ScenarioSpec failing, long timeoutNanos, ExecutorService pool) {
     var limit = ShrinkDeadline.after(ProcessorTime::nanos, timeoutNanos * JOBS, () -> false);
     return new Shrinker(
-            new WorldTrial(ScenarioRunner::run, options),
-            from -> ResolvedScenarios.of(from, ScenarioRunner::run, options),
+            new WorldTrial(ScenarioRun::run, options),
+            from -> ResolvedScenarios.of(from, ScenarioRun::run, options),
             Orchestrators.parser(),
             new OrderedExecutor(pool, JOBS, limit),
             progress -> {})

@@ -3,21 +3,24 @@ package dev.swarmsim.simulator.run;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.check.Checks;
-import dev.swarmsim.simulator.check.Violation;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.cluster.steps.Ledger;
+import dev.swarmsim.simulator.cluster.steps.StepRunner;
 import dev.swarmsim.simulator.docker.DockerCli;
 import dev.swarmsim.simulator.docker.DockerResult;
-import dev.swarmsim.simulator.docker.Workspace;
 import dev.swarmsim.simulator.engine.Engine;
-import dev.swarmsim.simulator.explain.ExplainRecorder;
-import dev.swarmsim.simulator.explain.Explanations;
-import dev.swarmsim.simulator.scenario.ContainerBehaviours;
-import dev.swarmsim.simulator.scenario.DiskModel;
+import dev.swarmsim.simulator.machine.InfrastructureListener;
+import dev.swarmsim.simulator.machine.check.CheckFailure;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.Expectations;
+import dev.swarmsim.simulator.scenario.NetworkModel;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.swarm.SwarmCluster;
+import dev.swarmsim.simulator.swarm.SwarmPlugin;
 import dev.swarmsim.simulator.world.InitialSwarm;
 import dev.swarmsim.simulator.world.MemberFactory;
 import dev.swarmsim.simulator.world.SimWorld;
-import dev.swarmsim.simulator.world.SwarmClient;
-import dev.swarmsim.simulator.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,22 +55,34 @@ final class ChaosRun {
 
   private final ChaosPlan plan;
   private final SimWorld world;
-  private final List<Violation> breaches = new ArrayList<>();
+  private final SimStage stage;
+  private final List<CheckFailure> breaches = new ArrayList<>();
 
   private ChaosRun(ChaosPlan plan, MemberFactory members, List<String> checks) {
     this.plan = plan;
-    this.world =
-        SimWorld.create(
-            new WorldPlan(
-                plan.seed(),
-                plan.cluster().nodes(),
-                plan.settings(),
-                plan.delay(),
-                plan.wire(),
-                DiskModel.standard().sync(),
-                new ScenarioWorkload(ContainerBehaviours.standard()),
-                members),
-            new Checks(checks, breaches::add));
+    var named = checks.stream().map(name -> new Expectations.NamedCheck(name, 0)).toList();
+    ScenarioSpec scenario =
+        ScenarioSpec.on(plan.cluster(), "chaos")
+            .seed(plan.seed())
+            .settings(plan.settings())
+            .network(new NetworkModel(plan.delay(), plan.wire()))
+            .expect(
+                new Expectations(
+                    named, List.of(), List.of(), List.of(), List.of(), List.of(), Optional.empty()))
+            .build();
+    this.stage =
+        SimStage.forRun(
+            new SwarmPlugin(), scenario, RunSettings.DEFAULT.withMembers(members::make));
+    this.world = SwarmCluster.of(stage.cluster()).world();
+    world
+        .infrastructure()
+        .listen(
+            new InfrastructureListener() {
+              @Override
+              public void checkFailed(CheckFailure failure) {
+                breaches.add(failure);
+              }
+            });
   }
 
   /**
@@ -88,14 +103,7 @@ final class ChaosRun {
 
   private Outcome play() {
     form();
-    new StepRunner(
-            StepContext.of(
-                world,
-                new Observers(world),
-                new Explanations(new ExplainRecorder()),
-                new SwarmClient(world, Workspace.EMPTY)),
-            new Ledger())
-        .schedule(plan.steps());
+    new StepRunner(stage.commands().stepContext(), new Ledger()).schedule(plan.steps());
     runTo(plan.faultsEndNanos());
     endFaults();
     writeSomething();

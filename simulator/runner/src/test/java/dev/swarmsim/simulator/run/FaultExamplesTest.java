@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.run;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind;
 import dev.swarmsim.simulator.scenario.FaultKind.Trait;

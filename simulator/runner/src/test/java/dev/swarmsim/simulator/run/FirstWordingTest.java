@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.campaign.ResultLog;
 import dev.swarmsim.simulator.campaign.RunRecord;
+import dev.swarmsim.simulator.cluster.steps.FirstWording;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.function.LongFunction;

@@ -4,9 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.explain.NoSuchSubjectException;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -32,9 +36,9 @@ class KubeScenarioTest {
                     + rest);
     var log = new StringBuilder();
     RunResult result =
-        ScenarioRunner.run(
+        ScenarioRun.run(
             scenario,
-            RunOptions.DEFAULT
+            RunSettings.DEFAULT
                 .withSeed(SEED)
                 .loggedTo(line -> log.append(line.text()).append('\n')));
     assertEquals(Optional.empty(), result.failure());
@@ -129,10 +133,10 @@ class KubeScenarioTest {
             .read(
                 "test",
                 "scenario: 1\nname: test\ncluster: {orchestrator: kubernetes, managers: 1}\n");
-    KubeStage stage = KubeStage.open(scenario, RunOptions.DEFAULT.withSeed(SEED), 0, true);
+    SimStage stage = Orchestrators.open(scenario, RunSettings.DEFAULT.withSeed(SEED), 0);
 
     assertHas(
-        assertThrows(NoSuchSubjectException.class, () -> stage.explanations().of("kubctl"))
+        assertThrows(NoSuchSubjectException.class, () -> stage.explainer().of("kubctl"))
             .getMessage(),
         "did you mean \"kubectl\"");
   }
@@ -170,8 +174,7 @@ class KubeScenarioTest {
                     .formatted(fault));
 
     assertEquals(
-        Optional.empty(),
-        ScenarioRunner.run(scenario, RunOptions.DEFAULT.withSeed(SEED)).failure());
+        Optional.empty(), ScenarioRun.run(scenario, RunSettings.DEFAULT.withSeed(SEED)).failure());
   }
 
   @Test

@@ -9,6 +9,10 @@ import dev.swarmsim.kubernetes.api.ApiResult;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.kube.plugin.KubeCluster;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
@@ -28,7 +32,7 @@ class KubeStageTest {
   private static final int REPLICAS = 6;
 
   private ScenarioSpec scenario;
-  private KubeStage stage;
+  private SimStage stage;
 
   @Test
   void sameSeedGivesTheSameTrace() throws ScenarioException {
@@ -148,7 +152,7 @@ class KubeStageTest {
             "kube.yaml",
             "{scenario: 1, name: kube, seed: %d, cluster: {managers: 3, workers: 3}}"
                 .formatted(seed));
-    stage = KubeStage.open(scenario, RunOptions.DEFAULT, 0, true);
+    stage = Orchestrators.open(scenario, RunSettings.DEFAULT, 0);
     Tree labels = Tree.of("app", "web");
     Tree deployment =
         ApiKind.DEPLOYMENT
@@ -184,7 +188,7 @@ class KubeStageTest {
 
   private ApiResult send(ApiRequest request) {
     var result = new CompletableFuture<ApiResult>();
-    stage
+    KubeCluster.of(stage.cluster())
         .software()
         .node("cp1")
         .apiServer()

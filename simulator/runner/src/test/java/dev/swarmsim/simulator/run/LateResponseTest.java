@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,6 +7,10 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.schema.SchemaField;
 import dev.swarmsim.kubernetes.schema.SchemaType;
 import dev.swarmsim.kubernetes.table.KindColumns;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.kube.plugin.KubeCluster;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
@@ -76,12 +80,13 @@ class OddObjectsTest {
     ScenarioSpec scenario =
         Orchestrators.parser()
             .read("odd.yaml", "{scenario: 1, name: odd, cluster: {managers: 1, workers: 2}}");
-    KubeStage stage = KubeStage.open(scenario, RunOptions.DEFAULT.withSeed(seed), 0, true);
+    SimStage stage = Orchestrators.open(scenario, RunSettings.DEFAULT.withSeed(seed), 0);
     // A client that writes any status can violate invariants, as in a real cluster.
-    stage.breaches().listen(violation -> {});
+    stage.violations().listen(violation -> {});
     for (int round = 0; round < 300; round++) {
       ApiKind kind = random.nextInt(3) == 0 ? ApiKind.POD : pick(ApiKind.BUILT_IN, random);
-      List<Tree> stored = List.copyOf(stage.software().objects().all(kind));
+      List<Tree> stored =
+          List.copyOf(KubeCluster.of(stage.cluster()).software().objects().all(kind));
       Tree object =
           stored.isEmpty() || random.nextInt(3) > 0
               ? kind.named(kind.isNamespaced() ? "default" : "", "o" + round)
@@ -95,14 +100,18 @@ class OddObjectsTest {
               ? ApiRequest.create(kind, object)
               : ApiRequest.update(kind, object)
                   .at(kind.has("status") && random.nextBoolean() ? "status" : "");
-      stage
+      KubeCluster.of(stage.cluster())
           .software()
           .node("cp1")
           .apiServer()
           .orElseThrow()
           .serve(server -> server.handle(request.with("fieldManager", "test"), result -> {}));
       stage.runFor(Times.SECOND / 2);
-      stage.software().objects().all(kind).forEach(one -> KindColumns.cells(kind, one, 0));
+      KubeCluster.of(stage.cluster())
+          .software()
+          .objects()
+          .all(kind)
+          .forEach(one -> KindColumns.cells(kind, one, 0));
     }
     stage.runFor(Times.MINUTE);
   }

@@ -1,8 +1,12 @@
 package dev.swarmsim.simulator.run;
 
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.history.ClientOperation;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.record.ClientLog;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -32,9 +36,9 @@ public final class RewordedRun implements Callable<List<String>> {
     var clients = new ClientLog();
     var printed = Stream.<String>builder();
     RunResult result =
-        ScenarioRunner.run(
+        ScenarioRun.run(
             Orchestrators.parser().read("reworded.yaml", SCENARIO),
-            RunOptions.DEFAULT
+            RunSettings.DEFAULT
                 .withWire(NetworkModel.Wire.DIRECT)
                 .watchedBy(clients)
                 .loggedTo(line -> printed.add(line.text())));

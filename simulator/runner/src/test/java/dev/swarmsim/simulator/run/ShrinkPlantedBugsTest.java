@@ -7,6 +7,8 @@ import dev.swarmsim.raft.BrokenMembers;
 import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.Transaction;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.LivenessPlan;
@@ -21,6 +23,8 @@ import dev.swarmsim.simulator.shrink.Shrinker;
 import dev.swarmsim.simulator.shrink.ShrunkScenario;
 import dev.swarmsim.simulator.shrink.Trial;
 import dev.swarmsim.simulator.shrink.WorldTrial;
+import dev.swarmsim.simulator.swarm.SwarmOption;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
@@ -37,7 +41,7 @@ class ShrinkPlantedBugsTest {
   private static final long SECOND = 1_000_000_000L;
 
   /** A restart that is forgotten: what a lost worker ran is not run elsewhere. */
-  static RunOptions lostRestart() {
+  static RunSettings lostRestart() {
     var bug =
         new SwarmBug("replicated: restart tasks") {
           @Override
@@ -45,7 +49,7 @@ class ShrinkPlantedBugsTest {
             // Forgotten.
           }
         };
-    return RunOptions.DEFAULT.but().loops(bug.loops()).build();
+    return RunSettings.DEFAULT.with(new SwarmOption.Loops(bug.loops()));
   }
 
   /** A busy scenario in which a swarm loses a worker, among many other faults. */
@@ -77,8 +81,8 @@ class ShrinkPlantedBugsTest {
             """);
   }
 
-  private static ShrunkScenario shrunk(ScenarioSpec scenario, RunOptions options) {
-    var trial = new WorldTrial(ScenarioRunner::run, options);
+  private static ShrunkScenario shrunk(ScenarioSpec scenario, RunSettings options) {
+    var trial = new WorldTrial(ScenarioRun::run, options);
     var runs = new AtomicLong();
     Trial counted =
         candidate -> {
@@ -90,7 +94,7 @@ class ShrinkPlantedBugsTest {
             new DirectExecutor(), 1, new ShrinkDeadline(runs::get, BUDGET, () -> false));
     return new Shrinker(
             counted,
-            from -> ResolvedScenarios.of(from, ScenarioRunner::run, options),
+            from -> ResolvedScenarios.of(from, ScenarioRun::run, options),
             Orchestrators.parser(),
             workers,
             progress -> {})
@@ -98,19 +102,20 @@ class ShrinkPlantedBugsTest {
         .orElseThrow();
   }
 
-  private static void assertShrinks(String check, ScenarioSpec scenario, RunOptions options)
+  private static void assertShrinks(String check, ScenarioSpec scenario, RunSettings options)
       throws ScenarioException {
     assertShrinks(new ExpectedVerdict.Breaks(check), shrunk(scenario, options), options);
   }
 
   private static void assertShrinks(
-      ExpectedVerdict verdict, ShrunkScenario shrunk, RunOptions options) throws ScenarioException {
+      ExpectedVerdict verdict, ShrunkScenario shrunk, RunSettings options)
+      throws ScenarioException {
     String text = ScenarioWriter.write(shrunk.scenario());
     assertEquals(verdict, shrunk.scenario().verdict(), text);
     assertTrue(shrunk.after().faults() <= A_HANDFUL, text);
     assertTrue(shrunk.steady(), text);
     ScenarioSpec kept = Orchestrators.parser().read("kept.yaml", text);
-    assertTrue(ScenarioRunner.run(kept, options).held(), text);
+    assertTrue(ScenarioRun.run(kept, options).held(), text);
   }
 
   @Test
@@ -118,13 +123,13 @@ class ShrinkPlantedBugsTest {
     assertShrinks(
         "leader-completeness",
         ChaosScenario.draw(7, 5, QuorumRule.MAJORITY),
-        RunOptions.DEFAULT.withMembers(BrokenMembers.votingForStaleLogs()));
+        RunSettings.DEFAULT.withMembers(BrokenMembers.votingForStaleLogs()::make));
   }
 
   @Test
   void halfQuorumShrinksToAFewFaults() throws ScenarioException {
     assertShrinks(
-        "committed-on-majority", ChaosScenario.draw(1, 4, QuorumRule.HALF), RunOptions.DEFAULT);
+        "committed-on-majority", ChaosScenario.draw(1, 4, QuorumRule.HALF), RunSettings.DEFAULT);
   }
 
   @Test

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.swarmsim.raft.quorum.QuorumRule;
+import dev.swarmsim.simulator.subsets.QuorumExperiment;
+import dev.swarmsim.simulator.subsets.SubsetExperiment;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -6,13 +6,13 @@ import dev.swarmsim.simulator.check.Violation;
 import dev.swarmsim.simulator.docker.DockerCli;
 import dev.swarmsim.simulator.docker.DockerResult;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
-import dev.swarmsim.simulator.scenario.ContainerBehaviours;
 import dev.swarmsim.simulator.scenario.DiskModel;
 import dev.swarmsim.simulator.scenario.Distribution;
 import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.Settings;
+import dev.swarmsim.simulator.swarm.ScenarioWorkload;
 import dev.swarmsim.simulator.world.InitialSwarm;
 import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.WorldPlan;
@@ -40,7 +40,7 @@ final class SwarmTrial {
                 new Distribution.Fixed(1_000_000),
                 NetworkModel.Wire.DIRECT,
                 DiskModel.standard().sync(),
-                new ScenarioWorkload(ContainerBehaviours.standard()),
+                ScenarioWorkload.STANDARD,
                 RaftNode::new,
                 bug.loops()),
             new Checks(Checks.names(), breaches::add));

@@ -8,12 +8,12 @@ import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.net.SimNetwork;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
-import dev.swarmsim.simulator.scenario.ContainerBehaviours;
 import dev.swarmsim.simulator.scenario.DiskModel;
 import dev.swarmsim.simulator.scenario.Distribution;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.Settings;
+import dev.swarmsim.simulator.swarm.ScenarioWorkload;
 import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.WorldPlan;
 import java.util.List;
@@ -33,7 +33,7 @@ class UnusedLinksTest {
               new Distribution.Fixed(0),
               NetworkModel.Wire.DIRECT,
               DiskModel.standard().sync(),
-              new ScenarioWorkload(ContainerBehaviours.standard()),
+              ScenarioWorkload.STANDARD,
               RaftNode::new),
           new Checks(List.of(), violation -> {}));
   private final SimNetwork network = world.network();

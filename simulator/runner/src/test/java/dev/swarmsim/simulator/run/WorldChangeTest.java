@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.swarmsim.simulator.run.WorldChange.MachineState;
+import dev.swarmsim.simulator.world.SwarmView;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,11 +14,11 @@ class WorldChangeTest {
 
   @Test
   void changedMachinesAreNamedAndEarlierStatesStay() {
-    WorldChange before = Views.machines(swarm.world());
+    WorldChange before = new SwarmView(swarm.world()).machines();
     swarm.faults().crash(List.of("w2", "m1"));
     swarm.faults().pause(List.of("m5"));
 
-    WorldChange after = Views.machines(swarm.world());
+    WorldChange after = new SwarmView(swarm.world()).machines();
 
     assertEquals(List.of("m1", "m5", "w2"), after.changedSince(before));
     assertEquals(List.of("m1", "m5", "w2"), after.changedSince(copy(before)));
@@ -31,7 +32,7 @@ class WorldChangeTest {
   void machinesBehaveAsASortedMap() {
     swarm.faults().crash(List.of("w2"));
 
-    WorldChange change = Views.machines(swarm.world());
+    WorldChange change = new SwarmView(swarm.world()).machines();
 
     assertEquals(copy(change), change);
     assertEquals(change, copy(change));

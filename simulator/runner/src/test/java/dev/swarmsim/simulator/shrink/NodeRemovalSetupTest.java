@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.shrink;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.run.Orchestrators;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;

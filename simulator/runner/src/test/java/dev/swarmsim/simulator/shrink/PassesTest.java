@@ -3,8 +3,8 @@ package dev.swarmsim.simulator.shrink;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.Failure;
-import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import java.util.Optional;

@@ -8,6 +8,9 @@ package dev.swarmsim.simulator.scenario;
  */
 public enum Capability {
   CONTAINERS("containers", "remove it"),
+  SWARM_API("Swarm's routes of the Engine API", "use a swarm"),
+  PUBLISHED_PORTS(
+      "published ports on this computer", "use the step \"request\", or a port-forward"),
   KUBERNETES_API("the Kubernetes API", "choose the orchestrator kubernetes"),
   LOAD_BALANCERS("cloud load balancers", "remove it, or choose the orchestrator kubernetes"),
   SEVERAL_PROCESSES("several processes on a node", "remove it to hit the node's only process"),

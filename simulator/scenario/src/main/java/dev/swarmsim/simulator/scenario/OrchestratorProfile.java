@@ -21,9 +21,12 @@ public final class OrchestratorProfile {
   public static final OrchestratorProfile SWARM =
       builder("swarm", "Swarm", "docker")
           .aliases("docker-swarm", "docker swarm")
-          .words(new ClusterWords("swarm", "manager", "task", "managers"))
+          .words(
+              new ClusterWords("swarm", "manager", "manager", "managers", "service", "task", "."))
           .capabilities(
               Capability.CONTAINERS,
+              Capability.SWARM_API,
+              Capability.PUBLISHED_PORTS,
               Capability.FIREWALLS,
               Capability.REMOTE_SERVERS,
               Capability.BACKUPS,
@@ -44,7 +47,15 @@ public final class OrchestratorProfile {
       builder("kubernetes", "Kubernetes", "kubectl")
           .aliases("k8s")
           .managerPrefix("cp")
-          .words(new ClusterWords("cluster", "control plane", "pod", "members of etcd"))
+          .words(
+              new ClusterWords(
+                  "cluster",
+                  "control plane",
+                  "etcd member",
+                  "members of etcd",
+                  "workload or pod",
+                  "pod",
+                  "-"))
           .capabilities(
               Capability.CONTAINERS,
               Capability.KUBERNETES_API,

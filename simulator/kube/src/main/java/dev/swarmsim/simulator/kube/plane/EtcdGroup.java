@@ -7,14 +7,13 @@ import dev.swarmsim.kubernetes.etcd.StoreCodec;
 import dev.swarmsim.kubernetes.etcd.StoreTransaction;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.raft.Configuration;
-import dev.swarmsim.raft.DurableState;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftConfig;
-import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.kube.wire.MessagePort;
 import dev.swarmsim.simulator.machine.check.CheckFailure;
 import dev.swarmsim.simulator.machine.check.RaftChecks;
+import dev.swarmsim.simulator.machine.raft.RaftMembers;
 import dev.swarmsim.simulator.scenario.Settings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,7 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 
 /**
  * What the etcd members of one world share: their configuration, Raft's checks, and decoded
@@ -31,18 +29,8 @@ import java.util.random.RandomGenerator;
 public final class EtcdGroup {
   private static final int MAX_DECODED = 20_000;
 
-  /** Creates a member from the arguments of {@link RaftNode}'s constructor. */
-  public interface Members {
-    RaftNode make(
-        MemberId id,
-        RaftConfig config,
-        DurableState durable,
-        RandomGenerator random,
-        long nowNanos);
-  }
-
   private final PlaneEvents events;
-  private final Members members;
+  private final RaftMembers members;
   private final int snapshotEvery;
   private final Configuration configuration;
   private final RaftConfig config;
@@ -57,7 +45,7 @@ public final class EtcdGroup {
   public EtcdGroup(
       List<String> machines,
       Settings settings,
-      Members members,
+      RaftMembers members,
       PlaneEvents events,
       Consumer<CheckFailure> failures) {
     this.events = events;
@@ -86,7 +74,7 @@ public final class EtcdGroup {
     return events;
   }
 
-  Members members() {
+  RaftMembers members() {
     return members;
   }
 

@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.lesson.play;
 
-import dev.swarmsim.simulator.explain.Explanations;
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.CommandEnd;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.explain.ElectionRecorder;
 import dev.swarmsim.simulator.lesson.LessonAction;
-import dev.swarmsim.simulator.run.ClusterStage;
-import dev.swarmsim.simulator.run.DockerEnd;
 import dev.swarmsim.simulator.run.FaultBegan;
-import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.text.VirtualTimes;
@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Observes a stage and turns what happened into {@link Evidence}. */
-final class EvidenceRecorder implements Observer {
+final class EvidenceRecorder implements ClusterObserver {
   /** Progress lines, which docker overwrites on a terminal. */
   private static final Pattern PROGRESS =
       Pattern.compile("(overall progress|verify|rollback|[0-9a-f]{12}):.*");
@@ -27,19 +27,19 @@ final class EvidenceRecorder implements Observer {
   /** The first line of an election in an explanation, which starts with its time. */
   private static final Pattern ELECTION = Pattern.compile(" *[0-9].*");
 
-  private final ClusterStage stage;
+  private final SimStage stage;
   private final ReplicationLog messages = new ReplicationLog();
   private final RecentLines log = new RecentLines();
   private final RecentLines output = new RecentLines();
   private Optional<FaultBegan> began = Optional.empty();
-  private Optional<DockerEnd> ended = Optional.empty();
+  private Optional<CommandEnd> ended = Optional.empty();
   private int electionsSeen;
 
-  private EvidenceRecorder(ClusterStage stage) {
+  private EvidenceRecorder(SimStage stage) {
     this.stage = stage;
   }
 
-  static EvidenceRecorder attachedTo(ClusterStage stage) {
+  static EvidenceRecorder attachedTo(SimStage stage) {
     var recorder = new EvidenceRecorder(stage);
     stage.watchedBy(recorder);
     stage.watchedBy(recorder.messages);
@@ -66,7 +66,7 @@ final class EvidenceRecorder implements Observer {
   }
 
   @Override
-  public void dockerEnded(DockerEnd end) {
+  public void commandEnded(CommandEnd end) {
     if (began.filter(action -> action.timeNanos() == end.startNanos()).isPresent()) {
       ended = Optional.of(end);
     }
@@ -90,14 +90,11 @@ final class EvidenceRecorder implements Observer {
   /** Returns the command or fault since {@link #beginCommand}, with its targets resolved. */
   Evidence.Timed command(Action written, Optional<String> error) {
     if (ended.isPresent()) {
-      DockerEnd end = ended.get();
+      CommandEnd end = ended.get();
       return new Evidence.Timed(
           end.endNanos(),
           new Evidence.Command(
-              end.node(),
-              end.line().startsWith("kubectl ") ? end.line() : "docker " + end.line(),
-              withFinalProgress(end.output()),
-              end.exitCode() != 0));
+              end.node(), end.line(), withFinalProgress(end.output()), end.exitCode() != 0));
     }
     return new Evidence.Timed(
         stage.nowNanos(),
@@ -124,7 +121,7 @@ final class EvidenceRecorder implements Observer {
   private List<String> newElections() {
     var fresh = new RecentLines();
     int number = 0;
-    for (String line : stage.explanations().of(Explanations.ELECTIONS)) {
+    for (String line : stage.explainer().of(ElectionRecorder.SUBJECT)) {
       number += ELECTION.matcher(line).matches() ? 1 : 0;
       if (number > electionsSeen) {
         fresh.add(line);

@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.lesson.play;
 
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.cluster.steps.StepSequence;
 import dev.swarmsim.simulator.lesson.LessonAction;
 import dev.swarmsim.simulator.lesson.experiment.Experiment;
 import dev.swarmsim.simulator.lesson.experiment.ExperimentResult;
-import dev.swarmsim.simulator.run.ClusterStage;
-import dev.swarmsim.simulator.run.StepSequence;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.Step;
@@ -25,7 +25,7 @@ final class LessonActionRunner {
   /** The interval at which conditions are tested. */
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  private final ClusterStage stage;
+  private final SimStage stage;
   private final ScenarioFiles files;
   private final LessonStages stages;
   private final Side main;
@@ -38,8 +38,11 @@ final class LessonActionRunner {
 
   /** What runs steps on one stage, and records their evidence. */
   private record Side(boolean beside, StepSequence steps, EvidenceRecorder recorder) {
-    Side(boolean beside, ClusterStage stage, ScenarioFiles files) {
-      this(beside, new StepSequence(stage, files), EvidenceRecorder.attachedTo(stage));
+    Side(boolean beside, SimStage stage, ScenarioFiles files) {
+      this(
+          beside,
+          new StepSequence(stage.commands(files).stepContext()),
+          EvidenceRecorder.attachedTo(stage));
     }
   }
 
@@ -72,7 +75,7 @@ final class LessonActionRunner {
       case LessonAction.Beside(LessonAction inner) -> run(inner, swarm.orElseThrow(), rest);
       case LessonAction.Run(Step step)
           when swarm.isPresent() && step.action() instanceof Action.Docker ->
-          step(LessonStages.forSwarm(step), swarm.get(), rest);
+          step(stages.of(true).renamed(step), swarm.get(), rest);
       case LessonAction.Run(Step step) -> step(step, side, rest);
       case LessonAction.Wait(long nanos) -> {
         activity = "Waiting " + Durations.format(nanos);

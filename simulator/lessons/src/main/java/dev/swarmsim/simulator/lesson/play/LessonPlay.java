@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.lesson.play;
 
 import dev.swarmsim.raft.quorum.QuorumRule;
-import dev.swarmsim.simulator.check.Violation;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.lesson.LessonAction;
 import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.LessonStep;
@@ -10,8 +10,8 @@ import dev.swarmsim.simulator.lesson.Pointer;
 import dev.swarmsim.simulator.lesson.ScriptStep;
 import dev.swarmsim.simulator.lesson.Stop;
 import dev.swarmsim.simulator.lesson.experiment.ExperimentCache;
+import dev.swarmsim.simulator.machine.check.CheckFailure;
 import dev.swarmsim.simulator.report.DiagramRecorder;
-import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Condition;
@@ -59,7 +59,7 @@ public final class LessonPlay {
   }
 
   private final LessonScript lesson;
-  private final ClusterStage stage;
+  private final SimStage stage;
   private final LessonStages stages;
   private final LessonActionRunner actions;
   private final Narrator narrator;
@@ -83,7 +83,7 @@ public final class LessonPlay {
    * @param stage a cluster made from the lesson's scenario
    * @param seed the first seed of experiments
    */
-  public LessonPlay(LessonScript lesson, ClusterStage stage, long seed, ExperimentCache cache) {
+  public LessonPlay(LessonScript lesson, SimStage stage, long seed, ExperimentCache cache) {
     this(lesson, stage, seed, cache, () -> 0);
   }
 
@@ -93,11 +93,7 @@ public final class LessonPlay {
    * @param inputs counts the moves and actions that have entered the world, with the current one
    */
   public LessonPlay(
-      LessonScript lesson,
-      ClusterStage stage,
-      long seed,
-      ExperimentCache cache,
-      LongSupplier inputs) {
+      LessonScript lesson, SimStage stage, long seed, ExperimentCache cache, LongSupplier inputs) {
     this.lesson = lesson;
     this.stage = stage;
     this.stages = new LessonStages(lesson, stage, seed);
@@ -122,7 +118,7 @@ public final class LessonPlay {
    * problems of their step, unless the lesson has chosen an unsafe quorum rule to show them.
    */
   public static LessonPlay alone(
-      LessonScript lesson, ClusterStage stage, long seed, ExperimentCache cache) {
+      LessonScript lesson, SimStage stage, long seed, ExperimentCache cache) {
     return new LessonPlay(lesson, stage, seed, cache).runSetupAlone();
   }
 
@@ -130,7 +126,7 @@ public final class LessonPlay {
   public LessonPlay runSetupAlone() {
     boolean safe = lesson.scenario().settings().raft().quorumRule().equals(QuorumRule.MAJORITY);
     var broken = new TreeSet<String>();
-    Consumer<Violation> listener =
+    Consumer<CheckFailure> listener =
         violation -> {
           if (safe && broken.add(violation.check())) {
             problems.add(
@@ -139,8 +135,8 @@ public final class LessonPlay {
                     "the check " + violation.check() + " failed: " + violation.text()));
           }
         };
-    stage.breaches().listen(listener);
-    stages.swarm().ifPresent(swarm -> swarm.breaches().listen(listener));
+    stage.violations().listen(listener);
+    stages.swarm().ifPresent(swarm -> swarm.violations().listen(listener));
     while (stepNumber == 0) {
       stage.runTo(stage.nextNanos());
     }
@@ -371,7 +367,7 @@ public final class LessonPlay {
   }
 
   /** Returns the cluster that it is played on. */
-  public ClusterStage stage() {
+  public SimStage stage() {
     return stage;
   }
 

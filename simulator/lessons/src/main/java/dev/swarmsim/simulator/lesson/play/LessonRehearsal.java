@@ -1,16 +1,13 @@
 package dev.swarmsim.simulator.lesson.play;
 
-import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.kube.plane.CommittedChange;
-import dev.swarmsim.simulator.kube.plane.PlaneListener;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.WorkloadNames;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.ScriptStep;
 import dev.swarmsim.simulator.lesson.experiment.ExperimentCache;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.report.DiagramRecorder;
-import dev.swarmsim.simulator.run.ClusterStage;
-import dev.swarmsim.simulator.run.KubeStage;
-import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.ServiceNames;
 import dev.swarmsim.simulator.text.Durations;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -32,7 +29,7 @@ public final class LessonRehearsal {
   /** Observes the play of one combination. */
   public interface Listener {
     /** Called when the swarm has formed, before the setup. */
-    default void opened(ClusterStage stage) {}
+    default void opened(SimStage stage) {}
 
     /** Called when a step waits for its first move, or runs by itself. */
     default void entered(LessonPlay play, DiagramRecorder drawing) {}
@@ -88,27 +85,12 @@ public final class LessonRehearsal {
    */
   public List<LessonProblem> check() {
     var problems = new TreeMap<Integer, LessonProblem>();
-    var services = new ServiceNames(lesson.scenario().cluster());
+    var services = new WorkloadNames();
     var listener =
         new Listener() {
           @Override
-          public void opened(ClusterStage stage) {
+          public void opened(SimStage stage) {
             stage.watchedBy(services);
-            if (stage instanceof KubeStage cluster) {
-              cluster
-                  .software()
-                  .events()
-                  .listen(
-                      new PlaneListener() {
-                        @Override
-                        public void committed(CommittedChange change) {
-                          if (change.kind() == ApiKind.POD
-                              || change.object().has("spec.template")) {
-                            services.add(change.object().name());
-                          }
-                        }
-                      });
-            }
           }
         };
     for (long readingNanos : new long[] {0, TimeUnit.SECONDS.toNanos(30)}) {
@@ -147,7 +129,7 @@ public final class LessonRehearsal {
    * @param readingNanos the virtual time that passes after each result
    */
   public List<LessonProblem> play(List<Integer> path, long readingNanos, Listener listener) {
-    ClusterStage stage = ClusterStage.open(lesson.scenario(), RunOptions.DEFAULT.withSeed(seed), 0);
+    SimStage stage = Orchestrators.open(lesson.scenario(), RunSettings.DEFAULT.withSeed(seed), 0);
     listener.opened(stage);
     var drawing = new DiagramRecorder(0);
     stage.watchedBy(drawing);

@@ -1,14 +1,13 @@
 package dev.swarmsim.simulator.lesson.play;
 
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.lesson.LessonScript;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.report.DiagramRecorder;
-import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.run.FaultBegan;
-import dev.swarmsim.simulator.run.Observer;
-import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
-import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
@@ -22,20 +21,20 @@ import java.util.Optional;
  * process, and the lesson's docker commands.
  */
 public final class LessonStages {
-  private final ClusterStage main;
-  private final Optional<WorldStage> swarm;
+  private final SimStage main;
+  private final Optional<SimStage> swarm;
   private final Optional<DiagramRecorder> swarmDrawing;
 
-  LessonStages(LessonScript lesson, ClusterStage main, long seed) {
+  LessonStages(LessonScript lesson, SimStage main, long seed) {
     this.main = main;
     this.swarm =
         Optional.of(lesson.scenario())
             .filter(scenario -> lesson.both())
             .map(
                 scenario ->
-                    WorldStage.open(
+                    Orchestrators.open(
                         scenario.runBy(OrchestratorProfile.SWARM),
-                        RunOptions.DEFAULT.withSeed(seed),
+                        RunSettings.DEFAULT.withSeed(seed),
                         main.beganNanos()));
     this.swarmDrawing = swarm.map(stage -> new DiagramRecorder(main.beganNanos()));
     swarm.ifPresent(
@@ -43,7 +42,7 @@ public final class LessonStages {
           stage.watchedBy(swarmDrawing.orElseThrow());
           main.afterEachEvent(this::catchUp);
           main.watchedBy(
-              new Observer() {
+              new ClusterObserver() {
                 @Override
                 public void faultBegan(FaultBegan began) {
                   repeat(began, stage);
@@ -59,7 +58,7 @@ public final class LessonStages {
         .ifPresent(stage -> stage.runTo(main.nowNanos()));
   }
 
-  private void repeat(FaultBegan began, WorldStage stage) {
+  private void repeat(FaultBegan began, SimStage stage) {
     Action action = began.action();
     if (action instanceof Fault
         && !(action instanceof NodeFault.OfProcesses fault && fault.only().isPresent())) {
@@ -71,22 +70,17 @@ public final class LessonStages {
               action,
               began.forNanos(),
               0);
-      stage.schedule(List.of(forSwarm(step)));
+      stage.schedule(List.of(step));
     }
   }
 
-  /** Returns a step with the names that a swarm has for its managers. */
-  static Step forSwarm(Step step) {
-    return step.doing(ActionTargets.named(step.action(), OrchestratorProfile.SWARM::nodeName));
-  }
-
   /** Returns the lesson's own cluster. */
-  public ClusterStage main() {
+  public SimStage main() {
     return main;
   }
 
   /** Returns the swarm beside it, at the same time; empty unless the lesson is about both. */
-  public Optional<WorldStage> swarm() {
+  public Optional<SimStage> swarm() {
     catchUp();
     return swarm;
   }
@@ -98,7 +92,7 @@ public final class LessonStages {
   }
 
   /** Returns the swarm beside the lesson's cluster, or else that cluster. */
-  ClusterStage of(boolean beside) {
+  SimStage of(boolean beside) {
     return beside ? swarm().orElseThrow() : main;
   }
 }

@@ -1,13 +1,12 @@
 package dev.swarmsim.simulator.lesson.play;
 
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.lesson.Beat;
 import dev.swarmsim.simulator.lesson.LessonText;
 import dev.swarmsim.simulator.lesson.Pointer;
 import dev.swarmsim.simulator.lesson.ScriptStep;
 import dev.swarmsim.simulator.report.DiagramLayer;
 import dev.swarmsim.simulator.report.DiagramRecorder;
-import dev.swarmsim.simulator.run.ClusterStage;
-import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.Fact;
 import dev.swarmsim.simulator.scenario.expression.Facts;
@@ -68,7 +67,7 @@ final class Narrator {
   LessonRemark say(Beat beat, Optional<Condition> because, String who) {
     redraw.run();
     stages.swarmDrawing().ifPresent(DiagramRecorder::poll);
-    ClusterStage stage = stages.of(beat.beside());
+    SimStage stage = stages.of(beat.beside());
     Facts facts = stage.facts();
     layers = beat.layers().or(() -> layers);
     beat.holds()
@@ -91,8 +90,7 @@ final class Narrator {
                 .map(
                     point ->
                         beat.beside() && point.kind() == Pointer.Kind.NODE
-                            ? new Pointer(
-                                point.kind(), OrchestratorProfile.SWARM.nodeName(point.name()))
+                            ? new Pointer(point.kind(), stage.nodeName(point.name()))
                             : point)
                 .toList(),
             layers,

@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.lesson.play;
 
-import dev.swarmsim.simulator.run.ClusterStage;
-import dev.swarmsim.simulator.run.KubeStage;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,16 +15,13 @@ final class QuorumArithmetic {
   private QuorumArithmetic() {}
 
   /** Returns the swarm's picture, without the machines that are off and were removed. */
-  static Evidence.Picture picture(ClusterStage stage) {
+  static Evidence.Picture picture(SimStage stage) {
     Facts facts = stage.facts();
     var lines = new ArrayList<String>();
     partition(stage).ifPresent(lines::add);
     var searched = new ArrayList<>(lines);
     searched.addAll(firstWording(facts));
-    lines.add(
-        stage instanceof KubeStage
-            ? quorum(facts).replace("manager", "etcd member")
-            : quorum(facts));
+    lines.add(quorum(facts).replace("manager", stage.orchestrator().words().member()));
     if (facts.leaders() > 1) {
       lines.add(facts.leaders() + " managers act as leader.");
     }
@@ -43,10 +39,10 @@ final class QuorumArithmetic {
   }
 
   /** Groups the machines whose links to the same other machines are cut. */
-  private static Optional<String> partition(ClusterStage stage) {
+  private static Optional<String> partition(SimStage stage) {
     var blocked = new TreeMap<String, Set<String>>();
     stage
-        .look()
+        .view()
         .machines()
         .cut()
         .forEach(

@@ -5,9 +5,9 @@ import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.Input;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.Message;
-import dev.swarmsim.simulator.check.MemberStart;
-import dev.swarmsim.simulator.check.MemberStep;
-import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.machine.check.RaftStart;
+import dev.swarmsim.simulator.machine.check.RaftStep;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,7 +15,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /** Describes how entries are appended, sent, synced and committed. Heartbeats are left out. */
-final class ReplicationLog implements Observer {
+final class ReplicationLog implements ClusterObserver {
   private final RecentLines lines = new RecentLines();
   private final Map<MemberId, String> names = new TreeMap<>();
 
@@ -33,12 +33,12 @@ final class ReplicationLog implements Observer {
   }
 
   @Override
-  public void started(MemberStart start) {
+  public void started(String group, MemberId member, RaftStart start) {
     unsynced.remove(start.node());
   }
 
   @Override
-  public void stepped(MemberStep step) {
+  public void stepped(String group, RaftStep step) {
     names.put(step.raft().id(), step.node());
     NavigableMap<Long, Long> writes =
         unsynced.computeIfAbsent(step.node(), node -> new TreeMap<>());
@@ -68,7 +68,7 @@ final class ReplicationLog implements Observer {
     }
   }
 
-  private void received(MemberStep step, MemberId from, Message message) {
+  private void received(RaftStep step, MemberId from, Message message) {
     if (message instanceof Message.AppendRequest append && !append.entries().isEmpty()) {
       add(step, "<- " + name(from) + "  append " + span(append.entries()));
     } else if (message instanceof Message.AppendRejected rejected) {
@@ -86,7 +86,7 @@ final class ReplicationLog implements Observer {
     return names.getOrDefault(member, member.toString());
   }
 
-  private String copies(MemberStep step, long index) {
+  private String copies(RaftStep step, long index) {
     boolean own = unsynced.get(step.node()).values().stream().noneMatch(last -> last <= index);
     long copies =
         (own ? 1 : 0)
@@ -102,7 +102,7 @@ final class ReplicationLog implements Observer {
         : "entries " + entries.getFirst().index() + " to " + entries.getLast().index();
   }
 
-  private void add(MemberStep step, String text) {
+  private void add(RaftStep step, String text) {
     if (lines.isEmpty()) {
       originNanos = step.timeNanos();
     }

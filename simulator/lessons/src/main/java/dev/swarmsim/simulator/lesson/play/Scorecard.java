@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.lesson.play;
 
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.lesson.ScriptStep;
-import dev.swarmsim.simulator.run.ClusterStage;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -9,11 +9,11 @@ import java.util.stream.IntStream;
 
 /** Decides which of a step's criteria the run has met. */
 final class Scorecard {
-  private final ClusterStage stage;
+  private final SimStage stage;
   private final Set<Integer> broken = new TreeSet<>();
   private List<ScriptStep.Criterion> criteria = List.of();
 
-  Scorecard(ClusterStage stage) {
+  Scorecard(SimStage stage) {
     this.stage = stage;
   }
 

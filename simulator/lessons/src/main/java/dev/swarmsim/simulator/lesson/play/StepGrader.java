@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.lesson.play;
 
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.lesson.LessonText;
 import dev.swarmsim.simulator.lesson.ScriptStep;
-import dev.swarmsim.simulator.run.ClusterStage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** Decides which option of a step came true, and counts the learner's right guesses and points. */
 final class StepGrader {
-  private final ClusterStage stage;
+  private final SimStage stage;
   private final LessonStages stages;
   private final Narrator narrator;
   private final Scorecard scorecard;
@@ -22,8 +22,7 @@ final class StepGrader {
   private int points;
 
   /** Creates a grader that reads the current step's problems from a list, and adds its own. */
-  StepGrader(
-      ClusterStage stage, LessonStages stages, Narrator narrator, List<LessonProblem> problems) {
+  StepGrader(SimStage stage, LessonStages stages, Narrator narrator, List<LessonProblem> problems) {
     this.stage = stage;
     this.stages = stages;
     this.narrator = narrator;

@@ -1,15 +1,16 @@
 package dev.swarmsim.simulator.lesson.play;
 
 import dev.swarmsim.raft.Effect;
+import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.Message;
 import dev.swarmsim.raft.RaftNode;
-import dev.swarmsim.simulator.check.MemberStart;
-import dev.swarmsim.simulator.check.MemberStep;
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.CommandEnd;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.lesson.Stop;
-import dev.swarmsim.simulator.run.ClusterStage;
-import dev.swarmsim.simulator.run.DockerEnd;
+import dev.swarmsim.simulator.machine.check.RaftStart;
+import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.run.FaultBegan;
-import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.Fault;
@@ -26,11 +27,11 @@ import java.util.TreeSet;
  * Finds the moments of a step's {@link Stop}s. It only observes, so a run has the same events with
  * and without stops.
  */
-final class StopFinder implements Observer {
+final class StopFinder implements ClusterObserver {
   private record Seen(Stop.Event event, String who) {}
 
   private final LessonStages stages;
-  private final ClusterStage stage;
+  private final SimStage stage;
   private final Narrator narrator;
   private final ArrayDeque<Stop> pending = new ArrayDeque<>();
   private final List<LessonRemark> found = new ArrayList<>();
@@ -60,7 +61,7 @@ final class StopFinder implements Observer {
     leaders.clear();
     lastIndexes.clear();
     for (String node : stops.isEmpty() ? List.<String>of() : stage.names()) {
-      stage.look().member(node).ifPresent(raft -> remember(node, raft));
+      stage.view().member(node).ifPresent(raft -> remember(node, raft));
     }
   }
 
@@ -146,19 +147,19 @@ final class StopFinder implements Observer {
   }
 
   @Override
-  public void dockerEnded(DockerEnd end) {
+  public void commandEnded(CommandEnd end) {
     if (countsCommands) {
       see(Stop.Event.REPLY, end.node());
     }
   }
 
   @Override
-  public void started(MemberStart start) {
+  public void started(String group, MemberId member, RaftStart start) {
     leaders.remove(start.node());
   }
 
   @Override
-  public void stepped(MemberStep step) {
+  public void stepped(String group, RaftStep step) {
     if (pending.isEmpty()) {
       return;
     }

@@ -1,10 +1,9 @@
 package dev.swarmsim.simulator.lesson.play;
 
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.lesson.LessonAction;
 import dev.swarmsim.simulator.lesson.LessonStep;
 import dev.swarmsim.simulator.lesson.Pointer;
-import dev.swarmsim.simulator.run.ClusterStage;
-import dev.swarmsim.simulator.run.KubeStage;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
@@ -24,14 +23,14 @@ import java.util.stream.Stream;
 
 /** Compares what a learner does to the swarm with what a step's task asks for. */
 final class TaskJudge {
-  private final ClusterStage stage;
+  private final SimStage stage;
   private final Optional<Condition> goal;
   private final List<Step> solution;
 
   /** The machines and tasks of the solution's faults, as they were when the step began. */
   private final List<Pointer> targets;
 
-  TaskJudge(ClusterStage stage, Optional<LessonStep.Task> task) {
+  TaskJudge(SimStage stage, Optional<LessonStep.Task> task) {
     this.stage = stage;
     this.goal = task.flatMap(LessonStep.Task::goal);
     this.solution =
@@ -53,7 +52,7 @@ final class TaskJudge {
   }
 
   /** Returns the machines that a target certainly means; none for a random one. */
-  static List<String> machines(Target target, ClusterStage stage) {
+  static List<String> machines(Target target, SimStage stage) {
     return switch (target) {
       case Target.Node(String name) -> List.of(name);
       case Target.Several several ->
@@ -67,10 +66,10 @@ final class TaskJudge {
   /** Returns the machines or tasks that a fault hits. */
   List<Pointer> targets(Fault fault) {
     if (fault instanceof ContainerFault.Die die) {
-      // The drawing has no pod that is called web.1.
-      return stage instanceof KubeStage
-          ? List.of()
-          : die.tasks().stream().map(Pointer::toContainers).toList();
+      return die.tasks().stream()
+          .flatMap(task -> stage.cluster().containers().drawnAs(task).stream())
+          .map(Pointer::toContainers)
+          .toList();
     }
     return ActionTargets.of(fault).stream()
         .flatMap(target -> machines(target, stage).stream())
@@ -170,7 +169,7 @@ final class TaskJudge {
 
   /** Returns whether a cut separates only machines that the partition separates or leaves out. */
   private boolean follows(Fault done, LinkFault.Partition partition) {
-    WorldChange now = stage.look().machines();
+    WorldChange now = stage.view().machines();
     List<List<String>> sides =
         partition.groups().stream().map(group -> machines(group, stage)).toList();
     return sides.stream().allMatch(side -> now.cutAmong(new TreeSet<>(side)).isEmpty())

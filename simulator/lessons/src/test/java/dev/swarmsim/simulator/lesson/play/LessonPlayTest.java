@@ -4,15 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.check.Violation;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.lesson.LessonLibrary;
 import dev.swarmsim.simulator.lesson.LessonReader;
 import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.experiment.ExperimentCache;
+import dev.swarmsim.simulator.machine.check.CheckFailure;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.report.DiagramRecorder;
-import dev.swarmsim.simulator.run.Orchestrators;
-import dev.swarmsim.simulator.run.PlantedViolation;
-import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.TypedStep;
 import java.util.List;
@@ -37,7 +37,7 @@ class LessonPlayTest {
   @ValueSource(longs = 42)
   void taskIsDoneByAnyWayToItsGoal(long seed) throws ScenarioException {
     LessonScript lesson = lesson(TWO_OF_THREE);
-    WorldStage stage = WorldStage.open(lesson.scenario(), seed);
+    SimStage stage = Orchestrators.open(lesson.scenario(), RunSettings.DEFAULT.withSeed(seed), 0);
     LessonPlay play = LessonPlay.alone(lesson, stage, seed, new ExperimentCache());
     play.guess(OptionalInt.of(1));
 
@@ -90,12 +90,12 @@ class LessonPlayTest {
   void healingASplitBrainStartsNoMessageStorm(long seed) throws ScenarioException {
     LessonScript lesson =
         LessonLibrary.script("half-is-not-a-majority", Orchestrators.parser()).orElseThrow();
-    WorldStage stage = WorldStage.open(lesson.scenario(), seed);
+    SimStage stage = Orchestrators.open(lesson.scenario(), RunSettings.DEFAULT.withSeed(seed), 0);
     LessonPlay play = LessonPlay.alone(lesson, stage, seed, new ExperimentCache());
     play.guess(OptionalInt.empty());
     play.solve();
     play.settle();
-    long before = stage.look().events();
+    long before = stage.events();
 
     stage.act(
         Orchestrators.parser()
@@ -103,7 +103,7 @@ class LessonPlayTest {
     stage.runFor(30 * SECOND);
 
     assertEquals(1, stage.facts().leaders());
-    assertTrue(stage.look().events() - before < 10_000);
+    assertTrue(stage.events() - before < 10_000);
   }
 
   /** The machine is back within the same instant, so no picture shows it without power. */
@@ -126,7 +126,7 @@ class LessonPlayTest {
         lesson(
             "then: {on: m1, docker: service create --name web --replicas 2 nginx}, why:"
                 + " '${running(web)} run'");
-    WorldStage stage = WorldStage.open(lesson.scenario(), seed);
+    SimStage stage = Orchestrators.open(lesson.scenario(), RunSettings.DEFAULT.withSeed(seed), 0);
     var recorder = new DiagramRecorder(0);
     stage.watchedBy(recorder);
     var stale = new DrawnState();
@@ -160,7 +160,7 @@ class LessonPlayTest {
     assertEquals("[node:" + leader + "]", directed.stops().getLast().points().toString());
     assertTrue(directed.stops().getLast().atNanos() < directed.stage().nowNanos());
     assertEquals(plain.stage().traceHash(), directed.stage().traceHash());
-    assertEquals(plain.stage().look().events(), directed.stage().look().events());
+    assertEquals(plain.stage().events(), directed.stage().events());
   }
 
   @ParameterizedTest
@@ -301,7 +301,10 @@ class LessonPlayTest {
   private static LessonPlay started(String step, long seed) throws ScenarioException {
     LessonScript lesson = lesson(step);
     return LessonPlay.alone(
-        lesson, WorldStage.open(lesson.scenario(), seed), seed, new ExperimentCache());
+        lesson,
+        Orchestrators.open(lesson.scenario(), RunSettings.DEFAULT.withSeed(seed), 0),
+        seed,
+        new ExperimentCache());
   }
 
   private static LessonScript lesson(String step) throws ScenarioException {
@@ -322,7 +325,10 @@ class LessonPlayTest {
         new LessonRehearsal.Listener() {
           @Override
           public void decided(LessonPlay play, DiagramRecorder drawing) {
-            PlantedViolation.report((WorldStage) play.stage(), new Violation("planted", 0, "late"));
+            play.stage()
+                .cluster()
+                .infrastructure()
+                .checkFailed(new CheckFailure("planted", 0, "late"));
           }
         };
 

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.machine.check;
 import java.util.List;
 
 /** An invariant of one Raft group. It reports to the consumer that its constructor receives. */
-interface RaftCheck {
+public interface RaftCheck {
   /** Returns the name used in scenarios and reports, such as {@code one-leader-per-term}. */
   String name();
 

@@ -41,6 +41,12 @@ public final class RaftChecks {
     ofSteps.add(check, check.readsSteps());
   }
 
+  /** Passes every start and step to an observer too, after the checks that are enabled so far. */
+  public void observedBy(RaftCheck observer) {
+    checks.add(observer);
+    ofSteps.add(observer, observer.readsSteps());
+  }
+
   public RaftHistory history() {
     return history;
   }

@@ -1,28 +1,22 @@
 package dev.swarmsim.simulator.machine.fault;
 
 import dev.swarmsim.raft.transport.Transport;
-import dev.swarmsim.simulator.machine.Bootstrap;
-import dev.swarmsim.simulator.machine.ClusterSoftware;
-import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.Infrastructure;
+import dev.swarmsim.simulator.machine.MachineSoftware;
 import dev.swarmsim.simulator.machine.NodeSoftware;
 import dev.swarmsim.simulator.machine.SimProcess;
 import dev.swarmsim.simulator.net.NumberCodec;
 import dev.swarmsim.simulator.scenario.ClusterFacts;
-import dev.swarmsim.simulator.scenario.Scenario;
-import dev.swarmsim.simulator.scenario.ScenarioFiles;
-import dev.swarmsim.simulator.scenario.expression.Facts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 
 /**
  * Software with two programs on each machine. Each listens on its own port and records what it
  * receives.
  */
-final class EchoSoftware implements ClusterSoftware {
+final class EchoSoftware implements MachineSoftware {
   static final Map<String, Integer> PORTS = Map.of("store", 2379, "api", 6443);
 
   /** Lines such as {@code m2 api received 7}. */
@@ -96,29 +90,7 @@ final class EchoSoftware implements ClusterSoftware {
   public void changed() {}
 
   @Override
-  public List<String> checks() {
-    return List.of();
-  }
-
-  // No scenario runs on this software.
-
-  @Override
-  public Bootstrap bootstrap(Scenario scenario) {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
-  public Facts facts() {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
   public ClusterFacts targets() {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
-  public CommandClient client(ScenarioFiles files, BiConsumer<String, String> onRead) {
     throw new UnsupportedOperationException();
   }
 }

@@ -1,0 +1,51 @@
+package dev.swarmsim.simulator.text;
+
+import dev.swarmsim.simulator.advice.Advice;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** Formats the counts, durations and lists in an {@link Advice}. */
+public final class Prose {
+  private static final int MAX_NAMES = 5;
+  private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private Prose() {}
+
+  /** Returns "1 task" or "1,200 tasks". */
+  public static String count(long number, String noun) {
+    return String.format(Locale.ROOT, "%,d %s%s", number, noun, number == 1 ? "" : "s");
+  }
+
+  /** Rounds up to whole seconds, since a prediction is no more precise. */
+  public static long seconds(long nanos) {
+    return Math.ceilDiv(nanos, SECOND_NANOS);
+  }
+
+  /** Formats a predicted duration, such as "1m10s". */
+  public static String duration(long nanos) {
+    return Durations.format(seconds(nanos) * SECOND_NANOS);
+  }
+
+  /** Joins names in their order; a long list ends with "and 7 more". */
+  public static String list(Collection<String> names) {
+    if (names.size() <= MAX_NAMES + 1) {
+      return String.join(", ", names);
+    }
+    return names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
+        + " and "
+        + (names.size() - MAX_NAMES)
+        + " more";
+  }
+
+  /** Spells a constant as Docker does: {@code START_FIRST} is "start-first". */
+  public static String word(Object constant) {
+    return constant.toString().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** Returns a text with a capital first letter. */
+  public static String capitalized(String text) {
+    return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+  }
+}

@@ -1,0 +1,130 @@
+package dev.swarmsim.simulator.cluster;
+
+import dev.swarmsim.simulator.cluster.diagram.DiagramCanvas;
+import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
+import dev.swarmsim.simulator.explain.Reasons;
+import dev.swarmsim.simulator.machine.Bootstrap;
+import dev.swarmsim.simulator.machine.CommandClient;
+import dev.swarmsim.simulator.machine.Infrastructure;
+import dev.swarmsim.simulator.machine.MachineSoftware;
+import dev.swarmsim.simulator.scenario.Capability;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
+import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
+import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.expression.Facts;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+
+/**
+ * The machines of one run or session, with an orchestrator on them. Its processes are the {@link
+ * MachineSoftware} that is installed there.
+ *
+ * <p>The methods without a default are enough to run, step, fuzz, shrink and draw it. A default
+ * that throws belongs to a {@link Capability}, and is never called without that.
+ */
+public interface Cluster {
+  /** Returns what it was created from. */
+  ClusterSetup setup();
+
+  /** Returns its machines and Raft members, for reading. */
+  ClusterView view();
+
+  /** Powers on the machines and starts to form the cluster. */
+  Bootstrap bootstrap();
+
+  /** Returns how long before a stage begins it must boot, so that its clock is not ahead then. */
+  default long bootLeadNanos() {
+    return 0;
+  }
+
+  /** Returns what a scenario's conditions read. */
+  Facts facts();
+
+  /**
+   * Returns the names of the checks that run. They report to {@link Infrastructure#checkFailed}.
+   */
+  List<String> checks();
+
+  /**
+   * Returns the command line of one user.
+   *
+   * @param files what the user's commands can read
+   * @param onRead receives path and content of each of these files that is read
+   */
+  CommandClient client(ScenarioFiles files, BiConsumer<String, String> onRead);
+
+  /** Returns whether the {@link #client} finds a server on a machine. */
+  default boolean acceptsCommands(String node) {
+    return view().member(node).isPresent();
+  }
+
+  /** Returns a new judge of the liveness check. By default the cluster must be writable. */
+  default LivenessGoal livenessGoal() {
+    return managers -> Optional.of("no leader has a quorum").filter(problem -> !facts().writable());
+  }
+
+  /** Continues with other random draws; 0 selects those of the seed. */
+  default void shuffle(int number) {
+    infrastructure().streams().reroll(number);
+  }
+
+  /** Returns the causes that {@code explain} shows besides elections. */
+  default Reasons reasons() {
+    return Reasons.NONE;
+  }
+
+  /** Starts to draw its objects. Machines, Raft members and faults are drawn without it. */
+  default ObjectDrawing drawOn(DiagramCanvas canvas) {
+    return ObjectDrawing.NONE;
+  }
+
+  /** Starts to report those of {@link ScenarioCatalogue#marks} that are not about Raft. */
+  default void countMarks(Consumer<String> marks) {}
+
+  /** Starts to collect the names of workloads, and returns whether one has existed since then. */
+  default Predicate<String> trackWorkloads() {
+    return name -> false;
+  }
+
+  /**
+   * Starts to track which workloads are short of containers; empty if its log says that already.
+   *
+   * @param beforeChange called before each change of the result's state
+   */
+  default Optional<WorkloadStatus> trackStatus(Runnable beforeChange) {
+    return Optional.empty();
+  }
+
+  /** Returns its Engines and their traffic; see {@link Capability#CONTAINERS}. */
+  default ClusterContainers containers() {
+    throw new UnsupportedOperationException("containers");
+  }
+
+  /** Returns the scenario's clients; see {@link Capability#SIMULATED_CLIENTS}. */
+  default SimulatedClients simulatedClients() {
+    throw new UnsupportedOperationException("simulated clients");
+  }
+
+  /**
+   * Skips the quiet time until a virtual time; see {@link Capability#QUIET_TIME}.
+   *
+   * @param done receives the nanoseconds that were skipped
+   */
+  default void skipUntil(long endNanos, LongConsumer done) {
+    throw new UnsupportedOperationException("quiet time");
+  }
+
+  /** Returns the orchestrator's names, words and capabilities. */
+  default OrchestratorProfile orchestrator() {
+    return setup().scenario().orchestrator();
+  }
+
+  /** Returns its time, network and machines. */
+  default Infrastructure infrastructure() {
+    return view().faults().infrastructure();
+  }
+}

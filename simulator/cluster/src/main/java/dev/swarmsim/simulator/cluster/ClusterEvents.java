@@ -1,0 +1,132 @@
+package dev.swarmsim.simulator.cluster;
+
+import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.simulator.history.ClientOperation;
+import dev.swarmsim.simulator.machine.FaultEffect;
+import dev.swarmsim.simulator.machine.InfrastructureListener;
+import dev.swarmsim.simulator.machine.check.RaftStart;
+import dev.swarmsim.simulator.machine.check.RaftStep;
+import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.FaultEnded;
+import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.WorldChange;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Passes the events of a cluster to its observers, in the order in which they were added. Those of
+ * the network and of faults arrive by themselves; the plug-in reports the others.
+ */
+public final class ClusterEvents {
+  private final List<ClusterObserver> all = new ArrayList<>();
+  private final List<ClusterObserver> ofDeliveries = new ArrayList<>();
+  private final List<ClusterObserver> ofMachines = new ArrayList<>();
+  private Cluster cluster;
+
+  /** Connects it to the cluster that was created with it, before any observer is added. */
+  public void connect(Cluster created) {
+    cluster = created;
+    created
+        .infrastructure()
+        .listen(
+            new InfrastructureListener() {
+              @Override
+              public void delivered(long timeNanos, String from, String to) {
+                for (int i = 0; i < ofDeliveries.size(); i++) {
+                  ofDeliveries.get(i).delivered(timeNanos, from, to);
+                }
+              }
+
+              @Override
+              public void logged(long timeNanos, String text, boolean missed) {
+                log(new RunLogLine(timeNanos, RunLogLine.Kind.FAULT, "", text));
+              }
+
+              @Override
+              public void faultEnded(long timeNanos, String id, List<FaultEffect> effects) {
+                var ended = new FaultEnded(timeNanos, id, FaultEffect.describe(effects));
+                all.forEach(observer -> observer.faultEnded(ended));
+              }
+            });
+  }
+
+  /** Adds an observer for all future events. */
+  public void add(ClusterObserver observer) {
+    if (observer.onlyRecords() || observer.reads(CostlyEvent.RECORD)) {
+      cluster.infrastructure().trace().listen(observer::recorded);
+    }
+    if (observer.onlyRecords()) {
+      return;
+    }
+    if (observer.reads(CostlyEvent.DELIVERY)) {
+      ofDeliveries.add(observer);
+    }
+    if (observer.reads(CostlyEvent.WORLD_CHANGE)) {
+      ofMachines.add(observer);
+    }
+    all.add(observer);
+    observer.attached(cluster);
+  }
+
+  /** Returns whether there is an observer. Without one, events need not be described. */
+  public boolean isObserved() {
+    return !all.isEmpty();
+  }
+
+  /** Reports that the state of a machine or link may have changed. */
+  public void machinesChanged() {
+    if (!ofMachines.isEmpty()) {
+      WorldChange change = cluster.view().machines();
+      ofMachines.forEach(observer -> observer.worldChanged(change));
+    }
+  }
+
+  /** Adds a line to the log. */
+  public void log(RunLogLine line) {
+    all.forEach(observer -> observer.logged(line));
+  }
+
+  /** See {@link ClusterObserver#started}. */
+  public void started(String group, MemberId member, RaftStart start) {
+    all.forEach(observer -> observer.started(group, member, start));
+  }
+
+  /** See {@link ClusterObserver#stepped}. */
+  public void stepped(String group, RaftStep step) {
+    for (int i = 0; i < all.size(); i++) {
+      all.get(i).stepped(group, step);
+    }
+  }
+
+  /** See {@link ClusterObserver#committed}. */
+  public void committed(long timeNanos, String node, long index) {
+    for (int i = 0; i < all.size(); i++) {
+      all.get(i).committed(timeNanos, node, index);
+    }
+  }
+
+  /** See {@link ClusterObserver#faultBegan}. */
+  public void faultBegan(FaultBegan fault) {
+    all.forEach(observer -> observer.faultBegan(fault));
+  }
+
+  /** See {@link ClusterObserver#faultInjected}. */
+  public void faultInjected(FaultInjected fault) {
+    all.forEach(observer -> observer.faultInjected(fault));
+  }
+
+  /** See {@link ClusterObserver#commandEnded}. */
+  public void commandEnded(CommandEnd end) {
+    all.forEach(observer -> observer.commandEnded(end));
+  }
+
+  /** See {@link ClusterObserver#fileRead}. */
+  public void fileRead(String path, String text) {
+    all.forEach(observer -> observer.fileRead(path, text));
+  }
+
+  /** See {@link ClusterObserver#clientEnded}. */
+  public void clientEnded(ClientOperation operation) {
+    all.forEach(observer -> observer.clientEnded(operation));
+  }
+}

@@ -1,0 +1,78 @@
+package dev.swarmsim.simulator.cluster;
+
+import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.simulator.history.ClientOperation;
+import dev.swarmsim.simulator.machine.check.RaftStart;
+import dev.swarmsim.simulator.machine.check.RaftStep;
+import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.FaultEnded;
+import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.WorldChange;
+
+/**
+ * Callbacks for the events of a cluster of any orchestrator.
+ *
+ * <p>Observers must not change the cluster: a run has the same trace with and without them, so a
+ * failure can be repeated with more observers attached. Explanations, recordings, reports, coverage
+ * marks and client logs are all observers.
+ */
+public interface ClusterObserver {
+  /** Returns whether it only needs {@link #recorded}; it then receives nothing else. */
+  default boolean onlyRecords() {
+    return false;
+  }
+
+  /** Returns whether it receives a costly event. By default it does if it overrides its method. */
+  default boolean reads(CostlyEvent event) {
+    return event.isOverriddenBy(getClass());
+  }
+
+  /** Called once, when it is added. The cluster may already be running. */
+  default void attached(Cluster cluster) {}
+
+  /**
+   * Called when an event is added to the trace.
+   *
+   * @param number its number, from 1
+   * @param detail a value that distinguishes events of the same kind
+   * @param hash the rolling hash over this and all earlier records
+   */
+  default void recorded(
+      long number, long timeNanos, String node, String what, long detail, long hash) {}
+
+  /** Called when a flushed batch of messages reaches a machine. */
+  default void delivered(long timeNanos, String from, String to) {}
+
+  /** Called when a Raft member starts or restarts; see {@link ClusterView#group}. */
+  default void started(String group, MemberId member, RaftStart start) {}
+
+  /** Called after a member's step, before its effects are executed. */
+  default void stepped(String group, RaftStep step) {}
+
+  /** Called when the first member applies a transaction, if the orchestrator reports those. */
+  default void committed(long timeNanos, String node, long index) {}
+
+  /** Called when the state of a machine or link changes. */
+  default void worldChanged(WorldChange change) {}
+
+  /** Called when a step starts, after its targets are resolved. */
+  default void faultBegan(FaultBegan fault) {}
+
+  /** Called when a step's fault has been applied. */
+  default void faultInjected(FaultInjected fault) {}
+
+  /** Called when a step's fault expires. */
+  default void faultEnded(FaultEnded fault) {}
+
+  /** Called when a step's command exits. */
+  default void commandEnded(CommandEnd end) {}
+
+  /** Called when a step's command reads a file. */
+  default void fileRead(String path, String text) {}
+
+  /** Called when an operation of a simulated client ends, with any outcome. */
+  default void clientEnded(ClientOperation operation) {}
+
+  /** Called for each line of the run's log. */
+  default void logged(RunLogLine line) {}
+}

@@ -1,0 +1,26 @@
+package dev.swarmsim.simulator.cluster;
+
+import dev.swarmsim.simulator.scenario.Capability;
+
+/** A setting of a run that only some orchestrators read. The others refuse it. */
+public interface ClusterOption {
+  /** Gives no address to a service of the type LoadBalancer. */
+  ClusterOption NO_CLOUD =
+      new ClusterOption() {
+        @Override
+        public Capability needs() {
+          return Capability.LOAD_BALANCERS;
+        }
+
+        @Override
+        public String subject() {
+          return "--no-cloud";
+        }
+      };
+
+  /** Returns what an orchestrator has if it reads this option. */
+  Capability needs();
+
+  /** Returns its name in a refusal. */
+  String subject();
+}

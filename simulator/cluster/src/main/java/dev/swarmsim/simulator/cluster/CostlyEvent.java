@@ -1,0 +1,55 @@
+package dev.swarmsim.simulator.cluster;
+
+import dev.swarmsim.simulator.run.WorldChange;
+import java.lang.reflect.Method;
+import java.util.EnumSet;
+import java.util.Set;
+
+/**
+ * The events that are too frequent, or too costly to describe, to pass to every {@link
+ * ClusterObserver}. It receives only those whose method it overrides.
+ */
+public enum CostlyEvent {
+  RECORD("recorded", long.class, long.class, String.class, String.class, long.class, long.class),
+  DELIVERY("delivered", long.class, String.class, String.class),
+  WORLD_CHANGE("worldChanged", WorldChange.class);
+
+  private static final ClassValue<Set<CostlyEvent>> READ =
+      new ClassValue<>() {
+        @Override
+        protected Set<CostlyEvent> computeValue(Class<?> type) {
+          Set<CostlyEvent> read = EnumSet.allOf(CostlyEvent.class);
+          read.removeIf(event -> isEmpty(event.methodOf(type)));
+          return read;
+        }
+      };
+
+  private final String method;
+
+  @SuppressWarnings("ImmutableEnumChecker") // Never modified.
+  private final Class<?>[] parameters;
+
+  CostlyEvent(String method, Class<?>... parameters) {
+    this.method = method;
+    this.parameters = parameters;
+  }
+
+  /** Returns whether a class of observers has its own method for this event. */
+  public boolean isOverriddenBy(Class<?> observer) {
+    return READ.get(observer).contains(this);
+  }
+
+  /** The interfaces of observers declare each method with an empty body. */
+  private static boolean isEmpty(Method method) {
+    return method.isDefault()
+        && method.getDeclaringClass().getPackageName().startsWith("dev.swarmsim.simulator.");
+  }
+
+  private Method methodOf(Class<?> type) {
+    try {
+      return type.getMethod(method, parameters);
+    } catch (NoSuchMethodException renamed) {
+      throw new IllegalStateException("Observer has no method " + method, renamed);
+    }
+  }
+}

@@ -1,0 +1,34 @@
+package dev.swarmsim.simulator.cluster;
+
+import dev.swarmsim.simulator.machine.check.RaftRule;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
+import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * An orchestrator, or any other system on Raft, as everything above it sees it. The table {@code
+ * Orchestrators} lists the built-in ones, and finds others with {@link java.util.ServiceLoader}.
+ */
+public interface OrchestratorPlugin {
+  /** Returns its names, words and capabilities. */
+  OrchestratorProfile profile();
+
+  /** Returns the checks that {@code always:} may name, in the order of reports. */
+  default List<ScenarioCatalogue.Entry> checks() {
+    return Stream.of(RaftRule.values())
+        .map(rule -> new ScenarioCatalogue.Entry(rule.checkName(), rule.about()))
+        .toList();
+  }
+
+  /**
+   * Returns the error in a command line of its client, without running it.
+   *
+   * @param line lacks the name of the program, and may contain {@code $NAME}
+   */
+  Optional<String> validate(String line);
+
+  /** Creates machines that are off, with the orchestrator installed. */
+  Cluster create(ClusterSetup setup);
+}

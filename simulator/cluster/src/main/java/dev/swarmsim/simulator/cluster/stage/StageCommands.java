@@ -1,0 +1,113 @@
+package dev.swarmsim.simulator.cluster.stage;
+
+import dev.swarmsim.simulator.cluster.Cluster;
+import dev.swarmsim.simulator.cluster.ClusterEvents;
+import dev.swarmsim.simulator.cluster.EngineClient;
+import dev.swarmsim.simulator.cluster.ScenarioWorkspace;
+import dev.swarmsim.simulator.cluster.steps.StepContext;
+import dev.swarmsim.simulator.docker.DockerCli;
+import dev.swarmsim.simulator.machine.CommandClient;
+import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.scenario.Capability;
+import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** The command-line clients of a stage: the orchestrator's own, and docker if it has containers. */
+public final class StageCommands {
+  private static final int TIMED_OUT = 124;
+
+  /** Startup time of a client. Keeps consecutive commands from having the same timestamp. */
+  private static final long STARTS_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+  private final SimStage stage;
+  private final ScenarioFiles files;
+
+  /** By program; looked up only. A client keeps its user's logins and written files. */
+  private final Map<String, CommandClient> clients = new HashMap<>();
+
+  StageCommands(SimStage stage, ScenarioFiles files) {
+    this.stage = stage;
+    this.files = files;
+  }
+
+  /**
+   * Returns the client of a program.
+   *
+   * @throws IllegalArgumentException if this cluster has none of that name
+   */
+  public CommandClient client(String program) {
+    return clients.computeIfAbsent(program, this::create);
+  }
+
+  private CommandClient create(String program) {
+    Cluster cluster = stage.cluster();
+    ClusterEvents events = cluster.setup().events();
+    if (program.equals(cluster.orchestrator().client())) {
+      return cluster.client(files, events::fileRead);
+    } else if (!program.equals(EngineClient.NAME)) {
+      throw new IllegalArgumentException(
+          "%s has no command %s; use %s"
+              .formatted(cluster.orchestrator().title(), program, cluster.orchestrator().client()));
+    }
+    cluster.orchestrator().require(Capability.CONTAINERS, program);
+    var workspace = new ScenarioWorkspace(files, events::fileRead);
+    return new EngineClient(
+        stage::engine, engine -> new DockerCli(engine, cluster.infrastructure(), workspace));
+  }
+
+  /**
+   * Runs a command on a node, and advances time until it exits.
+   *
+   * @param line the command without the name of the program
+   * @param timeoutNanos timeout in virtual nanoseconds
+   * @return its output; on timeout, exit code 124 and an error message
+   */
+  public Stage.Printed run(String program, String node, String line, long timeoutNanos) {
+    stage.runFor(STARTS_NANOS);
+    CommandClient.Running command = client(program).start(stage.nodeName(node), line);
+    if (stage.await(command.result(), timeoutNanos)) {
+      return printed(command.result().join());
+    }
+    command.interrupt().run();
+    return new Stage.Printed(
+        TIMED_OUT,
+        "",
+        "%s %s: timed out after %s s of virtual time\n"
+            .formatted(program, line, TimeUnit.NANOSECONDS.toSeconds(timeoutNanos)));
+  }
+
+  /**
+   * Starts a command without advancing time.
+   *
+   * @param timeoutNanos virtual time after which it is interrupted with Ctrl-C
+   */
+  public CompletableFuture<Stage.Printed> type(
+      String program, String node, String line, long timeoutNanos) {
+    CommandClient.Running command = client(program).start(stage.nodeName(node), line);
+    stage
+        .cluster()
+        .infrastructure()
+        .queue()
+        .after(
+            timeoutNanos,
+            () -> {
+              if (!command.result().isDone()) {
+                command.interrupt().run();
+              }
+            });
+    return command.result().thenApply(StageCommands::printed);
+  }
+
+  /** Returns the result of a command as a stage reports it. */
+  public static Stage.Printed printed(CommandClient.Result result) {
+    return new Stage.Printed(result.exitCode(), result.stdout(), result.stderr());
+  }
+
+  /** Returns what steps act on if their commands use these clients. */
+  public StepContext stepContext() {
+    return new StepContext(stage.cluster(), stage.explainer(), this::client);
+  }
+}

@@ -1,0 +1,158 @@
+package dev.swarmsim.simulator.cluster.steps;
+
+import dev.swarmsim.simulator.cluster.CommandEnd;
+import dev.swarmsim.simulator.json.HumanDuration;
+import dev.swarmsim.simulator.machine.CommandClient;
+import dev.swarmsim.simulator.machine.Infrastructure;
+import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.scenario.Action;
+import dev.swarmsim.simulator.scenario.Passwords;
+import dev.swarmsim.simulator.wording.Phrase;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Runs a scenario's client commands and checks their output. */
+final class CommandSteps {
+
+  /** A command that takes this long is logged again above its output. */
+  private static final long LATE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** Replaces {@link #LATE_NANOS} if another command has started in between. */
+  private static final long CROSSED_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private final StepContext context;
+  private final Infrastructure infrastructure;
+
+  private final Map<String, String> variables = new TreeMap<>();
+  private Started latest = new Started(0, "", "");
+
+  /** A started command. */
+  private record Started(long atNanos, String node, String line) {}
+
+  CommandSteps(StepContext context) {
+    this.context = context;
+    this.infrastructure = context.infrastructure();
+  }
+
+  /** Starts a command. Its check is decided when it exits. */
+  void run(Action.Command step, StepVerdict verdict, String node) {
+    CommandClient client = context.clients().apply(step.program());
+    String line = step.commandWith(variables);
+    long startNanos = infrastructure.nowNanos();
+    String shown = Passwords.hide(line);
+    var command = new Started(startNanos, node, shown);
+    latest = command;
+    context.log(RunLogLine.Kind.COMMAND, node, client.name() + " " + shown);
+    CompletableFuture<?> unused =
+        client
+            .run(node, line)
+            .whenComplete(
+                (result, failure) -> {
+                  if (failure != null) {
+                    infrastructure.fail(failure);
+                  } else {
+                    ended(step, verdict, client, command, result);
+                    context
+                        .events()
+                        .commandEnded(
+                            new CommandEnd(
+                                startNanos,
+                                infrastructure.nowNanos(),
+                                node,
+                                client.name(),
+                                shown,
+                                result.exitCode(),
+                                result.output()));
+                  }
+                });
+  }
+
+  private void ended(
+      Action.Command step,
+      StepVerdict verdict,
+      CommandClient client,
+      Started command,
+      CommandClient.Result result) {
+    String node = command.node();
+    long age = infrastructure.nowNanos() - command.atNanos();
+    boolean prints = !result.output().isEmpty();
+    if (prints && age >= (latest.equals(command) ? LATE_NANOS : CROSSED_NANOS)) {
+      context.log(
+          RunLogLine.Kind.LATE,
+          node,
+          "%s %s  (typed %s)".formatted(client.name(), command.line(), HumanDuration.ago(age)));
+    }
+    result.stdout().lines().forEach(line -> context.log(RunLogLine.Kind.OUTPUT, node, line));
+    result.stderr().lines().forEach(line -> context.log(RunLogLine.Kind.OUTPUT, node, line));
+    infrastructure
+        .trace()
+        .record(
+            infrastructure.nowNanos(),
+            node,
+            client.name(),
+            Phrase.hashOfOutput(result.output()) * 31L + result.exitCode());
+    step.as().ifPresent(name -> variables.put(name, result.stdout().strip()));
+    decide(step, verdict, result);
+  }
+
+  private static void decide(
+      Action.Command step, StepVerdict verdict, CommandClient.Result result) {
+    String printed = result.output();
+    Optional<String> exit = wrongExit(step, result);
+    Optional<String> missing =
+        step.shows().stream()
+            .filter(text -> !contains(printed, text))
+            .findFirst()
+            .map(text -> "the output does not contain \"%s\": %s".formatted(text, brief(printed)));
+    Optional<String> forbidden =
+        step.lacks().stream()
+            .filter(text -> contains(printed, text))
+            .findFirst()
+            .map(text -> "the output must not contain \"%s\": %s".formatted(text, brief(printed)));
+    boolean excused = verdict.mayFail() && exit.isPresent() && !step.expectsExit();
+    if (!excused) {
+      verdict.checked(exit.or(() -> missing).or(() -> forbidden));
+    } else if (forbidden.isPresent()) {
+      verdict.checked(forbidden);
+    } else {
+      // The expected text may be that of a success.
+      verdict.excused(exit.orElseThrow(), missing.isPresent());
+    }
+  }
+
+  private static Optional<String> wrongExit(Action.Command step, CommandClient.Result result) {
+    String printed = result.output();
+    Optional<String> error = step.refused();
+    if (error.isPresent()) {
+      String text = error.get();
+      if (result.exitCode() == 0) {
+        return Optional.of("expected the error \"" + text + "\", but the command succeeded");
+      }
+      if (!contains(printed, text)) {
+        return Optional.of(
+            "expected the error \"%s\", but the output was: %s".formatted(text, brief(printed)));
+      }
+    }
+    int expectedExit = step.exit().orElse(0);
+    boolean exitMatters = step.exit().isPresent() || error.isEmpty();
+    if (exitMatters && result.exitCode() != expectedExit) {
+      return Optional.of(
+          "exit code %d instead of %d: %s"
+              .formatted(result.exitCode(), expectedExit, brief(printed)));
+    }
+    return Optional.empty();
+  }
+
+  /** Also matches the first wording of the simulator's own sentences, which scenarios may quote. */
+  private static boolean contains(String printed, String text) {
+    return printed.contains(text) || Phrase.inTrace(printed).contains(text);
+  }
+
+  private static String brief(String printed) {
+    String text = printed.strip();
+    return text.isEmpty() ? "(nothing)" : text;
+  }
+}

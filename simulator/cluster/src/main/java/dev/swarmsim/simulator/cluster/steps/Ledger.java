@@ -1,0 +1,94 @@
+package dev.swarmsim.simulator.cluster.steps;
+
+import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.CheckResult.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Results of a run's checks, in order of registration. */
+public final class Ledger {
+  /** Start of a finding about an expectation that was not evaluated, or had nothing to examine. */
+  public static final String NOT_CHECKED = "not checked: ";
+
+  private final List<CheckResult> results = new ArrayList<>();
+
+  private final Map<Integer, String> named = new TreeMap<>();
+
+  /**
+   * Registers an undecided check.
+   *
+   * @return its number, for {@link #decide}
+   */
+  public int enter(String name, int line) {
+    results.add(new CheckResult(name, Outcome.UNDECIDED, Optional.empty(), "", line));
+    return results.size() - 1;
+  }
+
+  /**
+   * Registers a check that a scenario's verdict can refer to.
+   *
+   * @param check its name
+   * @param title the title of its result
+   */
+  public int enterNamed(String check, String title, int line) {
+    int number = enter(title, line);
+    named.put(number, check);
+    return number;
+  }
+
+  /** Returns whether the named check, if registered, has failed and no other has. */
+  public boolean onlyBroken(String check) {
+    for (int number = 0; number < results.size(); number++) {
+      boolean broken = results.get(number).outcome() == Outcome.BROKEN;
+      if (broken != check.equals(named.get(number))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Decides a check. Later decisions are ignored. */
+  public void decide(int number, Outcome outcome, long timeNanos, String detail) {
+    CheckResult open = results.get(number);
+    if (open.outcome() == Outcome.UNDECIDED) {
+      results.set(
+          number,
+          new CheckResult(open.name(), outcome, Optional.of(timeNanos), detail, open.line()));
+    }
+  }
+
+  /**
+   * Fails a check, even one that has held so far, as a repeated step may. The first failure stays.
+   */
+  public void fail(int number, long timeNanos, String detail) {
+    CheckResult old = results.get(number);
+    if (old.outcome() != Outcome.BROKEN) {
+      results.set(
+          number,
+          new CheckResult(old.name(), Outcome.BROKEN, Optional.of(timeNanos), detail, old.line()));
+    }
+  }
+
+  /** Records why a check remains undecided. */
+  public void leaveOpen(int number, String why) {
+    CheckResult open = results.get(number);
+    results.set(
+        number,
+        new CheckResult(open.name(), Outcome.UNDECIDED, open.timeNanos(), why, open.line()));
+  }
+
+  public boolean open(int number) {
+    return results.get(number).outcome() == Outcome.UNDECIDED;
+  }
+
+  public int size() {
+    return results.size();
+  }
+
+  public List<CheckResult> results() {
+    return List.copyOf(results);
+  }
+}

@@ -1,0 +1,35 @@
+package dev.swarmsim.simulator.cluster.steps;
+
+import dev.swarmsim.simulator.cluster.Cluster;
+import dev.swarmsim.simulator.cluster.ClusterEvents;
+import dev.swarmsim.simulator.cluster.Explainer;
+import dev.swarmsim.simulator.machine.CommandClient;
+import dev.swarmsim.simulator.machine.Infrastructure;
+import dev.swarmsim.simulator.machine.fault.Injectors;
+import dev.swarmsim.simulator.run.RunLogLine;
+import java.util.function.Function;
+
+/**
+ * What the steps of a scenario act on.
+ *
+ * @param clients returns the client of a program, such as {@code docker}
+ */
+public record StepContext(
+    Cluster cluster, Explainer explainer, Function<String, CommandClient> clients) {
+  Injectors faults() {
+    return cluster.view().faults();
+  }
+
+  Infrastructure infrastructure() {
+    return cluster.infrastructure();
+  }
+
+  ClusterEvents events() {
+    return cluster.setup().events();
+  }
+
+  /** Logs a line at the current time. */
+  public void log(RunLogLine.Kind kind, String node, String text) {
+    events().log(new RunLogLine(infrastructure().nowNanos(), kind, node, text));
+  }
+}

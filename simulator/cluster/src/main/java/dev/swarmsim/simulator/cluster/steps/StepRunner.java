@@ -1,0 +1,172 @@
+package dev.swarmsim.simulator.cluster.steps;
+
+import dev.swarmsim.simulator.cluster.FaultInjected;
+import dev.swarmsim.simulator.machine.Infrastructure;
+import dev.swarmsim.simulator.machine.Injection;
+import dev.swarmsim.simulator.machine.MachineSoftware;
+import dev.swarmsim.simulator.machine.fault.FaultRunner;
+import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.scenario.Action;
+import dev.swarmsim.simulator.scenario.ActionTargets;
+import dev.swarmsim.simulator.scenario.ClusterFacts;
+import dev.swarmsim.simulator.scenario.Fault;
+import dev.swarmsim.simulator.scenario.FaultCatalogue;
+import dev.swarmsim.simulator.scenario.FaultKind.Trait;
+import dev.swarmsim.simulator.scenario.NodeFault;
+import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
+import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.scenario.Target;
+import dev.swarmsim.simulator.scenario.TargetResolver;
+import dev.swarmsim.simulator.scenario.Trigger;
+import dev.swarmsim.simulator.scenario.UnresolvedTargetException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/** Runs a scenario's steps. Each resolves its targets when it runs, with its own random stream. */
+public final class StepRunner {
+  private final StepContext context;
+  private final Infrastructure infrastructure;
+  private final FaultRunner faults;
+  private final CommandSteps commands;
+  private final Ledger ledger;
+  private final List<Runnable> waiting = new ArrayList<>();
+  private final List<StepVerdict> verdicts = new ArrayList<>();
+  private Consumer<Injection> injections = injection -> {};
+  private Optional<Consumer<Action.Skip>> skips = Optional.empty();
+  private boolean frozen;
+
+  public StepRunner(StepContext context, Ledger ledger) {
+    this.context = context;
+    this.infrastructure = context.infrastructure();
+    this.faults = new FaultRunner(context.faults());
+    this.commands = new CommandSteps(context);
+    this.ledger = ledger;
+  }
+
+  /** Sets the consumer of each fault's result. */
+  public void onInjection(Consumer<Injection> consumer) {
+    injections = consumer;
+  }
+
+  /** Sets the handler of the step {@code skip}, which fails without one. */
+  public void onSkip(Optional<Consumer<Action.Skip>> handler) {
+    skips = handler;
+  }
+
+  public void schedule(List<Step> steps) {
+    schedule(steps, (step, problem) -> {});
+  }
+
+  /**
+   * @param problems receives each failure, and each expectation that is not checked, when it occurs
+   */
+  public void schedule(List<Step> steps, BiConsumer<Step, String> problems) {
+    for (int i = 0; i < steps.size(); i++) {
+      Step step = steps.get(i);
+      String fault = step.id().orElse("step " + (i + 1));
+      RandomGenerator random = infrastructure.streams().stream("targets", fault);
+      var verdict =
+          new StepVerdict(infrastructure, ledger, step, problem -> problems.accept(step, problem));
+      verdicts.add(verdict);
+      Runnable begin = () -> run(step, fault, verdict, random);
+      Runnable first =
+          step.when()
+              .map(trigger -> watch(trigger, fault, verdict, begin))
+              .<Runnable>map(watch -> watch::poll)
+              .orElse(begin);
+      infrastructure.queue().at(step.atNanos(), first);
+    }
+  }
+
+  private TriggerWatch watch(Trigger trigger, String fault, StepVerdict verdict, Runnable begin) {
+    var watch = new TriggerWatch(infrastructure.queue(), context.cluster().facts(), trigger, begin);
+    waiting.add(
+        () -> {
+          if (!watch.hasFired()) {
+            infrastructure.addFinding(
+                "%s never happened: %s never came true".formatted(fault, trigger.that().text()));
+            verdict.untriggered();
+          }
+        });
+    return watch;
+  }
+
+  /** Ends the run; steps whose condition never came true become findings. */
+  public void close() {
+    waiting.forEach(Runnable::run);
+    context.faults().active().close();
+  }
+
+  /** Decides the unfinished steps that may fail. Call it only for a run that reached its end. */
+  public void excuseUnfinished() {
+    verdicts.forEach(StepVerdict::close);
+  }
+
+  /** Stops further steps from starting and active faults from expiring. */
+  public void freeze() {
+    frozen = true;
+    context.faults().active().freeze();
+  }
+
+  private void run(Step step, String fault, StepVerdict verdict, RandomGenerator random) {
+    if (frozen) {
+      verdict.frozen();
+      return;
+    }
+    verdict.begin();
+    Action action;
+    try {
+      ClusterFacts cluster = targets(step.action());
+      action =
+          ActionTargets.mapped(
+              step.action(),
+              target -> Target.named(TargetResolver.resolve(target, cluster, random)));
+    } catch (UnresolvedTargetException e) {
+      verdict.failed(e.getMessage());
+      return;
+    }
+    var began = new FaultBegan(infrastructure.nowNanos(), fault, action, step.forNanos());
+    context.events().faultBegan(began);
+    Optional<String> refusal = refusal(action);
+    if (refusal.isPresent()) {
+      verdict.failed(refusal.get());
+    } else if (action instanceof Action.Command command) {
+      commands.run(command, verdict, command.on().names().getFirst());
+    } else if (action instanceof Fault injected) {
+      inject(injected, (Fault) step.action(), began, verdict);
+    } else if (action instanceof Action.Skip skip && skips.isPresent()) {
+      skips.get().accept(skip);
+      verdict.checked(Optional.empty());
+    } else {
+      new QuerySteps(context).run(action, verdict);
+    }
+  }
+
+  /** A file's steps were checked when it was read; those that a program has built were not. */
+  private Optional<String> refusal(Action action) {
+    return ScenarioCatalogue.needs(action)
+        .flatMap(needed -> context.cluster().orchestrator().refusal(needed, "\"" + action + "\""));
+  }
+
+  private void inject(Fault fault, Fault written, FaultBegan began, StepVerdict verdict) {
+    if (FaultCatalogue.has(fault, Trait.NEEDS_DATAGRAMS) && !infrastructure.carriesDatagrams()) {
+      verdict.failed("messages travel on streams here; it needs network: {model: datagram}");
+    } else {
+      Injection injection = faults.run(fault, began.id(), began.forNanos());
+      injections.accept(injection);
+      context.events().faultInjected(new FaultInjected(began, written, injection.misses()));
+      verdict.checked(Optional.empty());
+    }
+  }
+
+  private ClusterFacts targets(Action action) {
+    MachineSoftware software = infrastructure.installed();
+    return action instanceof NodeFault.OfProcesses fault && fault.only().isPresent()
+        ? software.targetsOf(fault.only().get().processName())
+        : software.targets();
+  }
+}

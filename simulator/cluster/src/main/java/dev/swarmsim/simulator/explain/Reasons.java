@@ -1,0 +1,25 @@
+package dev.swarmsim.simulator.explain;
+
+import java.util.Optional;
+
+/** What an orchestrator knows about the causes of its state. */
+public interface Reasons {
+  /** For software that has nothing to explain but its elections. */
+  Reasons NONE =
+      (subject, text) -> {
+        throw new NoSuchSubjectException(
+            "unknown subject \"%s\"; this cluster explains only elections".formatted(subject));
+      };
+
+  /**
+   * Adds the history and the present state of a subject to a text.
+   *
+   * @throws NoSuchSubjectException if there is no such subject; it suggests the closest name
+   */
+  void explain(String subject, ExplanationText text);
+
+  /** Returns what keeps a voter from replying to a candidate now, as a clause. */
+  default Optional<String> obstacle(String candidate, String voter) {
+    return Optional.empty();
+  }
+}

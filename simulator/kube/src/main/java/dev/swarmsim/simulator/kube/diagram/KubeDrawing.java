@@ -1,0 +1,424 @@
+package dev.swarmsim.simulator.kube.diagram;
+
+import com.google.protobuf.ByteString;
+import dev.swarmsim.kubernetes.api.ObjectCache;
+import dev.swarmsim.kubernetes.object.Conditions;
+import dev.swarmsim.kubernetes.object.Nodes;
+import dev.swarmsim.kubernetes.object.Owners;
+import dev.swarmsim.kubernetes.object.Pods;
+import dev.swarmsim.kubernetes.object.Selector;
+import dev.swarmsim.kubernetes.object.Times;
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.kubernetes.table.PodSummary;
+import dev.swarmsim.raft.Effect;
+import dev.swarmsim.simulator.cluster.NodeStates;
+import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
+import dev.swarmsim.simulator.cluster.diagram.DiagramWorkloads;
+import dev.swarmsim.simulator.cluster.diagram.EntryName;
+import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
+import dev.swarmsim.simulator.kube.KubeNode;
+import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.kube.PodState;
+import dev.swarmsim.simulator.kube.explain.NodeOutlook;
+import dev.swarmsim.simulator.kube.plane.CommittedChange;
+import dev.swarmsim.simulator.kube.wire.ProcessTimers;
+import dev.swarmsim.simulator.machine.SimProcess;
+import dev.swarmsim.simulator.text.NaturalOrder;
+import dev.swarmsim.simulator.text.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Writes the rows about Kubernetes' committed objects and its processes. A pod is a {@code task}, a
+ * deployment or the like is a {@code service}, and Kubernetes' own service is a {@code route}.
+ */
+public final class KubeDrawing implements ObjectDrawing {
+  private static final List<ApiKind> WORKLOADS =
+      List.of(
+          ApiKind.DEPLOYMENT,
+          ApiKind.STATEFUL_SET,
+          ApiKind.DAEMON_SET,
+          ApiKind.JOB,
+          ApiKind.REPLICA_SET,
+          ApiKind.POD);
+
+  /** The endpoints of a service that are examined for their workloads. */
+  private static final int MAX_ENDPOINTS = 100;
+
+  private final DiagramRows rows;
+  private final DiagramWorkloads workloads;
+  private final KubeSoftware cluster;
+  private final ObjectCache objects;
+
+  /** The latest state of each workload's rollout; looked up only. */
+  private final Map<String, String> rollouts = new HashMap<>();
+
+  /** As they were written, by machine; looked up only. */
+  private final Map<String, List<Program>> processes = new HashMap<>();
+
+  private record Program(String name, String state, boolean leads) {}
+
+  public KubeDrawing(DiagramRows rows, DiagramWorkloads workloads, KubeSoftware cluster) {
+    this.rows = rows;
+    this.workloads = workloads;
+    this.cluster = cluster;
+    this.objects = cluster.objects();
+
+    Stream.concat(Stream.of(ApiKind.NODE, ApiKind.SERVICE), WORKLOADS.stream())
+        .forEach(
+            kind ->
+                objects
+                    .all(kind)
+                    .forEach(
+                        object -> changed(new CommittedChange(0, 0, kind, Tree.EMPTY, object))));
+    writeProcesses(cluster.infrastructure().names());
+  }
+
+  /**
+   * Writes what a change means for the drawing, and returns whether it may have changed a route.
+   */
+  boolean changed(CommittedChange change) {
+    Tree object = change.object();
+    switch (change.kind()) {
+      case NODE -> node(change);
+      case SERVICE -> route(object.namespace(), object.name());
+      case ENDPOINT_SLICE ->
+          route(object.namespace(), object.labels().value("kubernetes.io/service-name"));
+      case POD -> pod(object, change.after().isEmpty());
+      default -> {}
+    }
+    if (WORKLOADS.contains(change.kind())
+        && (isWorkload(change.kind(), object)
+            || (!change.before().isEmpty() && isWorkload(change.kind(), change.before())))) {
+      workload(object.namespace(), object.name());
+    }
+    return List.of(ApiKind.SERVICE, ApiKind.ENDPOINT_SLICE, ApiKind.POD).contains(change.kind());
+  }
+
+  private static boolean isWorkload(ApiKind kind, Tree object) {
+    return (kind != ApiKind.POD && kind != ApiKind.REPLICA_SET)
+        || Owners.controller(object).isEmpty();
+  }
+
+  private void node(CommittedChange change) {
+    Tree node = change.object();
+    if (change.after().isEmpty()) {
+      rows.remove("node", node.name());
+      return;
+    }
+    rows.set(
+        "node",
+        node.name(),
+        new JsonObject()
+            .put("name", node.name())
+            .put("role", cluster.controlPlanes().contains(node.name()) ? "manager" : "worker")
+            .put("status", Conditions.holds(node, "Ready") ? "ready" : "down")
+            .put("availability", node.flag("spec.unschedulable") ? "cordoned" : "active")
+            .putIfAny(
+                "zone",
+                node.labels().value(node.labels().get(Nodes.ZONE) == null ? "zone" : Nodes.ZONE))
+            .build());
+    if (!Nodes.taints(node).equals(Nodes.taints(change.before()))) {
+      objects.podsOn(node.name()).forEach(pod -> pod(pod, false));
+    }
+  }
+
+  private void pod(Tree pod, boolean removed) {
+    PodState state = PodState.of(pod).orElseThrow();
+    if (removed || Pods.isFinished(pod)) {
+      if (rows.has("task", pod.uid())) {
+        rows.event(
+            "ended",
+            pod.uid(),
+            state.word() == PodState.Word.FAILED || state.word() == PodState.Word.COMPLETE
+                ? NodeStates.word(state.word())
+                : "shutdown");
+      }
+      rows.remove("task", pod.uid());
+      workloads.taskRemoved(pod.uid());
+      return;
+    }
+    String workload = PodNames.workload(pod);
+    String status = PodSummary.of(pod).status();
+    boolean failing =
+        state.word() == PodState.Word.WAITING
+            || (state.word() == PodState.Word.NOT_READY && !status.equals("Running"));
+    workloads.task(
+        pod.uid(),
+        workload,
+        Pods.node(pod),
+        !pod.isDeleting(),
+        state.word() == PodState.Word.RUNNING);
+    JsonObject json =
+        new JsonObject()
+            .put("service", workload)
+            .put("slot", PodNames.slot(pod))
+            .put("pod", pod.name())
+            .put("namespace", pod.namespace())
+            .put("node", Pods.node(pod))
+            .put(
+                "state",
+                failing
+                    ? "failing"
+                    : Pods.node(pod).isEmpty()
+                        ? "pending"
+                        : Pods.phase(pod).equals("Running") ? "running" : "starting")
+            .put("status", status)
+            .put("desired", !pod.isDeleting())
+            .putIfAny("unready", !Pods.isReady(pod))
+            .put("image", image(pod))
+            .putIfAny(
+                "error",
+                DiagramRows.shortened(
+                    PodState.waiting(pod)
+                        .map(one -> one.text("state.waiting.message"))
+                        .orElse(state.detail()),
+                    DiagramRows.MAX_LINE_LENGTH));
+    NodeOutlook.evictionNanos(cluster, pod)
+        .ifPresent(nanos -> json.put("evicted", rows.micros(nanos)));
+    rows.set("task", pod.uid(), json.build());
+  }
+
+  private static String image(Tree pod) {
+    return pod.trees("spec.containers").getFirst().text("image");
+  }
+
+  /** Of several kinds with one name, the first is drawn. */
+  private void workload(String namespace, String name) {
+    String key = PodNames.qualified(namespace, name);
+    for (ApiKind kind : WORKLOADS) {
+      Optional<Tree> found =
+          objects
+              .find(kind, namespace, name)
+              .filter(
+                  object ->
+                      isWorkload(kind, object)
+                          && !(kind == ApiKind.POD && Pods.isFinished(object)));
+      if (found.isPresent()) {
+        write(key, kind, found.get());
+        return;
+      }
+    }
+    rows.remove("service", key);
+    workloads.serviceRemoved(key);
+    rollouts.remove(key);
+  }
+
+  private void write(String name, ApiKind kind, Tree object) {
+    long replicas =
+        kind == ApiKind.POD
+            ? 1
+            : object.number("spec.replicas") + object.number("status.desiredNumberScheduled");
+    workloads.service(name, OptionalLong.of(replicas));
+    rows.set(
+        "service",
+        name,
+        new JsonObject()
+            .put("name", name)
+            .put("image", image(kind == ApiKind.POD ? object : object.tree("spec.template")))
+            .put("mode", kind.kind().toLowerCase(Locale.ROOT))
+            .put("replicas", replicas)
+            .put(
+                "update",
+                rollouts.compute(
+                    name, (same, before) -> rollout(object, before == null ? "" : before)))
+            .put("networks", List.of())
+            .put("ports", List.of())
+            .build());
+  }
+
+  /**
+   * Returns the state of a rollout in the words of a Swarm update, and {@code late} after its
+   * deadline.
+   */
+  private static String rollout(Tree object, String before) {
+    Tree status = object.tree("status");
+    long all = status.number("replicas", status.number("currentNumberScheduled"));
+    long updated = status.number("updatedReplicas", status.number("updatedNumberScheduled"));
+    boolean rolls = !object.text("kind").equals("ReplicaSet");
+    boolean underWay =
+        before.equals("updating") || before.equals("late") || before.equals("paused");
+    if (object.flag("spec.paused")) {
+      return "paused";
+    } else if (Conditions.find(object, "Progressing")
+        .text("reason")
+        .equals("ProgressDeadlineExceeded")) {
+      return "late";
+    } else if (rolls
+        && (updated < all
+            || (underWay && status.number("readyReplicas", status.number("numberReady")) < all))) {
+      return "updating";
+    }
+    return underWay ? "completed" : before;
+  }
+
+  private void route(String namespace, String name) {
+    String key = PodNames.qualified(namespace, name);
+    Optional<Tree> service =
+        objects.find(ApiKind.SERVICE, namespace, name).filter(one -> one.has("spec.selector"));
+    if (service.isEmpty()) {
+      rows.remove("route", key);
+      return;
+    }
+    List<Tree> endpoints =
+        objects
+            .selected(
+                ApiKind.ENDPOINT_SLICE,
+                namespace,
+                Selector.ofLabels(Tree.of("kubernetes.io/service-name", name)))
+            .stream()
+            .flatMap(slice -> slice.trees("endpoints").stream())
+            .toList();
+    rows.set(
+        "route",
+        key,
+        new JsonObject()
+            .put("name", key)
+            .put("type", service.get().text("spec.type"))
+            .put("selector", Selector.ofLabels(service.get().tree("spec.selector")).toString())
+            .put(
+                "endpoints",
+                endpoints.stream().filter(one -> !one.isOff("conditions.ready")).count())
+            .put(
+                "workloads",
+                endpoints.stream()
+                    .limit(MAX_ENDPOINTS)
+                    .flatMap(
+                        one ->
+                            objects
+                                .find(ApiKind.POD, namespace, one.text("targetRef.name"))
+                                .stream())
+                    .map(PodNames::workload)
+                    .distinct()
+                    .sorted()
+                    .toList())
+            .build());
+  }
+
+  /** Writes the state of the processes of some machines, and which of them lead. */
+  private void writeProcesses(List<String> machines) {
+    for (String name : machines) {
+      KubeNode node = cluster.node(name);
+      List<Program> now = node.programs().stream().map(program -> process(node, program)).toList();
+      if (!now.equals(processes.put(name, now))) {
+        rows.set(
+            "processes",
+            name,
+            now.stream()
+                .map(
+                    one ->
+                        new JsonObject()
+                            .put("name", one.name())
+                            .put("state", one.state())
+                            .put("leads", one.leads())
+                            .build())
+                .toList());
+      }
+    }
+  }
+
+  private static Program process(KubeNode node, String program) {
+    Optional<SimProcess> process = node.host().machine().process(program);
+    boolean etcd = program.equals(KubeNode.ETCD);
+    String state =
+        process.isEmpty()
+            ? "down"
+            : process.get().paused() ? "paused" : etcd && node.etcd().isEmpty() ? "down" : "up";
+    boolean leads =
+        etcd
+            ? node.etcd().filter(member -> member.raft().role() == Effect.Role.LEADER).isPresent()
+            : node.leading().contains(program);
+    return new Program(program, state, leads && state.equals("up"));
+  }
+
+  @Override
+  public void poll() {
+    writeProcesses(cluster.controlPlanes());
+  }
+
+  @Override
+  public EntryName nameOf(String node, ByteString command) {
+    return cluster
+        .transaction(command)
+        .map(known -> KubeEntryNames.of(known, objects))
+        .orElseGet(() -> ObjectDrawing.super.nameOf(node, command));
+  }
+
+  @Override
+  public void roleChanged() {
+    poll();
+  }
+
+  @Override
+  public void machinesChanged() {
+    writeProcesses(cluster.infrastructure().names());
+  }
+
+  @Override
+  public List<String> nodeNames() {
+    return objects.all(ApiKind.NODE).stream()
+        .map(Tree::name)
+        .sorted(NaturalOrder.INSTANCE)
+        .toList();
+  }
+
+  /** A port of a service means its node port, unless an earlier service has the same port. */
+  @Override
+  public SortedMap<Integer, String> publishedPorts() {
+    var ports = new TreeMap<Integer, String>();
+    for (Tree service : objects.all(ApiKind.SERVICE)) {
+      service.trees("spec.ports").stream()
+          .filter(port -> port.has("nodePort") && port.text("protocol").equals("TCP"))
+          .forEach(
+              port ->
+                  ports.put(
+                      port.count(ports.containsKey(port.count("port")) ? "nodePort" : "port"),
+                      PodNames.qualified(service.namespace(), service.name())));
+    }
+    return ports;
+  }
+
+  /**
+   * Writes the stored events as the history of their pods and workloads; of all if the subject is
+   * empty.
+   */
+  @Override
+  public void writeHistory(String subject) {
+    var histories = new TreeMap<String, List<Object>>();
+    objects.all(ApiKind.EVENT).stream()
+        .sorted(Comparator.comparingLong(KubeDrawing::dateOf).thenComparingLong(Tree::revision))
+        .forEach(
+            event -> {
+              Tree about = event.tree("involvedObject");
+              String key =
+                  about.text("kind").equals("Pod")
+                      ? "task:" + about.text("uid")
+                      : "service:"
+                          + PodNames.qualified(about.text("namespace"), about.text("name"));
+              if (subject.isEmpty() || subject.equals(key)) {
+                histories
+                    .computeIfAbsent(key, unused -> new ArrayList<>())
+                    .add(
+                        List.of(
+                            Math.max(0, rows.micros(dateOf(event) - ProcessTimers.EPOCH_NANOS)),
+                            event.text("reason"),
+                            event.text("message")));
+              }
+            });
+    histories.forEach((key, history) -> rows.set("history", key, history));
+  }
+
+  private static long dateOf(Tree event) {
+    return Times.parse(event.text("eventTime", event.text("firstTimestamp")));
+  }
+}

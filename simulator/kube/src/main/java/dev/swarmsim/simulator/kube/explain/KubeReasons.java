@@ -1,0 +1,273 @@
+package dev.swarmsim.simulator.kube.explain;
+
+import dev.swarmsim.kubernetes.object.Conditions;
+import dev.swarmsim.kubernetes.object.Nodes;
+import dev.swarmsim.kubernetes.object.Pods;
+import dev.swarmsim.kubernetes.object.Times;
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.kubernetes.table.PodSummary;
+import dev.swarmsim.simulator.explain.Conclusion;
+import dev.swarmsim.simulator.explain.ExplanationText;
+import dev.swarmsim.simulator.explain.HistoryEvent;
+import dev.swarmsim.simulator.explain.NoSuchSubjectException;
+import dev.swarmsim.simulator.explain.Quantities;
+import dev.swarmsim.simulator.explain.Reasons;
+import dev.swarmsim.simulator.kube.KubeNode;
+import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
+import dev.swarmsim.simulator.text.Suggestions;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Explains the pods, workloads and nodes of a Kubernetes cluster, and its control plane. It reads
+ * the committed objects, so it works while kubectl does not.
+ */
+public record KubeReasons(KubeSoftware cluster) implements Reasons {
+
+  private static final List<String> PLANE = List.of("kubectl", "control-plane", "etcd");
+  private static final List<ApiKind> KINDS =
+      List.of(
+          ApiKind.DEPLOYMENT,
+          ApiKind.STATEFUL_SET,
+          ApiKind.DAEMON_SET,
+          ApiKind.JOB,
+          ApiKind.REPLICA_SET,
+          ApiKind.POD,
+          ApiKind.NODE);
+  private static final int MAX_PODS = 50;
+
+  /**
+   * @param state lines about the present
+   */
+  private record Explanation(
+      String title, List<HistoryEvent> events, List<String> state, List<Conclusion> conclusions) {}
+
+  /** Explains a workload, a pod, a node or {@code kubectl}, in the state that it has now. */
+  @Override
+  public void explain(String subject, ExplanationText text) {
+    Explanation found = explain(subject, text.originNanos());
+    text.title(found.title());
+    // Dates have whole seconds, and the cluster has formed before the origin.
+    found
+        .events()
+        .forEach(
+            event ->
+                text.event(
+                    new HistoryEvent(
+                        Math.max(text.originNanos(), event.timeNanos()),
+                        event.what(),
+                        event.why())));
+    found.state().forEach(text::now);
+    found.conclusions().forEach(text::conclude);
+  }
+
+  private Explanation explain(String subject, long originNanos) {
+    var diagnosis = new PodDiagnosis(cluster, originNanos);
+    return find(subject)
+        .map(
+            object ->
+                switch (object.text("kind")) {
+                  case "Pod" ->
+                      explained(object, List.of(status(object)), diagnosis.ofPod(object).stream());
+                  case "Node" -> node(object, diagnosis);
+                  default -> workload(object, diagnosis);
+                })
+        .or(() -> Optional.of(subject).filter(PLANE::contains).map(word -> plane()))
+        .orElseThrow(
+            () ->
+                new NoSuchSubjectException(
+                    "\"%s\" does not exist now%s a workload, a pod, a node, kubectl or elections"
+                        .formatted(
+                            subject,
+                            Suggestions.nearest(
+                                    subject,
+                                    Stream.concat(PLANE.stream(), all().map(Tree::name)).toList())
+                                .map(word -> "; did you mean \"" + word + "\"? Name")
+                                .orElse("; name"))));
+  }
+
+  private Stream<Tree> all() {
+    return KINDS.stream().flatMap(kind -> cluster.objects().all(kind).stream());
+  }
+
+  /**
+   * Finds {@code web}, {@code deploy/web}, {@code NAMESPACE/web}, or as {@code web.2} its second
+   * oldest pod.
+   */
+  private Optional<Tree> find(String subject) {
+    String name = subject.substring(subject.indexOf('/') + 1);
+    String prefix =
+        subject.substring(0, Math.max(0, subject.indexOf('/'))).toLowerCase(Locale.ROOT);
+    Optional<Tree> named =
+        KINDS.stream()
+            .flatMap(
+                kind ->
+                    cluster.objects().all(kind).stream()
+                        .filter(
+                            one ->
+                                one.name()
+                                        .equals(
+                                            kind == ApiKind.NODE
+                                                ? OrchestratorProfile.KUBERNETES.nodeName(name)
+                                                : name)
+                                    && (prefix.isEmpty()
+                                        || prefix.equals(one.namespace())
+                                        || isCalled(kind, prefix))))
+            .min(Comparator.comparing(one -> !one.namespace().equals("default")));
+    int dot = subject.lastIndexOf('.');
+    return named.isPresent() || !subject.matches(".+\\.[1-9][0-9]{0,8}")
+        ? named
+        : find(subject.substring(0, dot)).stream()
+            .flatMap(owner -> pods(owner).stream())
+            .skip(Long.parseLong(subject.substring(dot + 1)) - 1)
+            .findFirst();
+  }
+
+  private static boolean isCalled(ApiKind kind, String word) {
+    return kind.kind().equalsIgnoreCase(word)
+        || kind.plural().equals(word)
+        || kind.resource().shortNames().contains(word);
+  }
+
+  private List<Tree> pods(Tree owner) {
+    return Stream.concat(
+            Stream.of(owner), cluster.objects().ownedBy(ApiKind.REPLICA_SET, owner.uid()).stream())
+        .flatMap(one -> cluster.objects().ownedBy(ApiKind.POD, one.uid()).stream())
+        .sorted(
+            Comparator.comparing((Tree pod) -> pod.text("metadata.creationTimestamp"))
+                .thenComparing(Tree::name))
+        .toList();
+  }
+
+  private static String status(Tree pod) {
+    return "%s is %s%s%s"
+        .formatted(
+            pod.name(),
+            PodSummary.of(pod).status(),
+            Pods.node(pod).isEmpty() ? "" : " on " + Pods.node(pod),
+            PodSummary.of(pod).status().equals("Running") && !Pods.isReady(pod)
+                ? ", and not ready"
+                : "");
+  }
+
+  private Explanation plane() {
+    var plane = new PlaneOutlook(cluster);
+    return new Explanation(
+        "control plane",
+        List.of(),
+        plane.describe(),
+        Stream.of(KubeNode.CONTROLLER_MANAGER, KubeNode.SCHEDULER)
+            .flatMap(program -> plane.obstacle(program).stream())
+            .distinct()
+            .toList());
+  }
+
+  private Explanation node(Tree node, PodDiagnosis diagnosis) {
+    var state = new ArrayList<String>();
+    state.add(
+        "%s is %s%s"
+            .formatted(
+                node.name(),
+                Conditions.holds(node, "Ready") ? "Ready" : "NotReady",
+                node.flag("spec.unschedulable") ? " and cordoned" : ""));
+    Nodes.taints(node)
+        .forEach(taint -> state.add("taint " + taint.text("key") + ":" + taint.text("effect")));
+    state.addAll(statuses(cluster.objects().podsOn(node.name())));
+    return explained(node, state, diagnosis.ofNode(NodeOutlook.of(cluster, node)).stream());
+  }
+
+  private static List<String> statuses(Collection<Tree> pods) {
+    return Stream.concat(
+            pods.stream().limit(MAX_PODS).map(KubeReasons::status),
+            Stream.of("and " + (pods.size() - MAX_PODS) + " more pods")
+                .filter(more -> pods.size() > MAX_PODS))
+        .toList();
+  }
+
+  private Explanation workload(Tree workload, PodDiagnosis diagnosis) {
+    List<Tree> pods = pods(workload);
+    var causes = new LinkedHashMap<Conclusion, List<String>>();
+    for (Tree pod : pods) {
+      diagnosis
+          .ofPod(pod)
+          .ifPresent(
+              cause -> causes.computeIfAbsent(cause, first -> new ArrayList<>()).add(pod.name()));
+    }
+    Optional<Conclusion> obstacle = new PlaneOutlook(cluster).obstacle(KubeNode.CONTROLLER_MANAGER);
+    obstacle.ifPresent(causes::remove);
+    return explained(
+        workload,
+        statuses(pods),
+        Stream.concat(
+            obstacle.or(() -> rollout(workload, diagnosis)).stream(),
+            causes.entrySet().stream().map(cause -> cause.getKey().about(cause.getValue()))));
+  }
+
+  private static Optional<Conclusion> rollout(Tree workload, PodDiagnosis diagnosis) {
+    Tree progress = Conditions.find(workload, "Progressing");
+    long old = workload.number("status.replicas") - workload.number("status.updatedReplicas");
+    if (Conditions.holds(workload, "ReplicaFailure")) {
+      return Optional.of(
+          new Conclusion(
+              "pods cannot be created",
+              Conditions.find(workload, "ReplicaFailure").text("message"),
+              "remove that cause; the controller tries again by itself"));
+    } else if (workload.flag("spec.paused")) {
+      return Optional.of(
+          new Conclusion("changes are not rolled out", "paused: true", "kubectl rollout resume"));
+    } else if (progress.isEmpty() || old <= 0) {
+      return Optional.empty();
+    }
+    Tree limits = workload.tree("spec.strategy.rollingUpdate");
+    return Optional.of(
+        new Conclusion(
+            "the rollout keeps %s until new ones are available; %s"
+                .formatted(
+                    Quantities.count(old, "old pod"),
+                    progress.text("reason").equals("ProgressDeadlineExceeded")
+                        ? "its deadline has passed, and Kubernetes never rolls back by itself"
+                        : "without progress, it is reported as failed at about "
+                            + diagnosis.clock(
+                                PlaneOutlook.virtualNanos(progress.text("lastUpdateTime"))
+                                    + Times.seconds(
+                                        workload.number("spec.progressDeadlineSeconds")))),
+            limits.isEmpty()
+                ? "strategy: Recreate"
+                : "maxSurge: %s, maxUnavailable: %s"
+                    .formatted(limits.get("maxSurge"), limits.get("maxUnavailable")),
+            "fix the new pods, or kubectl rollout undo deployment/" + workload.name()));
+  }
+
+  private Explanation explained(Tree object, List<String> state, Stream<Conclusion> conclusions) {
+    List<HistoryEvent> events =
+        cluster.objects().all(ApiKind.EVENT).stream()
+            .filter(
+                event ->
+                    event.text("involvedObject.kind").equals(object.text("kind"))
+                        && event.text("involvedObject.name").equals(object.name())
+                        && event.text("involvedObject.namespace").equals(object.namespace()))
+            .sorted(Comparator.comparingLong(Tree::revision))
+            .map(
+                event ->
+                    new HistoryEvent(
+                        PlaneOutlook.virtualNanos(
+                            event.text("eventTime", event.text("firstTimestamp"))),
+                        event.text("reason"),
+                        event.text("message")))
+            .sorted(Comparator.comparingLong(event -> event.timeNanos() / Times.SECOND))
+            .toList();
+    return new Explanation(
+        object.text("kind").toLowerCase(Locale.ROOT) + " " + object.name(),
+        events,
+        state,
+        conclusions.toList());
+  }
+}

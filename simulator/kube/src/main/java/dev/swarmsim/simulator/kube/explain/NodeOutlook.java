@@ -1,0 +1,128 @@
+package dev.swarmsim.simulator.kube.explain;
+
+import dev.swarmsim.kubernetes.api.ObjectCache;
+import dev.swarmsim.kubernetes.object.Conditions;
+import dev.swarmsim.kubernetes.object.Nodes;
+import dev.swarmsim.kubernetes.object.Pods;
+import dev.swarmsim.kubernetes.object.Times;
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.kube.KubeNode;
+import dev.swarmsim.simulator.kube.KubeSoftware;
+import java.util.Collection;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * What Kubernetes does next about a node, by the timers of its controllers.
+ *
+ * @param silence why the node's kubelet cannot report; empty if it can
+ * @param nextNanos the virtual time of the next phase, within some seconds; empty if none is due
+ */
+public record NodeOutlook(String name, Phase phase, String silence, OptionalLong nextNanos) {
+
+  /** The phases of a lost node, in their order. */
+  public enum Phase {
+    /** It is ready and reports. */
+    HEALTHY,
+    /** It is silent, and still counts as ready. */
+    UNNOTICED,
+    /** It is not ready, and waits for its zone's turn to get the taint. */
+    QUEUED,
+    /** It is not ready, and gets no taint because too many nodes are lost. */
+    SPARED,
+    /** It has the taint, which pods still tolerate. */
+    TAINTED,
+    /** It has the taint, and no pod is left to evict. */
+    EVICTED
+  }
+
+  /** Examines a committed node. */
+  public static NodeOutlook of(KubeSoftware cluster, Tree node) {
+    var plane = new PlaneOutlook(cluster);
+    String name = node.name();
+    String silence = silence(plane, name);
+    boolean timed = plane.acts(KubeNode.CONTROLLER_MANAGER);
+    if (Conditions.holds(node, "Ready") && silence.isEmpty()) {
+      return new NodeOutlook(name, Phase.HEALTHY, "", OptionalLong.empty());
+    } else if (Conditions.holds(node, "Ready")) {
+      Tree lease =
+          cluster.objects().find(ApiKind.LEASE, "kube-node-lease", name).orElse(Tree.EMPTY);
+      long since =
+          Math.max(
+              PlaneOutlook.virtualNanos(lease.text("spec.renewTime")),
+              plane.controllersSinceNanos());
+      return new NodeOutlook(
+          name,
+          Phase.UNNOTICED,
+          silence,
+          timed ? OptionalLong.of(since + Nodes.GRACE_NANOS) : OptionalLong.empty());
+    } else if (Nodes.taints(node).stream().noneMatch(NodeOutlook::evicts)) {
+      return new NodeOutlook(
+          name,
+          isSpared(cluster.objects(), node) ? Phase.SPARED : Phase.QUEUED,
+          silence,
+          OptionalLong.empty());
+    }
+    OptionalLong first =
+        cluster.objects().podsOn(name).stream()
+            .flatMapToLong(pod -> evictionNanos(cluster, pod).stream())
+            .min();
+    return new NodeOutlook(
+        name,
+        first.isPresent() ? Phase.TAINTED : Phase.EVICTED,
+        silence,
+        timed ? first : OptionalLong.empty());
+  }
+
+  private static String silence(PlaneOutlook plane, String name) {
+    KubeNode node = plane.cluster().node(name);
+    if (node == null) {
+      return "no machine has this name";
+    } else if (!node.host().machine().powered()) {
+      return "the machine is off";
+    } else if (!node.isLive(KubeNode.KUBELET)) {
+      return "its kubelet does not run";
+    }
+    List<String> servers = plane.workingServers();
+    return servers.isEmpty()
+            || servers.stream()
+                .anyMatch(server -> server.equals(name) || plane.cluster().reachesApi(name, server))
+        ? ""
+        : "it reaches no API server that works";
+  }
+
+  private static boolean evicts(Tree taint) {
+    return taint.text("effect").equals("NoExecute");
+  }
+
+  private static boolean isSpared(ObjectCache objects, Tree node) {
+    Collection<Tree> all = objects.all(ApiKind.NODE);
+    List<Tree> zone =
+        all.stream()
+            .filter(one -> one.labels().value(Nodes.ZONE).equals(node.labels().value(Nodes.ZONE)))
+            .toList();
+    long lost = zone.stream().filter(one -> !Conditions.holds(one, "Ready")).count();
+    return all.stream().noneMatch(one -> Conditions.holds(one, "Ready"))
+        || (Nodes.isDisrupted(lost, zone.size()) && zone.size() <= Nodes.LARGE_ZONE);
+  }
+
+  /** Returns the virtual time at which a pod no longer tolerates the taints of its node. */
+  public static OptionalLong evictionNanos(KubeSoftware cluster, Tree pod) {
+    return cluster.objects().find(ApiKind.NODE, "", Pods.node(pod)).stream()
+        .flatMap(node -> Nodes.taints(node).stream())
+        .filter(taint -> evicts(taint) && taint.has("timeAdded") && !pod.isDeleting())
+        .flatMapToLong(
+            taint ->
+                Nodes.toleration(pod.tree("spec"), taint)
+                    .filter(one -> one.has("tolerationSeconds"))
+                    .stream()
+                    .mapToLong(
+                        one ->
+                            Math.max(
+                                    PlaneOutlook.virtualNanos(taint.text("timeAdded")),
+                                    new PlaneOutlook(cluster).controllersSinceNanos())
+                                + Times.seconds(one.number("tolerationSeconds"))))
+        .min();
+  }
+}

@@ -1,0 +1,151 @@
+package dev.swarmsim.simulator.kube.explain;
+
+import dev.swarmsim.kubernetes.object.Times;
+import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.explain.Conclusion;
+import dev.swarmsim.simulator.explain.Quantities;
+import dev.swarmsim.simulator.kube.KubeNode;
+import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.kube.wire.ProcessTimers;
+import dev.swarmsim.simulator.net.PacketFilters;
+import java.util.List;
+import java.util.Optional;
+
+/** What the control plane of a Kubernetes cluster can do at present, and why not more. */
+public record PlaneOutlook(KubeSoftware cluster) {
+
+  /** Returns whether enough members of etcd are up and connected to elect a leader. */
+  public boolean hasQuorum() {
+    return cluster.facts().managersReachable() >= needed();
+  }
+
+  /** Returns whether etcd has a leader that reaches its quorum. */
+  public boolean commits() {
+    return cluster.facts().writable();
+  }
+
+  private int needed() {
+    return cluster.facts().quorum(cluster.controlPlanes().size());
+  }
+
+  /**
+   * Returns the control planes whose API server runs, with a member of etcd that reaches the
+   * leader.
+   */
+  public List<String> workingServers() {
+    Optional<String> leader = cluster.facts().leader().filter(one -> commits());
+    return cluster.liveMembers().stream()
+        .filter(name -> cluster.node(name).isLive(KubeNode.API_SERVER))
+        .filter(
+            name ->
+                leader.filter(one -> one.equals(name) || cluster.connected(one, name)).isPresent())
+        .toList();
+  }
+
+  /** Returns whether the scheduler or the controller manager holds its lease, and can write. */
+  public boolean acts(String program) {
+    return cluster
+        .leaderOf(program)
+        .filter(name -> cluster.node(name).isLive(program) && workingServers().contains(name))
+        .isPresent();
+  }
+
+  /** Returns when the controllers last started. Their timers count from then. */
+  long controllersSinceNanos() {
+    return cluster
+        .objects()
+        .find(ApiKind.LEASE, "kube-system", KubeNode.CONTROLLER_MANAGER)
+        .map(lease -> virtualNanos(lease.text("spec.acquireTime")))
+        .orElse(0L);
+  }
+
+  /** Returns the virtual time of a date in an object; 0 if it has none. */
+  public static long virtualNanos(String date) {
+    return date.isEmpty() ? 0 : Times.parse(date) - ProcessTimers.EPOCH_NANOS;
+  }
+
+  /** Returns a line for each control plane: what kubectl gets from it. */
+  List<String> describe() {
+    List<String> working = workingServers();
+    return cluster.controlPlanes().stream()
+        .map(
+            name ->
+                name + ": " + (working.contains(name) && isOpen(name) ? "responds" : failure(name)))
+        .toList();
+  }
+
+  private boolean isOpen(String name) {
+    return cluster.reachesApi(PacketFilters.OUTSIDE, name);
+  }
+
+  private String failure(String name) {
+    KubeNode node = cluster.node(name);
+    if (!node.host().machine().powered()) {
+      return "the machine is off";
+    } else if (!isOpen(name)) {
+      return (node.host().address().equals(node.host().machine().plan().ip())
+              ? "a firewall closes its port 6443"
+              : "it has another address than in the kubeconfig")
+          + ", so kubectl hangs for 30 s";
+    } else if (!node.isLive(KubeNode.API_SERVER)) {
+      return node.apiServer().isPresent()
+          ? "its API server is paused, so kubectl hangs for 10 s"
+          : "its API server is down, so the connection is refused";
+    }
+    return (node.etcd().isEmpty()
+            ? "its member of etcd does not run"
+            : "its member of etcd has no leader")
+        + ", so a write hangs for 7 s and a read for 60 s";
+  }
+
+  /** Returns what keeps all requests from succeeding. */
+  Optional<Conclusion> outage() {
+    if (!hasQuorum()) {
+      return Optional.of(
+          new Conclusion(
+              "etcd has no quorum, so nothing can be read or changed; containers keep running",
+              "%s of %s up and connected, %s needed"
+                  .formatted(
+                      cluster.facts().managersReachable(),
+                      Quantities.count(cluster.controlPlanes().size(), "member"),
+                      needed()),
+              "start or reconnect a control plane"));
+    } else if (!commits()) {
+      return Optional.of(
+          new Conclusion(
+              "etcd elects a leader, and requests wait",
+              "--election-timeout 1000",
+              "wait a few seconds"));
+    }
+    return Optional.of(
+            new Conclusion(
+                "no API server can use etcd",
+                "each API server uses only the member of etcd on its machine",
+                "start the API server of a control plane that has the quorum"))
+        .filter(conclusion -> workingServers().isEmpty());
+  }
+
+  /** Returns what keeps the scheduler or the controller manager from acting. */
+  Optional<Conclusion> obstacle(String program) {
+    if (acts(program)) {
+      return Optional.empty();
+    }
+    boolean candidate =
+        workingServers().stream().anyMatch(name -> cluster.node(name).isLive(program));
+    return outage()
+        .or(
+            () ->
+                Optional.of(
+                    new Conclusion(
+                        "no %s leads, so %s"
+                            .formatted(
+                                program,
+                                program.equals(KubeNode.SCHEDULER)
+                                    ? "no pod gets a node"
+                                    : "no pod is created or evicted"),
+                        "--leader-elect-lease-duration 15s",
+                        candidate
+                            ? "wait: another one takes the lease when it has expired"
+                            : "start a " + program + " beside an API server that responds")));
+  }
+}

@@ -1,0 +1,215 @@
+package dev.swarmsim.simulator.kube.explain;
+
+import dev.swarmsim.kubernetes.object.Conditions;
+import dev.swarmsim.kubernetes.object.Owners;
+import dev.swarmsim.kubernetes.object.Pods;
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.explain.Conclusion;
+import dev.swarmsim.simulator.kube.KubeNode;
+import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.text.VirtualTimes;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/** Finds why a committed pod or node of Kubernetes is not ready, and what happens next. */
+record PodDiagnosis(KubeSoftware cluster, long originNanos) {
+
+  /** What to change for each part of the scheduler's message. */
+  private static final List<Map.Entry<String, String>> REMEDIES =
+      List.of(
+          Map.entry("Insufficient", "lower resources.requests, or add a node"),
+          Map.entry(
+              "node affinity/selector", "label a node, or change nodeSelector and nodeAffinity"),
+          Map.entry("were unschedulable", "uncordon a node"),
+          Map.entry("free ports", "use another hostPort, or fewer replicas"),
+          Map.entry("topology spread", "allow a larger maxSkew, or set nodeTaintsPolicy: Honor"),
+          Map.entry("affinity rules", "relax the pod's affinity to other pods, or add a node"),
+          Map.entry("olume", "create the claim, or bring back the node of its volume"),
+          Map.entry("untolerated taint", "add a toleration, or remove a taint"));
+
+  private PlaneOutlook plane() {
+    return new PlaneOutlook(cluster);
+  }
+
+  String clock(long nanos) {
+    return VirtualTimes.clock(Math.max(nanos, cluster.nowNanos()) - originNanos)
+        .replaceFirst("\\.\\d+$", "");
+  }
+
+  Optional<Conclusion> ofPod(Tree pod) {
+    if (Pods.isFinished(pod)) {
+      return Optional.empty();
+    } else if (Pods.node(pod).isEmpty()) {
+      return plane().obstacle(KubeNode.SCHEDULER).or(() -> unscheduled(pod));
+    }
+    return cluster
+        .objects()
+        .find(ApiKind.NODE, "", Pods.node(pod))
+        .map(node -> NodeOutlook.of(cluster, node))
+        .filter(node -> node.phase() != NodeOutlook.Phase.HEALTHY)
+        .flatMap(node -> onLostNode(pod, node))
+        .or(() -> pod.isDeleting() ? Optional.of(terminating(pod)) : ofContainers(pod));
+  }
+
+  private static Optional<Conclusion> unscheduled(Tree pod) {
+    String message = Conditions.find(pod, "PodScheduled").text("message");
+    String filters = message.split(" (no new claims|preemption:)", -1)[0];
+    return Optional.of(
+            new Conclusion(
+                "Pending, because no node fits",
+                filters,
+                REMEDIES.stream()
+                    .filter(remedy -> filters.contains(remedy.getKey()))
+                    .map(Map.Entry::getValue)
+                    .findFirst()
+                    .orElse("change the pod or a node, so that one passes")))
+        .filter(conclusion -> !message.isEmpty());
+  }
+
+  private Optional<Conclusion> onLostNode(Tree pod, NodeOutlook node) {
+    String owner = Owners.controller(pod).text("kind");
+    if (pod.isDeleting()) {
+      return Optional.of(
+          new Conclusion(
+              "stays Terminating until the kubelet of %s confirms that it has stopped%s"
+                  .formatted(
+                      node.name(),
+                      owner.equals("StatefulSet")
+                          ? "; a stateful set does not replace it before"
+                          : ""),
+              "a pod's name is free only when its containers are known to be gone",
+              "bring the node back; if it is really off, kubectl delete pod --force"
+                  + " --grace-period=0"));
+    } else if (node.phase() != NodeOutlook.Phase.TAINTED
+        && node.phase() != NodeOutlook.Phase.EVICTED) {
+      return ofNode(node);
+    }
+    OptionalLong eviction = NodeOutlook.evictionNanos(cluster, pod);
+    return Optional.of(
+        eviction.isEmpty()
+            ? new Conclusion(
+                "stays on %s, which is NotReady".formatted(node.name()),
+                "it tolerates the node's taints without tolerationSeconds",
+                "bring the node back, or delete it")
+            : tolerated(
+                node, eviction.getAsLong(), owner.isEmpty() ? "deleted for good" : "evicted"));
+  }
+
+  private Conclusion tolerated(NodeOutlook node, long nanos, String fate) {
+    return plane()
+        .obstacle(KubeNode.CONTROLLER_MANAGER)
+        .orElseGet(
+            () ->
+                new Conclusion(
+                    "not replaced yet: %s is NotReady, and may return; %s at about %s"
+                        .formatted(node.name(), fate, clock(nanos)),
+                    "tolerationSeconds for the node's taint, 300 by default",
+                    "give the pods a shorter toleration, or delete them or the node now"));
+  }
+
+  Optional<Conclusion> ofNode(NodeOutlook node) {
+    String name = node.name();
+    return switch (node.phase()) {
+      case HEALTHY -> Optional.empty();
+      case UNNOTICED ->
+          node.nextNanos().isEmpty()
+              ? plane().obstacle(KubeNode.CONTROLLER_MANAGER)
+              : Optional.of(
+                  new Conclusion(
+                      "%s still counts as Ready, although %s; it becomes NotReady at about %s"
+                          .formatted(name, node.silence(), clock(node.nextNanos().getAsLong())),
+                      "--node-monitor-grace-period 50s",
+                      "wait, or bring the node back"));
+      case QUEUED ->
+          plane()
+              .obstacle(KubeNode.CONTROLLER_MANAGER)
+              .or(
+                  () ->
+                      Optional.of(
+                          new Conclusion(
+                              name + " is NotReady, and waits for the taint that evicts its pods",
+                              "--node-eviction-rate 0.1: one node of a zone in 10 s",
+                              "wait")));
+      case SPARED ->
+          Optional.of(
+              new Conclusion(
+                  name + " is NotReady, but so many nodes are lost that Kubernetes evicts nothing",
+                  "--unhealthy-zone-threshold 0.55",
+                  "bring nodes back, or delete those that are gone"));
+      case TAINTED ->
+          Optional.of(tolerated(node, node.nextNanos().orElse(0), "its pods are evicted"));
+      case EVICTED ->
+          Optional.of(
+              new Conclusion(
+                  "%s is NotReady%s; no pod is left to evict"
+                      .formatted(name, node.silence().isEmpty() ? "" : ": " + node.silence()),
+                  "a node stays listed until it is deleted",
+                  "bring it back, or kubectl delete node " + name));
+    };
+  }
+
+  private static Conclusion terminating(Tree pod) {
+    return pod.has(Owners.FINALIZERS)
+        ? new Conclusion(
+            "stays Terminating",
+            "finalizers: " + String.join(", ", pod.texts(Owners.FINALIZERS)),
+            "let their controllers finish, or remove them")
+        : new Conclusion(
+            "Terminating: its containers are stopping",
+            "terminationGracePeriodSeconds: " + pod.number("metadata.deletionGracePeriodSeconds"),
+            "let the program exit on SIGTERM, or shorten the period");
+  }
+
+  private static Optional<Conclusion> ofContainers(Tree pod) {
+    if (Pods.isReady(pod)) {
+      return Optional.empty();
+    }
+    return Stream.of("status.initContainerStatuses", "status.containerStatuses")
+        .flatMap(path -> pod.trees(path).stream())
+        .filter(status -> !status.flag("ready"))
+        .flatMap(status -> ofContainer(status).stream())
+        .findFirst();
+  }
+
+  private static Optional<Conclusion> ofContainer(Tree status) {
+    String container = "container " + status.text("name");
+    String reason = status.text("state.waiting.reason");
+    Tree ended =
+        status.tree(status.has("state.terminated") ? "state.terminated" : "lastState.terminated");
+    if (reason.contains("Image")) {
+      return Optional.of(
+          new Conclusion(
+              container + " cannot get its image, and tries again after up to 300 s",
+              "image: " + status.text("image"),
+              "correct the name, push the image, or restore the registry"));
+    } else if (reason.equals("CrashLoopBackOff") || status.has("state.terminated")) {
+      boolean memory = ended.text("reason").equals("OOMKilled");
+      return Optional.of(
+          new Conclusion(
+              "%s exits with code %s, and is restarted after up to 300 s"
+                  .formatted(container, ended.number("exitCode")),
+              memory
+                  ? "resources.limits.memory"
+                  : "restartPolicy, and the livenessProbe if it has one",
+              memory
+                  ? "raise the limit"
+                  : "read kubectl logs --previous, and fix the program or its probe"));
+    } else if (reason.contains("Error")) {
+      return Optional.of(
+          new Conclusion(
+              container + " cannot be created",
+              status.text("state.waiting.message"),
+              "create what is missing; the kubelet tries again by itself"));
+    }
+    return Optional.of(
+            new Conclusion(
+                container + " runs but is not ready, so the pod gets no traffic",
+                "readinessProbe or startupProbe",
+                "wait for the program, or correct the probe; the pod's events have its result"))
+        .filter(conclusion -> status.has("state.running"));
+  }
+}

@@ -1,0 +1,200 @@
+package dev.swarmsim.simulator.kube.plugin;
+
+import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.simulator.cluster.Cluster;
+import dev.swarmsim.simulator.cluster.ClusterContainers;
+import dev.swarmsim.simulator.cluster.ClusterEvents;
+import dev.swarmsim.simulator.cluster.ClusterOption;
+import dev.swarmsim.simulator.cluster.ClusterSetup;
+import dev.swarmsim.simulator.cluster.ClusterView;
+import dev.swarmsim.simulator.cluster.LivenessGoal;
+import dev.swarmsim.simulator.cluster.RaftGroupEvents;
+import dev.swarmsim.simulator.cluster.diagram.DiagramCanvas;
+import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
+import dev.swarmsim.simulator.explain.Reasons;
+import dev.swarmsim.simulator.host.ScenarioBehaviours;
+import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.kube.check.KubeRule;
+import dev.swarmsim.simulator.kube.diagram.KubeDrawing;
+import dev.swarmsim.simulator.kube.diagram.PlaneDrawing;
+import dev.swarmsim.simulator.kube.explain.KubeReasons;
+import dev.swarmsim.simulator.kube.plane.CommittedChange;
+import dev.swarmsim.simulator.kube.plane.PlaneListener;
+import dev.swarmsim.simulator.machine.Bootstrap;
+import dev.swarmsim.simulator.machine.CommandClient;
+import dev.swarmsim.simulator.machine.Infrastructure;
+import dev.swarmsim.simulator.machine.check.RaftStart;
+import dev.swarmsim.simulator.machine.check.RaftStep;
+import dev.swarmsim.simulator.machine.fault.Injectors;
+import dev.swarmsim.simulator.scenario.Capability;
+import dev.swarmsim.simulator.scenario.NetworkModel;
+import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.expression.Facts;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Kubernetes on simulated machines. Code that belongs to Kubernetes gets it with {@link #of}. */
+public final class KubeCluster implements Cluster {
+  private static final long BOOT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private final ClusterSetup setup;
+  private final KubeSoftware software;
+  private final KubeView view;
+
+  KubeCluster(ClusterSetup setup) {
+    this.setup = setup;
+    // Its messages travel as objects.
+    var infrastructure = new Infrastructure(setup.infrastructure(NetworkModel.Wire.DIRECT));
+    this.software =
+        new KubeSoftware(
+            infrastructure,
+            new KubeSoftware.Setup(
+                new ScenarioBehaviours(setup.scenario().containers()),
+                setup.scenario().settings(),
+                setup.settings().members(),
+                !setup.settings().options().contains(ClusterOption.NO_CLOUD),
+                setup.checks().isEmpty() ? KubeRule.names() : setup.checks()));
+    infrastructure.install(software);
+    this.view = new KubeView(software, new Injectors(infrastructure));
+    report(setup.events());
+  }
+
+  /**
+   * Returns a cluster as the Kubernetes that it is.
+   *
+   * @throws IllegalArgumentException if it is none
+   */
+  public static KubeCluster of(Cluster cluster) {
+    cluster.orchestrator().require(Capability.KUBERNETES_API, "this");
+    return (KubeCluster) cluster;
+  }
+
+  private void report(ClusterEvents events) {
+    var etcd = new RaftGroupEvents(events, KubeView.GROUP);
+    software.onChange(events::machinesChanged);
+    software
+        .events()
+        .listen(
+            new PlaneListener() {
+              @Override
+              public void started(RaftStart start, MemberId member) {
+                etcd.started(start, member);
+              }
+
+              @Override
+              public void stepped(RaftStep step) {
+                etcd.stepped(step);
+              }
+
+              @Override
+              public void committed(CommittedChange change) {
+                if (events.isObserved()) {
+                  KubeLogLines.of(change).forEach(events::log);
+                }
+              }
+            });
+  }
+
+  /** Returns its processes and objects. */
+  public KubeSoftware software() {
+    return software;
+  }
+
+  /** Adds a listener for each future change of an object. */
+  public void onCommit(Consumer<CommittedChange> listener) {
+    software
+        .events()
+        .listen(
+            new PlaneListener() {
+              @Override
+              public void committed(CommittedChange change) {
+                listener.accept(change);
+              }
+            });
+  }
+
+  @Override
+  public ClusterSetup setup() {
+    return setup;
+  }
+
+  @Override
+  public ClusterView view() {
+    return view;
+  }
+
+  @Override
+  public Bootstrap bootstrap() {
+    return software.bootstrap();
+  }
+
+  @Override
+  public long bootLeadNanos() {
+    return BOOT_NANOS;
+  }
+
+  @Override
+  public Facts facts() {
+    return software.facts();
+  }
+
+  @Override
+  public List<String> checks() {
+    return software.checks();
+  }
+
+  @Override
+  public CommandClient client(ScenarioFiles files, BiConsumer<String, String> onRead) {
+    return software.kubectl(files, onRead);
+  }
+
+  @Override
+  public boolean acceptsCommands(String node) {
+    return software.node(node).apiServer().isPresent();
+  }
+
+  @Override
+  public LivenessGoal livenessGoal() {
+    return new KubeConvergence(software);
+  }
+
+  @Override
+  public Reasons reasons() {
+    return new KubeReasons(software);
+  }
+
+  @Override
+  public ObjectDrawing drawOn(DiagramCanvas canvas) {
+    var drawing = new KubeDrawing(canvas.rows(), canvas.workloads(), software);
+    software.events().listen(new PlaneDrawing(canvas, drawing, software));
+    return drawing;
+  }
+
+  @Override
+  public void countMarks(Consumer<String> marks) {
+    onCommit(change -> KubeMarks.of(change).ifPresent(marks));
+  }
+
+  @Override
+  public Predicate<String> trackWorkloads() {
+    var existed = new TreeSet<String>();
+    onCommit(
+        change -> {
+          if (change.before().isEmpty()
+              && (change.kind() == ApiKind.POD || change.after().has("spec.template"))) {
+            existed.add(change.after().name());
+          }
+        });
+    return existed::contains;
+  }
+
+  @Override
+  public ClusterContainers containers() {
+    return new KubeContainers(software);
+  }
+}

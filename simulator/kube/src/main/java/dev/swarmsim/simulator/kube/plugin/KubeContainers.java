@@ -1,0 +1,56 @@
+package dev.swarmsim.simulator.kube.plugin;
+
+import dev.swarmsim.simulator.cluster.ClusterContainers;
+import dev.swarmsim.simulator.cluster.RequestOutcome;
+import dev.swarmsim.simulator.container.Route;
+import dev.swarmsim.simulator.engine.Engine;
+import dev.swarmsim.simulator.kube.KubeNode;
+import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.kube.node.PodHost;
+import dev.swarmsim.simulator.kube.node.PodNetwork;
+import java.util.List;
+import java.util.Optional;
+
+/** The Engines below the kubelets, and the traffic of pods. */
+record KubeContainers(KubeSoftware cluster) implements ClusterContainers {
+  @Override
+  public Optional<Engine> engine(String node) {
+    return cluster
+        .infrastructure()
+        .machine(node)
+        .process(KubeNode.ENGINE)
+        .filter(process -> !process.paused())
+        .flatMap(process -> cluster.node(node).engine());
+  }
+
+  @Override
+  public boolean runsEngine(String node) {
+    return cluster.node(node).engine().isPresent();
+  }
+
+  @Override
+  public RequestOutcome request(String node, String protocol, int port) {
+    if (!protocol.equals("tcp")) {
+      return RequestOutcome.silent("only TCP is simulated on Kubernetes");
+    }
+    return switch (cluster.network().visit(cluster.node(node).host(), port)) {
+      case Route.Open open ->
+          RequestOutcome.servedBy(
+              PodNetwork.podName(open.container().container().orElseThrow()), open.node());
+      case Route.Silent(var why) -> RequestOutcome.silent(why);
+      default -> RequestOutcome.REFUSED;
+    };
+  }
+
+  @Override
+  public List<String> resolve(String node, String from, String name) {
+    PodHost.Sandbox pod =
+        cluster.pods(from).stream()
+            .filter(one -> one.host().name().equals(node))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException("no pod of %s runs on %s".formatted(from, node)));
+    return pod.host().routes().lookUp(name, pod.pod().namespace());
+  }
+}

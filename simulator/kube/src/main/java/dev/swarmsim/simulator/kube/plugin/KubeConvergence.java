@@ -1,0 +1,72 @@
+package dev.swarmsim.simulator.kube.plugin;
+
+import dev.swarmsim.kubernetes.api.ApiRequest;
+import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.cluster.LivenessGoal;
+import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.kube.check.Unconverged;
+import dev.swarmsim.simulator.kube.node.PodHost;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Kubernetes has converged if a write succeeds through each healed API server, the healed nodes are
+ * ready, and nothing is left of {@link Unconverged}.
+ */
+final class KubeConvergence implements LivenessGoal {
+
+  private final KubeSoftware cluster;
+  private final Set<String> writing = new TreeSet<>();
+  private final Set<String> written = new TreeSet<>();
+  private int attempts;
+
+  KubeConvergence(KubeSoftware cluster) {
+    this.cluster = cluster;
+  }
+
+  @Override
+  public boolean canConnect(List<String> managers) {
+    return managers.stream().noneMatch(name -> cluster.node(name).isReplaced());
+  }
+
+  @Override
+  public Optional<String> missing(List<String> managers) {
+    managers.stream()
+        .filter(name -> !written.contains(name) && !writing.contains(name))
+        .forEach(this::write);
+    if (!written.containsAll(managers)) {
+      return Optional.of("no write has succeeded on some API server");
+    }
+    List<PodHost> healed =
+        Stream.concat(managers.stream(), cluster.targets().workers().stream())
+            .map(name -> cluster.node(name).host())
+            .toList();
+    return new Unconverged(cluster.objects(), healed).first();
+  }
+
+  private void write(String node) {
+    ApiRequest request =
+        ApiRequest.create(
+            ApiKind.CONFIG_MAP, ApiKind.CONFIG_MAP.named("kube-system", "alive-" + ++attempts));
+    cluster
+        .node(node)
+        .apiServer()
+        .ifPresent(
+            process -> {
+              writing.add(node);
+              process.serve(
+                  server ->
+                      server.handle(
+                          request,
+                          result -> {
+                            writing.remove(node);
+                            if (result.succeeded()) {
+                              written.add(node);
+                            }
+                          }));
+            });
+  }
+}

@@ -1,0 +1,38 @@
+package dev.swarmsim.simulator.kube.plugin;
+
+import dev.swarmsim.simulator.cluster.ClusterSetup;
+import dev.swarmsim.simulator.cluster.OrchestratorPlugin;
+import dev.swarmsim.simulator.kube.check.KubeRule;
+import dev.swarmsim.simulator.kubectl.KubectlCli;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
+import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Kubernetes. */
+public final class KubePlugin implements OrchestratorPlugin {
+  @Override
+  public OrchestratorProfile profile() {
+    return OrchestratorProfile.KUBERNETES;
+  }
+
+  @Override
+  public List<ScenarioCatalogue.Entry> checks() {
+    return Stream.concat(
+            OrchestratorPlugin.super.checks().stream(),
+            Stream.of(KubeRule.values())
+                .map(rule -> new ScenarioCatalogue.Entry(rule.checkName(), rule.about())))
+        .toList();
+  }
+
+  @Override
+  public Optional<String> validate(String line) {
+    return KubectlCli.validate(line);
+  }
+
+  @Override
+  public KubeCluster create(ClusterSetup setup) {
+    return new KubeCluster(setup);
+  }
+}

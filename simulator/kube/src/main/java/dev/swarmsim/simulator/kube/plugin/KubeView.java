@@ -1,0 +1,137 @@
+package dev.swarmsim.simulator.kube.plugin;
+
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.proxy.ServiceRoutes;
+import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.simulator.cluster.ClusterView;
+import dev.swarmsim.simulator.cluster.NodeStates;
+import dev.swarmsim.simulator.cluster.VisitorPath;
+import dev.swarmsim.simulator.container.Route;
+import dev.swarmsim.simulator.kube.KubeNode;
+import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.kube.diagram.PodNames;
+import dev.swarmsim.simulator.kube.node.PodHost;
+import dev.swarmsim.simulator.kube.node.PodNetwork;
+import dev.swarmsim.simulator.kube.plane.EtcdMember;
+import dev.swarmsim.simulator.machine.fault.Injectors;
+import dev.swarmsim.simulator.run.NodeView;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The machines of Kubernetes and its members of etcd, as every orchestrator shows them. */
+record KubeView(KubeSoftware software, Injectors faults) implements ClusterView {
+  static final String GROUP = "etcd 1";
+
+  @Override
+  public boolean holdsMember(String node) {
+    return software.controlPlanes().contains(node);
+  }
+
+  @Override
+  public Optional<RaftNode> member(String node) {
+    return software.node(node).etcd().map(EtcdMember::raft);
+  }
+
+  @Override
+  public List<String> liveMembers() {
+    return software.liveMembers();
+  }
+
+  @Override
+  public String group(String node) {
+    return GROUP;
+  }
+
+  @Override
+  public int quorum(int voters) {
+    return software.facts().quorum(voters);
+  }
+
+  @Override
+  public boolean connected(String one, String other) {
+    return software.connected(one, other);
+  }
+
+  @Override
+  public List<String> runningUnits(String node) {
+    return runningPods(node).map(pod -> PodNames.workload(pod) + "." + PodNames.slot(pod)).toList();
+  }
+
+  @Override
+  public NodeView node(String name) {
+    return NodeStates.summary(this, name, runningPods(name).map(Tree::name).toList());
+  }
+
+  private Stream<Tree> runningPods(String node) {
+    return software.node(node).host().sandboxes().stream()
+        .filter(one -> !one.running().isEmpty())
+        .map(PodHost.Sandbox::pod);
+  }
+
+  /** Returns a line for each machine: its role, its state, and what leads there. */
+  @Override
+  public List<String> describeNodes() {
+    Optional<String> leader = software.facts().leader();
+    return names().stream()
+        .map(
+            name ->
+                "%-6s %-13s %-5s %s"
+                    .formatted(
+                        name,
+                        software.controlPlanes().contains(name) ? "control-plane" : "worker",
+                        software.infrastructure().machine(name).up() ? "up" : "down",
+                        Stream.concat(
+                                leader.filter(name::equals).map(unused -> KubeNode.ETCD).stream(),
+                                software.node(name).leading().stream())
+                            .map(program -> program + " leader")
+                            .collect(Collectors.joining(", ")))
+                    .stripTrailing())
+        .toList();
+  }
+
+  @Override
+  public List<VisitorPath> preview(String node, int port, int cursor, int max) {
+    PodHost host = software.node(node).host();
+    List<Route> routes = software.network().fromOutside(host, port);
+    List<ServiceRoutes.Backend> backends = host.routes().published(port);
+    int count = Math.min(max, routes.size());
+    return IntStream.range(0, count)
+        .map(i -> (cursor + i * routes.size() / count) % routes.size())
+        .mapToObj(
+            i -> {
+              if (routes.get(i) instanceof Route.Open open) {
+                return new VisitorPath(
+                    open.node(),
+                    PodNetwork.podName(open.container().container().orElseThrow()),
+                    "");
+              } else if (routes.get(i) instanceof Route.Silent(var why)
+                  && software.network().visitorFirewall(host, port).isPresent()) {
+                return new VisitorPath("", "", why);
+              } else if (backends.isEmpty()) {
+                return new VisitorPath("", "", "the service has no ready endpoint");
+              }
+              String address = backends.get(i).address();
+              return new VisitorPath(
+                  nodeOf(address),
+                  "",
+                  routes.get(i) instanceof Route.Silent(var why)
+                      ? why
+                      : "nothing listens at " + address + ":" + backends.get(i).port());
+            })
+        .toList();
+  }
+
+  /** Each node has a /24 for its pods, so an address shows its node even when the pod is gone. */
+  private String nodeOf(String address) {
+    String range = address.substring(0, address.lastIndexOf('.') + 1);
+    return software.objects().all(ApiKind.NODE).stream()
+        .filter(node -> node.text("spec.podCIDR").startsWith(range))
+        .map(Tree::name)
+        .findFirst()
+        .orElse("");
+  }
+}

@@ -1,0 +1,69 @@
+package dev.swarmsim.simulator.subsets;
+
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
+import dev.swarmsim.simulator.scenario.NetworkModel;
+import dev.swarmsim.simulator.scenario.NodeGroup;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Crashes each subset of managers in a fresh swarm, allows two minutes of virtual time for
+ * elections, then attempts a write on a surviving manager.
+ */
+public final class SubsetExperiment implements QuorumExperiment {
+  private static final long ELECTIONS_NANOS = TimeUnit.MINUTES.toNanos(2);
+  private static final long WRITE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  private final long seed;
+
+  /** Creates an experiment that uses the same seed for every swarm. */
+  public SubsetExperiment(long seed) {
+    this.seed = seed;
+  }
+
+  @Override
+  public List<Outcome> run(int managers) {
+    if (managers < 1 || managers > 9) {
+      throw new IllegalArgumentException(
+          "the number of managers must be from 1 to 9, not " + managers);
+    }
+    ScenarioSpec scenario = managersOnly(managers);
+    var outcomes = new ArrayList<Outcome>();
+    for (int subset = 0; subset < 1 << managers; subset++) {
+      outcomes.add(crash(scenario, managers, subset));
+    }
+    return List.copyOf(outcomes);
+  }
+
+  private Outcome crash(ScenarioSpec scenario, int managers, int subset) {
+    var crashed = new ArrayList<String>();
+    var alive = new ArrayList<String>();
+    for (int i = 0; i < managers; i++) {
+      ((subset >> i & 1) == 1 ? crashed : alive).add("m" + (i + 1));
+    }
+    if (alive.isEmpty()) {
+      return new Outcome(crashed, false);
+    }
+    Stage stage = Orchestrators.open(scenario, RunSettings.DEFAULT.withSeed(seed), 0);
+    stage.crash(crashed);
+    stage.runFor(ELECTIONS_NANOS);
+    Stage.Printed printed =
+        stage.docker(
+            alive.getFirst(),
+            "service create --detach --name web --replicas 0 nginx",
+            WRITE_TIMEOUT_NANOS);
+    return new Outcome(crashed, printed.exitCode() == 0);
+  }
+
+  private static ScenarioSpec managersOnly(int managers) {
+    return ScenarioSpec.on(
+            ClusterLayout.of(NodeGroup.of(managers), NodeGroup.of(0), NodeGroup.of(0)), "subsets")
+        .network(new NetworkModel(NetworkModel.standard().delay(), NetworkModel.Wire.DIRECT))
+        .build();
+  }
+}

@@ -1,0 +1,57 @@
+package dev.swarmsim.simulator.swarm;
+
+import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.scheduler.store.StoreEvent;
+import dev.swarmsim.simulator.check.StoreCommit;
+import dev.swarmsim.simulator.check.SwarmObserver;
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.CommandEnd;
+import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/** Collects the names of all services that existed, or that a command tried to create. */
+final class ServiceNames implements SwarmObserver, ClusterObserver {
+  private static final Pattern NAMED = Pattern.compile("--name[= ]['\"]?([\\w.-]+)");
+
+  private final Set<String> existed = new TreeSet<>();
+
+  /** The words of failed deployments, which include the names of their stacks. */
+  private final Set<String> failedStacks = new TreeSet<>();
+
+  /** Starts with the services of an imported swarm, which no commit creates. */
+  ServiceNames(ClusterLayout cluster) {
+    cluster.imported().ifPresent(swarm -> existed.addAll(swarm.serviceNames()));
+  }
+
+  @Override
+  public void committed(StoreCommit commit) {
+    for (StoreEvent<?> event : commit.events()) {
+      if (event.kind() == ObjectKind.SERVICE) {
+        event.as(ObjectKind.SERVICE).after().map(ObjectKind.SERVICE::name).ifPresent(existed::add);
+      }
+    }
+  }
+
+  @Override
+  public void logged(RunLogLine line) {
+    if (line.kind() == RunLogLine.Kind.COMMAND && line.text().contains("service create")) {
+      NAMED.matcher(line.text()).results().forEach(name -> existed.add(name.group(1)));
+    }
+  }
+
+  @Override
+  public void commandEnded(CommandEnd end) {
+    if (end.exitCode() != 0 && end.arguments().contains("stack deploy")) {
+      failedStacks.addAll(List.of(end.arguments().split(" ", -1)));
+    }
+  }
+
+  boolean existed(String name) {
+    return existed.contains(name)
+        || failedStacks.stream().anyMatch(stack -> name.startsWith(stack + "_"));
+  }
+}

@@ -1,0 +1,257 @@
+package dev.swarmsim.simulator.swarm;
+
+import dev.swarmsim.scheduler.leader.LoopFactory;
+import dev.swarmsim.scheduler.orchestrator.OrchestratorLoops;
+import dev.swarmsim.scheduler.store.StoreView;
+import dev.swarmsim.simulator.check.Checks;
+import dev.swarmsim.simulator.check.CustomChecks;
+import dev.swarmsim.simulator.check.StoreCommit;
+import dev.swarmsim.simulator.check.SwarmObserver;
+import dev.swarmsim.simulator.cluster.Cluster;
+import dev.swarmsim.simulator.cluster.ClusterContainers;
+import dev.swarmsim.simulator.cluster.ClusterSetup;
+import dev.swarmsim.simulator.cluster.ClusterView;
+import dev.swarmsim.simulator.cluster.LivenessGoal;
+import dev.swarmsim.simulator.cluster.ScenarioWorkspace;
+import dev.swarmsim.simulator.cluster.SimulatedClients;
+import dev.swarmsim.simulator.cluster.WorkloadStatus;
+import dev.swarmsim.simulator.cluster.diagram.DiagramCanvas;
+import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
+import dev.swarmsim.simulator.host.RunningTasks;
+import dev.swarmsim.simulator.host.ScenarioBehaviours;
+import dev.swarmsim.simulator.imported.SwarmFile;
+import dev.swarmsim.simulator.machine.Bootstrap;
+import dev.swarmsim.simulator.machine.CommandClient;
+import dev.swarmsim.simulator.machine.check.CheckFailure;
+import dev.swarmsim.simulator.scenario.Capability;
+import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.expression.Facts;
+import dev.swarmsim.simulator.swarm.clients.Clients;
+import dev.swarmsim.simulator.swarm.clients.SwarmClients;
+import dev.swarmsim.simulator.swarm.diagram.SwarmDrawing;
+import dev.swarmsim.simulator.swarm.explain.SwarmReasons;
+import dev.swarmsim.simulator.world.Obstacles;
+import dev.swarmsim.simulator.world.QuietTime;
+import dev.swarmsim.simulator.world.SimWorld;
+import dev.swarmsim.simulator.world.SwarmView;
+import dev.swarmsim.simulator.world.Troubles;
+import dev.swarmsim.simulator.world.WorldFacts;
+import dev.swarmsim.simulator.world.WorldPlan;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+
+/** A swarm on simulated machines. Code that belongs to Swarm gets it with {@link #of}. */
+public final class SwarmCluster implements Cluster {
+  private final ClusterSetup setup;
+  private final Checks checks;
+  private final SimWorld world;
+  private final SwarmView view;
+  private final Facts facts;
+  private final SwarmEvents events;
+  private final SwarmReasons reasons = new SwarmReasons();
+
+  SwarmCluster(ClusterSetup setup) {
+    this.setup = setup;
+    this.checks = createChecks();
+    this.world =
+        setup
+            .settings()
+            .options(SwarmOption.WorldFactory.class)
+            .findFirst()
+            .map(SwarmOption.WorldFactory::create)
+            .orElse(SimWorld::create)
+            .apply(plan(), checks);
+    this.view = new SwarmView(world);
+    this.facts = new WorldFacts(world);
+    this.events = new SwarmEvents(setup.events());
+    world.observedBy(events);
+    if (setup.explains()) {
+      reasons.explainSilenceWith(new Obstacles(world)::between);
+      reasons.explainMachinesWith(new Troubles(world));
+      events.add(reasons);
+    }
+  }
+
+  /**
+   * Returns a cluster as the swarm that it is.
+   *
+   * @throws IllegalArgumentException if it is none
+   */
+  public static SwarmCluster of(Cluster cluster) {
+    cluster.orchestrator().require(Capability.SWARM_API, "this");
+    return (SwarmCluster) cluster;
+  }
+
+  private Checks createChecks() {
+    List<Checks.Kind> custom =
+        CustomChecks.installedAnd(
+            setup
+                .settings()
+                .options(SwarmOption.AddedCheck.class)
+                .map(SwarmOption.AddedCheck::kind));
+    var names = new LinkedHashSet<>(setup.checks().isEmpty() ? Checks.names() : setup.checks());
+    custom.forEach(kind -> names.add(kind.name()));
+    return new Checks(
+        names,
+        custom,
+        violation ->
+            infrastructure()
+                .checkFailed(
+                    new CheckFailure(violation.check(), violation.timeNanos(), violation.text())));
+  }
+
+  private WorldPlan plan() {
+    ScenarioSpec scenario = setup.scenario();
+    List<LoopFactory> loops =
+        setup
+            .settings()
+            .options(SwarmOption.Loops.class)
+            .findFirst()
+            .map(SwarmOption.Loops::factories)
+            .orElseGet(
+                () ->
+                    setup.explains()
+                        ? OrchestratorLoops.all(reasons::placed)
+                        : OrchestratorLoops.all());
+    return WorldPlan.of(
+        scenario,
+        setup.seed(),
+        setup.machines(),
+        setup.wire(),
+        new ScenarioWorkload(new ScenarioBehaviours(scenario.containers()), SwarmFile.of(scenario)),
+        setup.settings().members()::make,
+        loops);
+  }
+
+  /** Returns the state that all its daemons share. */
+  public SimWorld world() {
+    return world;
+  }
+
+  /** Adds an observer of future Raft steps, transactions and control requests. */
+  public void watchedBy(SwarmObserver observer) {
+    events.add(observer);
+  }
+
+  /** Returns the leader's store, or else that of any manager. */
+  public Optional<StoreView> store() {
+    return facts
+        .leader()
+        .flatMap(world::objects)
+        .or(() -> world.names().stream().flatMap(node -> world.objects(node).stream()).findFirst());
+  }
+
+  @Override
+  public ClusterSetup setup() {
+    return setup;
+  }
+
+  @Override
+  public ClusterView view() {
+    return view;
+  }
+
+  @Override
+  public Bootstrap bootstrap() {
+    return world.bootstrap(setup.scenario());
+  }
+
+  @Override
+  public Facts facts() {
+    return facts;
+  }
+
+  @Override
+  public List<String> checks() {
+    return checks.enabled();
+  }
+
+  @Override
+  public CommandClient client(ScenarioFiles files, BiConsumer<String, String> onRead) {
+    return world.client(new ScenarioWorkspace(files, onRead));
+  }
+
+  @Override
+  public boolean acceptsCommands(String node) {
+    return world.engine(node).isPresent();
+  }
+
+  @Override
+  public LivenessGoal livenessGoal() {
+    return new SwarmConvergence(world);
+  }
+
+  @Override
+  public void shuffle(int number) {
+    world.shuffle(number);
+  }
+
+  @Override
+  public SwarmReasons reasons() {
+    return reasons;
+  }
+
+  @Override
+  public ObjectDrawing drawOn(DiagramCanvas canvas) {
+    var drawing = new SwarmDrawing(canvas, world, reasons);
+    watchedBy(drawing);
+    world.machines().running().listen((service, by) -> canvas.containersChanged());
+    return drawing;
+  }
+
+  @Override
+  public void countMarks(Consumer<String> marks) {
+    watchedBy(new SwarmMarks(marks));
+  }
+
+  @Override
+  public Predicate<String> trackWorkloads() {
+    var names = new ServiceNames(setup.scenario().cluster());
+    watchedBy(names);
+    setup.events().add(names);
+    return names::existed;
+  }
+
+  @Override
+  public Optional<WorkloadStatus> trackStatus(Runnable beforeChange) {
+    var status = new ServiceStatus();
+    watchedBy(
+        new SwarmObserver() {
+          @Override
+          public void committed(StoreCommit commit) {
+            beforeChange.run();
+            status.committed(commit);
+          }
+        });
+    RunningTasks running = world.machines().running();
+    running.listen(
+        (service, by) -> {
+          beforeChange.run();
+          status.containersChanged(service, by, running.healthy(service));
+        });
+    return Optional.of(status);
+  }
+
+  @Override
+  public ClusterContainers containers() {
+    return new SwarmContainers(world);
+  }
+
+  @Override
+  public SimulatedClients simulatedClients() {
+    return new SwarmClients(
+        new Clients(world, setup.scenario().workload(), setup.events()::clientEnded),
+        this::watchedBy);
+  }
+
+  @Override
+  public void skipUntil(long endNanos, LongConsumer done) {
+    QuietTime.skipUntil(world, endNanos, done);
+  }
+}
