@@ -87,7 +87,7 @@ final class BehaviourReader {
       problems.add(
           section.keyNode("platforms"), "platforms needs at least one, as in [linux/amd64]");
     }
-    return items.stream().flatMap(item -> CpuPlatform.read(scalars, item).stream()).toList();
+    return items.stream().flatMap(item -> scalars.platform(item).stream()).toList();
   }
 
   private Behaviour behaviour(Section section) {

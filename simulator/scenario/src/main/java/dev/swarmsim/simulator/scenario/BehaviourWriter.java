@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Writes {@code images:} and {@code services:}, as {@link BehaviourReader} reads them. */
+/** Writes {@code images:} and {@code services:}, as {@code BehaviourReader} reads them. */
 final class BehaviourWriter {
   private static final Distribution ZERO = new Distribution.Fixed(0);
   private static final Distribution A_SECOND = new Distribution.Fixed(1_000_000_000L);
@@ -39,14 +39,14 @@ final class BehaviourWriter {
     var standard = Behaviour.standard();
     var map = new FlowMap();
     map.unless(!given.image().missing(), "missing", "true")
-        .distribution("pull", given.image().pull(), standard.image().pull());
+        .value("pull", given.image().pull(), standard.image().pull());
     failure(map, "pull-fails", given.image().pulling());
     failure(map, "create-fails", given.creation());
-    map.distribution("start", given.start(), standard.start());
+    map.value("start", given.start(), standard.start());
     failure(map, "start-fails", given.starting());
-    map.distribution("stop", given.stop().takes(), standard.stop().takes())
+    map.value("stop", given.stop().takes(), standard.stop().takes())
         .text("ignores-sigterm", given.stop().ignored().map(ignored -> ignored.toString()));
-    map.distribution("kill", given.stop().killing(), standard.stop().killing());
+    map.value("kill", given.stop().killing(), standard.stop().killing());
     several(map, "exits", given.exits(), BehaviourWriter::exit);
     given.memory().ifPresent(memory -> map.put("memory", memory(memory).toString()));
     given.health().ifPresent(health -> map.put("health", health(health).toString()));
@@ -93,14 +93,14 @@ final class BehaviourWriter {
             memory.startsBytes() > 0 && memory.growsBytes() == 0,
             "grows",
             ByteSizes.format(memory.growsBytes()))
-        .distribution("every", memory.every(), A_SECOND);
+        .value("every", memory.every(), A_SECOND);
   }
 
   private static FlowMap health(Behaviour.Health health) {
-    FlowMap map = new FlowMap().distribution("healthy-after", health.healthyAfter(), ZERO);
+    FlowMap map = new FlowMap().value("healthy-after", health.healthyAfter(), ZERO);
     health.unhealthyAfter().ifPresent(after -> map.put("unhealthy-after", after.toString()));
     map.unless(health.fails() == 0, "fails", YamlScalars.decimal(health.fails()))
-        .distribution("takes", health.takes(), ZERO);
+        .value("takes", health.takes(), ZERO);
     return map.isEmpty() ? map.put("fails", "0") : map;
   }
 

@@ -10,8 +10,6 @@ import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Reads {@code clocks:} and the values of clock faults. */
 final class ClockReader {
-  /** The maximum drift, 10%; no test needs more. */
-  static final long MAX_PPM = 100_000;
 
   private static final Pattern PPM = Pattern.compile("(-?[0-9]{1,6})ppm");
   private static final Pattern RANGE =
@@ -46,10 +44,11 @@ final class ClockReader {
   }
 
   private Optional<ClockModel> within(Node node, long min, long max) {
-    if (min > max || min < -MAX_PPM || max > MAX_PPM) {
+    if (min > max || min < -ClockModel.MAX_PPM || max > ClockModel.MAX_PPM) {
       problems.add(
           node,
-          "a drift range must be ascending and between %d and %dppm".formatted(-MAX_PPM, MAX_PPM));
+          "a drift range must be ascending and between %d and %dppm"
+              .formatted(-ClockModel.MAX_PPM, ClockModel.MAX_PPM));
       return Optional.empty();
     }
     return Optional.of(new ClockModel(min, max));
@@ -59,7 +58,7 @@ final class ClockReader {
   Optional<Long> ppm(Node node) {
     Optional<String> text = scalars.text(node, "drift");
     Matcher ppm = PPM.matcher(text.orElse(""));
-    if (ppm.matches() && Math.abs(Long.parseLong(ppm.group(1))) <= MAX_PPM) {
+    if (ppm.matches() && Math.abs(Long.parseLong(ppm.group(1))) <= ClockModel.MAX_PPM) {
       return Optional.of(Long.parseLong(ppm.group(1)));
     }
     text.ifPresent(
@@ -67,7 +66,7 @@ final class ClockReader {
             problems.add(
                 node,
                 "drift must be at most %dppm, as in 200ppm or -50ppm, not \"%s\""
-                    .formatted(MAX_PPM, wrong)));
+                    .formatted(ClockModel.MAX_PPM, wrong)));
     return Optional.empty();
   }
 

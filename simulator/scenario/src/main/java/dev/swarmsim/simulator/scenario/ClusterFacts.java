@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The cluster state that {@link TargetResolver} needs. */
+/** The cluster state that {@code TargetResolver} needs. */
 public interface ClusterFacts {
   /** Returns all nodes in the order of the file: managers, workers, spare ones. */
   List<String> nodes();

@@ -3,7 +3,6 @@ package dev.swarmsim.simulator.scenario;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.snakeyaml.engine.v2.nodes.Node;
 
 /**
  * The platform of a machine, or one that an image is built for.
@@ -34,18 +33,6 @@ public enum CpuPlatform {
                 List.of(one.toString(), one.architecture + one.variant, one.kernelName)
                     .contains(word))
         .findFirst();
-  }
-
-  static Optional<CpuPlatform> read(Scalars scalars, Node node) {
-    List<String> words = Stream.of(values()).map(CpuPlatform::toString).toList();
-    return scalars
-        .text(node, "a platform")
-        .flatMap(
-            word ->
-                named(word)
-                    .or(
-                        () ->
-                            scalars.oneOf(node, "a platform", words).flatMap(CpuPlatform::named)));
   }
 
   /** Returns the architecture as images name it, such as {@code arm64}. */

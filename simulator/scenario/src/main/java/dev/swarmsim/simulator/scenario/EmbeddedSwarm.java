@@ -11,6 +11,9 @@ import java.util.zip.GZIPOutputStream;
 
 /** The value of {@code imported:}: a swarm file as text, or as gzip in Base64 if it is large. */
 public final class EmbeddedSwarm {
+  /** The key of an embedded swarm file, and the value of {@code from:} that refers to it. */
+  public static final String KEY = "imported";
+
   private static final int MAX_PLAIN_LENGTH = 100_000;
   private static final int LINE_LENGTH = 116;
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Writes {@code expect:} and {@code verdict:}, as {@link ExpectReader} reads them. */
+/** Writes {@code expect:} and {@code verdict:}, as {@code ExpectReader} reads them. */
 final class ExpectWriter {
   private static final int ITEM_COLUMN = 6;
 

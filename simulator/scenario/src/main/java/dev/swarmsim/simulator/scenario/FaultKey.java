@@ -93,7 +93,7 @@ public final class FaultKey<T> {
   }
 
   /** Adds the field's value; empty if it is invalid, which is reported as a problem. */
-  Optional<FaultValues> read(ValueFormat.Field field, FaultValues values) {
+  Optional<FaultValues> read(FaultField field, FaultValues values) {
     return format.reader().apply(field).map(value -> values.with(this, value));
   }
 

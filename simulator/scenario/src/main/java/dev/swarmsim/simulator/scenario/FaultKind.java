@@ -258,7 +258,7 @@ public final class FaultKind<F extends Fault> {
 
     /**
      * Sets the {@link Template} that a campaign draws from when {@code swarm: from:} names this
-     * fault. It may use the placeholders of {@link SwarmCatalogue}. Changing it changes what
+     * fault. It may use the placeholders of {@code RandomCatalogue}. Changing it changes what
      * existing seeds draw.
      */
     Builder<F> random(String template) {

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.scenario;
 import dev.swarmsim.simulator.scenario.FaultKind.Trait;
 import dev.swarmsim.simulator.scenario.expression.Vocabulary;
 import dev.swarmsim.simulator.text.TextException;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Reads the faults of one file by their rows, and checks their references to the rest of it. */
@@ -32,14 +34,6 @@ final class FaultReader {
     this.targets = targets;
   }
 
-  Problems problems() {
-    return problems;
-  }
-
-  TargetReader targets() {
-    return targets;
-  }
-
   /**
    * Reads a step's fault and reports all its problems. An invalid option falls back to its default,
    * so that references to the step do not cause further errors.
@@ -58,7 +52,7 @@ final class FaultReader {
       Optional<Node> node =
           key.isRequired() ? step.need(name, kind.name(), problems) : step.get(name);
       if (node.isPresent()) {
-        Optional<FaultValues> read = key.read(new ValueFormat.Field(this, step, name), values);
+        Optional<FaultValues> read = key.read(new Field(step, name, node.get()), values);
         valid &= read.isPresent();
         values = read.orElse(values);
       }
@@ -103,7 +97,7 @@ final class FaultReader {
   }
 
   /** Reads the id of a healable step; the inner value is empty for {@code all}. */
-  Optional<Optional<String>> healedStep(Node node) {
+  private Optional<Optional<String>> healedStep(Node node) {
     Optional<String> id = scalars.text(node, "heal");
     if (id.isEmpty()) {
       return Optional.empty();
@@ -133,38 +127,113 @@ final class FaultReader {
     return refusal.isEmpty();
   }
 
-  /** Reads the name of a process. */
-  Optional<KubeProgram> program(ValueFormat.Field field) {
-    if (!supports(Capability.SEVERAL_PROCESSES, field.step(), field.name())) {
-      return Optional.empty();
-    }
-    return scalars
-        .text(field.node(), field.name())
-        .flatMap(
-            word ->
-                KubeProgram.named(word)
-                    .or(
-                        () ->
-                            ValueFormats.oneOf(List.of(KubeProgram.values()))
-                                .reader()
-                                .apply(field)));
-  }
+  /** One key of a step, read with what is known about the rest of the file. */
+  private final class Field implements FaultField {
+    private final Section step;
+    private final String name;
+    private final Node node;
 
-  /** Reads services and slots. A step with {@code may-fail} may name unknown services. */
-  Optional<List<String>> tasks(ValueFormat.Field field) {
-    List<Node> items = Scalars.items(field.node());
-    if (items.isEmpty()) {
-      problems.add(field.node(), field.name() + " needs at least one service or slot");
+    Field(Section step, String name, Node node) {
+      this.step = step;
+      this.name = name;
+      this.node = node;
     }
-    var tasks = new ArrayList<String>();
-    for (Node item : items) {
-      Optional<String> task =
-          scalars.text(
-              item, field.name(), TASK, "a service, as in web, or a slot of one, as in web.1");
-      task.ifPresent(tasks::add);
-      task.filter(name -> !field.step().has("may-fail"))
-          .ifPresent(name -> services.put(item, name.replaceFirst("\\..*", "")));
+
+    @Override
+    public Optional<Target> target() {
+      return targets.target(node, name);
     }
-    return tasks.isEmpty() ? Optional.empty() : Optional.of(tasks);
+
+    @Override
+    public Optional<Target> oneNode() {
+      return targets.one(node, name);
+    }
+
+    @Override
+    public Optional<List<Target>> groups() {
+      List<Node> groups = Scalars.items(node);
+      if (groups.size() < 2) {
+        problems.add(
+            node, name + " needs two or more groups, as in [[m1, m2], [m3]]; for one use isolate");
+        return Optional.empty();
+      }
+      List<Target> valid =
+          groups.stream().flatMap(group -> targets.target(group, "a group").stream()).toList();
+      return valid.size() < 2 ? Optional.empty() : Optional.of(valid);
+    }
+
+    @Override
+    public Optional<List<String>> tasks() {
+      List<Node> items = Scalars.items(node);
+      if (items.isEmpty()) {
+        problems.add(node, name + " needs at least one service or slot");
+      }
+      var tasks = new ArrayList<String>();
+      for (Node item : items) {
+        Optional<String> task =
+            scalars.text(item, name, TASK, "a service, as in web, or a slot of one, as in web.1");
+        task.ifPresent(tasks::add);
+        task.filter(text -> !step.has("may-fail"))
+            .ifPresent(text -> services.put(item, text.replaceFirst("\\..*", "")));
+      }
+      return tasks.isEmpty() ? Optional.empty() : Optional.of(tasks);
+    }
+
+    @Override
+    public Optional<Optional<String>> healedStep() {
+      return FaultReader.this.healedStep(node);
+    }
+
+    @Override
+    public Optional<KubeProgram> program() {
+      if (!supports(Capability.SEVERAL_PROCESSES, step, name)) {
+        return Optional.empty();
+      }
+      List<String> words = Stream.of(KubeProgram.values()).map(KubeProgram::toString).toList();
+      return scalars
+          .text(node, name)
+          .flatMap(
+              word -> KubeProgram.named(word).or(() -> oneOf(words).flatMap(KubeProgram::named)));
+    }
+
+    @Override
+    public Optional<Distribution> distribution() {
+      return scalars.distribution(node, name);
+    }
+
+    @Override
+    public Optional<String> oneOf(List<String> words) {
+      return scalars.oneOf(node, name, words);
+    }
+
+    @Override
+    public Optional<String> text(Pattern shape, String syntax) {
+      return scalars.text(node, name, shape, syntax);
+    }
+
+    @Override
+    public Optional<Long> bytes() {
+      return scalars.bytes(node, name);
+    }
+
+    @Override
+    public Optional<Integer> integer(int min, int max) {
+      return scalars.integer(node, name, min, max);
+    }
+
+    @Override
+    public Optional<BigDecimal> decimal(String min, String max) {
+      return scalars.decimal(node, name, min, max);
+    }
+
+    @Override
+    public Optional<Long> driftPpm() {
+      return new ClockReader(problems).ppm(node);
+    }
+
+    @Override
+    public Optional<Long> jumpNanos() {
+      return new ClockReader(problems).jump(node);
+    }
   }
 }

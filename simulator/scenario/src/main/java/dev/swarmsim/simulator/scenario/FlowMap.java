@@ -48,8 +48,8 @@ final class FlowMap {
     return this;
   }
 
-  /** Adds a distribution unless it is the default. */
-  FlowMap distribution(String key, Distribution given, Distribution standard) {
+  /** Adds a value whose {@code toString} is YAML, unless it is the default. */
+  <T> FlowMap value(String key, T given, T standard) {
     return unless(given.equals(standard), key, given.toString());
   }
 

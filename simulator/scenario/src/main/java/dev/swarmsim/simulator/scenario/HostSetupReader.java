@@ -54,10 +54,7 @@ final class HostSetupReader {
                 .map(n -> texts(n, "a host path", PATH, "absolute, such as /srv/data"))
                 .orElse(inherited.paths()))
         .withPlatform(
-            section
-                .get("platform")
-                .flatMap(n -> CpuPlatform.read(scalars, n))
-                .orElse(inherited.platform()));
+            section.get("platform").flatMap(scalars::platform).orElse(inherited.platform()));
   }
 
   /** Returns the cluster with the setups that {@code nodes:} gives to single machines. */

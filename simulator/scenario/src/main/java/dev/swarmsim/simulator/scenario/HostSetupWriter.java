@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.scenario;
 import dev.swarmsim.simulator.scenario.HostSetup.Units;
 import java.util.List;
 
-/** Writes what {@link HostSetupReader} reads. */
+/** Writes what {@code HostSetupReader} reads. */
 final class HostSetupWriter {
   private HostSetupWriter() {}
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
@@ -150,6 +151,16 @@ final class Scalars {
 
   Optional<Long> bytes(Node node, String what) {
     return parsed(node, what, ByteSizes::parse);
+  }
+
+  /** Reads a platform by any of its names. */
+  Optional<CpuPlatform> platform(Node node) {
+    List<String> words = Stream.of(CpuPlatform.values()).map(CpuPlatform::toString).toList();
+    return text(node, "a platform")
+        .flatMap(
+            word ->
+                CpuPlatform.named(word)
+                    .or(() -> oneOf(node, "a platform", words).flatMap(CpuPlatform::named)));
   }
 
   /** Reads {@code 5ms}, {@code 1ms..5ms} or {@code {min: 1ms, exp: 5ms}}. */

@@ -82,7 +82,7 @@ public final class ScenarioDocument {
 
   /** Returns the text of a file, with the size limit and the encodings of a scenario file. */
   public static String text(Path file) throws IOException {
-    return ScenarioParser.decoded(FileLimit.SCENARIO.read(file));
+    return FileLimit.SCENARIO.readText(file);
   }
 
   private Section swarmPart(Section whole, String format) {

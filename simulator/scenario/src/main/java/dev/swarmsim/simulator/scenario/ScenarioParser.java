@@ -3,8 +3,6 @@ package dev.swarmsim.simulator.scenario;
 import dev.swarmsim.simulator.scenario.expression.Vocabulary;
 import dev.swarmsim.simulator.text.Durations;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +43,7 @@ public final class ScenarioParser {
           "expect",
           "verdict",
           "limits",
-          SwarmFileReader.EMBEDDED);
+          EmbeddedSwarm.KEY);
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,62}");
   private static final Pattern SEED = Pattern.compile("0x[0-9a-fA-F]{1,16}|-?[0-9]{1,18}");
 
@@ -116,15 +114,8 @@ public final class ScenarioParser {
   public ScenarioSpec read(Path file) throws IOException, ScenarioException {
     return read(
         file.toString(),
-        decoded(FileLimit.ofScenario(file).read(file)),
+        FileLimit.ofScenario(file).readText(file),
         Optional.of(file.toAbsolutePath().getParent()));
-  }
-
-  /** Decodes UTF-8, or UTF-16 as written by PowerShell's {@code >}. */
-  static String decoded(byte[] bytes) {
-    char first = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
-    boolean utf16 = first == '\ufeff' || first == '\ufffe';
-    return new String(bytes, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
   }
 
   /**
@@ -212,8 +203,7 @@ public final class ScenarioParser {
         .ifPresent(node -> scalars.oneOf(node, "the format version", List.of("1")));
     ClusterReader.Cluster cluster =
         new ClusterReader(
-                new SwarmFileReader(
-                    swarmFiles, directory, top.get(SwarmFileReader.EMBEDDED), problems),
+                new SwarmFileReader(swarmFiles, directory, top.get(EmbeddedSwarm.KEY), problems),
                 dialects,
                 problems)
             .read(top.need("cluster", "the file", problems));

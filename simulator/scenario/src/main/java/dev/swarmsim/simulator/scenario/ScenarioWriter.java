@@ -80,9 +80,7 @@ public final class ScenarioWriter {
         .imported()
         .ifPresent(
             swarm ->
-                line(
-                    SwarmFileReader.EMBEDDED,
-                    YamlScalars.literal(EmbeddedSwarm.pack(swarm.text()), 2)));
+                line(EmbeddedSwarm.KEY, YamlScalars.literal(EmbeddedSwarm.pack(swarm.text()), 2)));
     return text.toString();
   }
 

@@ -20,7 +20,7 @@ final class SettingsWriter {
 
   private static FlowMap machines(ClusterLayout plan) {
     if (plan.imported().isPresent()) {
-      FlowMap map = new FlowMap().put("from", SwarmFileReader.EMBEDDED);
+      FlowMap map = new FlowMap().put("from", EmbeddedSwarm.KEY);
       group(map, "spare", plan.spares());
       return map;
     }
@@ -92,7 +92,7 @@ final class SettingsWriter {
     var standard = NetworkModel.standard();
     FlowMap map =
         new FlowMap()
-            .distribution("delay", given.delay(), standard.delay())
+            .value("delay", given.delay(), standard.delay())
             .unless(
                 given.wire() == standard.wire(),
                 "wire",
@@ -117,7 +117,7 @@ final class SettingsWriter {
   }
 
   static FlowMap disk(DiskModel given) {
-    return new FlowMap().distribution("sync", given.sync(), DiskModel.standard().sync());
+    return new FlowMap().value("sync", given.sync(), DiskModel.standard().sync());
   }
 
   private static void number(FlowMap map, String key, int given, int standard) {

@@ -1,10 +1,8 @@
 package dev.swarmsim.simulator.scenario;
 
 import dev.swarmsim.simulator.text.Durations;
-import java.util.ArrayList;
-import java.util.List;
 
-/** Writes a step's action in the format of {@link StepActionReader}. */
+/** Writes a step's action in the format of {@code StepActionReader}. */
 final class StepActionWriter {
   private StepActionWriter() {}
 
@@ -16,7 +14,7 @@ final class StepActionWriter {
           step.text("explain", subject).texts("shows", shows);
       case Action.Request request -> request(request, step);
       case Action.Resolve(var name, var from, var on, var shows, var lacks) ->
-          step.put("on", target(on))
+          step.put("on", TargetText.of(on))
               .text("resolve", name)
               .text("from", from)
               .texts("shows", shows)
@@ -30,7 +28,7 @@ final class StepActionWriter {
   private static void command(Action.Command command, FlowMap step) {
     boolean anyServer =
         !(command instanceof Action.Docker) && command.on() == Target.Group.A_LIVE_MANAGER;
-    step.unless(anyServer, "on", target(command.on()))
+    step.unless(anyServer, "on", TargetText.of(command.on()))
         .text(command.program(), command.command())
         .texts("shows", command.shows())
         .texts("lacks", command.lacks())
@@ -41,27 +39,10 @@ final class StepActionWriter {
 
   private static void request(Action.Request request, FlowMap step) {
     String protocol = request.protocol().equals("tcp") ? "" : "/" + request.protocol();
-    step.put("on", target(request.on()))
+    step.put("on", TargetText.of(request.on()))
         .text("request", request.port() + protocol)
         .unless(request.times() == 1, "times", Integer.toString(request.times()))
         .texts("shows", request.shows())
         .texts("lacks", request.lacks());
-  }
-
-  /** Formats a target as a word or a flat list of words. */
-  static String target(Target target) {
-    List<String> words = words(target);
-    return target instanceof Target.Several
-        ? YamlScalars.list(words)
-        : YamlScalars.oneOrList(words);
-  }
-
-  private static List<String> words(Target target) {
-    if (!(target instanceof Target.Several several)) {
-      return List.of(target.toString());
-    }
-    var words = new ArrayList<String>();
-    several.targets().forEach(part -> words.addAll(words(part)));
-    return words;
   }
 }

@@ -17,8 +17,6 @@ record SwarmFileReader(
     Optional<Path> directory,
     Optional<Node> embedded,
     Problems problems) {
-  /** The key of an embedded swarm file, and the value of {@code from:} that refers to it. */
-  static final String EMBEDDED = "imported";
 
   private static final Pattern FORMAT = Pattern.compile("\"format\"\\s*:\\s*\"swarmsim swarm ");
   private static final Pattern JSON = Pattern.compile("[\\s\ufeff]*+\\{");
@@ -42,7 +40,7 @@ record SwarmFileReader(
     try {
       return parser
           .parse(text)
-          .spec(name.isEmpty() || name.length() > MAX_NAME_LENGTH ? EMBEDDED : name);
+          .spec(name.isEmpty() || name.length() > MAX_NAME_LENGTH ? EmbeddedSwarm.KEY : name);
     } catch (IllegalArgumentException invalid) {
       var problems = new Problems(file, text);
       problems.add(1, 1, 1, invalid.getMessage(), Optional.empty());
@@ -68,7 +66,7 @@ record SwarmFileReader(
   }
 
   private String text(String path) throws IOException {
-    if (path.equals(EMBEDDED) && embedded.orElse(null) instanceof ScalarNode scalar) {
+    if (path.equals(EmbeddedSwarm.KEY) && embedded.orElse(null) instanceof ScalarNode scalar) {
       return EmbeddedSwarm.unpack(scalar.getValue());
     }
     Path base =

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The nodes that a step applies to. {@link TargetResolver} resolves anything but node names when
+ * The nodes that a step applies to. {@code TargetResolver} resolves anything but node names when
  * the step runs. {@code toString} returns the scenario syntax.
  *
  * <p>Later releases add cases, so a switch needs a default.

@@ -3,7 +3,6 @@ package dev.swarmsim.simulator.scenario;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.snakeyaml.engine.v2.nodes.Node;
 
 /**
  * How the value of a {@link FaultKey} is read, written and changed. {@link ValueFormats} has the
@@ -17,24 +16,10 @@ import org.snakeyaml.engine.v2.nodes.Node;
  */
 record ValueFormat<T>(
     String syntax,
-    Function<Field, Optional<T>> reader,
+    Function<FaultField, Optional<T>> reader,
     Function<T, String> writer,
     Retargeter<T> retargeter,
     Function<T, List<T>> simplifier) {
-  /** A key that is present in the step being read. */
-  record Field(FaultReader file, Section step, String name) {
-    Node node() {
-      return step.get(name).orElseThrow();
-    }
-
-    Problems problems() {
-      return file.problems();
-    }
-
-    Scalars scalars() {
-      return new Scalars(problems());
-    }
-  }
 
   /** Replaces the targets in a value; empty if the value needs one that was removed. */
   interface Retargeter<T> {
@@ -43,7 +28,7 @@ record ValueFormat<T>(
 
   /** Creates a format for values that contain no targets and have no simpler form. */
   static <T> ValueFormat<T> of(
-      String syntax, Function<Field, Optional<T>> reader, Function<T, String> writer) {
+      String syntax, Function<FaultField, Optional<T>> reader, Function<T, String> writer) {
     return new ValueFormat<>(
         syntax, reader, writer, (value, change) -> Optional.of(value), value -> List.of());
   }

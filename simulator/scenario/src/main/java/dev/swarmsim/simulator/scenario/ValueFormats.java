@@ -10,44 +10,32 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Value formats for the keys of faults. */
 final class ValueFormats {
   static final ValueFormat<Target> TARGET =
-      ValueFormat.of(
-              "target",
-              field -> field.file().targets().target(field.node(), field.name()),
-              StepActionWriter::target)
+      ValueFormat.of("target", FaultField::target, TargetText::of)
           .retargetedBy((target, change) -> change.apply(target));
 
   static final ValueFormat<Target> ONE_NODE =
-      ValueFormat.of(
-              "one node",
-              field -> field.file().targets().one(field.node(), field.name()),
-              StepActionWriter::target)
+      ValueFormat.of("one node", FaultField::oneNode, TargetText::of)
           .retargetedBy(TARGET.retargeter());
 
   /** Two or more targets; groups may be removed as long as two remain. */
   static final ValueFormat<List<Target>> GROUPS =
-      ValueFormat.of("two or more groups", ValueFormats::readGroups, ValueFormats::writeGroups)
+      ValueFormat.of("two or more groups", FaultField::groups, ValueFormats::writeGroups)
           .retargetedBy(ValueFormats::retargetGroups);
 
   static final ValueFormat<List<String>> TASKS =
-      ValueFormat.of("service or slot", field -> field.file().tasks(field), YamlScalars::oneOrList);
+      ValueFormat.of("service or slot", FaultField::tasks, YamlScalars::oneOrList);
 
   /** The id of an earlier healable step, or empty for all. */
   static final ValueFormat<Optional<String>> HEALED_STEP =
       ValueFormat.of(
-          "step id",
-          field -> field.file().healedStep(field.node()),
-          step -> YamlScalars.inFlow(step.orElse("all")));
+          "step id", FaultField::healedStep, step -> YamlScalars.inFlow(step.orElse("all")));
 
   static final ValueFormat<Distribution> DISTRIBUTION =
-      ValueFormat.of(
-              "duration or distribution",
-              field -> field.scalars().distribution(field.node(), field.name()),
-              Distribution::toString)
+      ValueFormat.of("duration or distribution", FaultField::distribution, Distribution::toString)
           .simplifiedBy(ValueFormats::fixedDurations);
 
   static final ValueFormat<Action.Direction> DIRECTION =
@@ -55,70 +43,54 @@ final class ValueFormats {
           "in, out",
           field ->
               field
-                  .scalars()
-                  .oneOf(field.node(), field.name(), List.of("in", "out"))
+                  .oneOf(List.of("in", "out"))
                   .map(word -> Action.Direction.valueOf(word.toUpperCase(Locale.ROOT))),
           way -> way == Action.Direction.BOTH ? "" : way.name().toLowerCase(Locale.ROOT));
 
   static final ValueFormat<String> IP =
       ValueFormat.of(
           "IPv4 address",
-          field ->
-              field
-                  .scalars()
-                  .text(
-                      field.node(), field.name(), MachineAddresses.SHAPE, MachineAddresses.SYNTAX),
+          field -> field.text(MachineAddresses.SHAPE, MachineAddresses.SYNTAX),
           ip -> ip);
 
   static final ValueFormat<KubeProgram> PROGRAM =
       ValueFormat.of(
           oneOf(List.of(KubeProgram.values())).syntax(),
-          field -> field.file().program(field),
+          FaultField::program,
           KubeProgram::toString);
 
   static final ValueFormat<Long> BYTES =
-      ValueFormat.of(
-          "size", field -> field.scalars().bytes(field.node(), field.name()), ByteSizes::format);
+      ValueFormat.of("size", FaultField::bytes, ByteSizes::format);
 
   static final ValueFormat<Long> NANO_CPUS =
       ValueFormat.of(
           "0.1 to 1024",
           field ->
-              field
-                  .scalars()
-                  .decimal(field.node(), field.name(), "0.1", "1024")
-                  .map(cpus -> cpus.movePointRight(9).longValueExact()),
+              field.decimal("0.1", "1024").map(cpus -> cpus.movePointRight(9).longValueExact()),
           NodeFault.Shrink::decimal);
 
   static final ValueFormat<Long> DRIFT_PPM =
       ValueFormat.of(
-          "-" + ClockReader.MAX_PPM + "ppm to " + ClockReader.MAX_PPM + "ppm",
-          field -> new ClockReader(field.problems()).ppm(field.node()),
+          "-" + ClockModel.MAX_PPM + "ppm to " + ClockModel.MAX_PPM + "ppm",
+          FaultField::driftPpm,
           ppm -> ppm + "ppm");
 
   static final ValueFormat<Long> JUMP_NANOS =
       ValueFormat.of(
           "duration",
-          field -> new ClockReader(field.problems()).jump(field.node()),
+          FaultField::jumpNanos,
           nanos -> (nanos < 0 ? "-" : "") + Durations.format(Math.abs(nanos)));
 
   private ValueFormats() {}
 
   static ValueFormat<Integer> integer(int min, int max) {
-    return ValueFormat.of(
-        min + " to " + max,
-        field -> field.scalars().integer(field.node(), field.name(), min, max),
-        Object::toString);
+    return ValueFormat.of(min + " to " + max, field -> field.integer(min, max), Object::toString);
   }
 
   static ValueFormat<Double> decimal(String min, String max) {
     return ValueFormat.of(
         min + " to " + max,
-        field ->
-            field
-                .scalars()
-                .decimal(field.node(), field.name(), min, max)
-                .map(BigDecimal::doubleValue),
+        field -> field.decimal(min, max).map(BigDecimal::doubleValue),
         YamlScalars::decimal);
   }
 
@@ -127,45 +99,18 @@ final class ValueFormats {
     List<String> words = values.stream().map(Object::toString).toList();
     return ValueFormat.of(
         String.join(", ", words),
-        field ->
-            field
-                .scalars()
-                .oneOf(field.node(), field.name(), words)
-                .map(word -> values.get(words.indexOf(word))),
+        field -> field.oneOf(words).map(word -> values.get(words.indexOf(word))),
         Object::toString);
   }
 
   /** Returns the format for a text that matches a regular expression. */
   static ValueFormat<String> text(String regex, String syntax) {
     Pattern pattern = Pattern.compile(regex);
-    return ValueFormat.of(
-        syntax,
-        field -> field.scalars().text(field.node(), field.name(), pattern, syntax),
-        YamlScalars::inFlow);
-  }
-
-  private static Optional<List<Target>> readGroups(ValueFormat.Field field) {
-    List<Node> groups = Scalars.items(field.node());
-    if (groups.size() < 2) {
-      field
-          .problems()
-          .add(
-              field.node(),
-              field.name()
-                  + " needs two or more groups, as in [[m1, m2], [m3]]; for one use isolate");
-      return Optional.empty();
-    }
-    List<Target> valid =
-        groups.stream()
-            .flatMap(group -> field.file().targets().target(group, "a group").stream())
-            .toList();
-    return valid.size() < 2 ? Optional.empty() : Optional.of(valid);
+    return ValueFormat.of(syntax, field -> field.text(pattern, syntax), YamlScalars::inFlow);
   }
 
   private static String writeGroups(List<Target> groups) {
-    return groups.stream()
-        .map(StepActionWriter::target)
-        .collect(Collectors.joining(", ", "[", "]"));
+    return groups.stream().map(TargetText::of).collect(Collectors.joining(", ", "[", "]"));
   }
 
   private static Optional<List<Target>> retargetGroups(

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.scenario;
 import dev.swarmsim.simulator.scenario.ClientsPlan.Operation;
 import java.util.List;
 
-/** Writes {@code workload:}, as {@link WorkloadReader} reads it. */
+/** Writes {@code workload:}, as {@code WorkloadReader} reads it. */
 final class WorkloadWriter {
   private WorkloadWriter() {}
 
