@@ -20,7 +20,12 @@ class DependencyRulesTest {
         @Override
         public SliceIdentifier getIdentifierOf(JavaClass one) {
           // A deprecated shim keeps an old name working, and may have to point upwards for it.
+          // So does ScenarioReader, which is not deprecated: it was released in the model's
+          // package,
+          // and delegates to the parser, which depends on the model.
           return one.isAnnotatedWith(Deprecated.class)
+                  || one.getName()
+                      .matches("dev\\.swarmsim\\.simulator\\.scenario\\.ScenarioReader(\\$.*)?")
               ? SliceIdentifier.ignore()
               : SliceIdentifier.of(one.getPackageName());
         }

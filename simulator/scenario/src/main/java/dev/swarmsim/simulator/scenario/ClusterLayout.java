@@ -145,7 +145,8 @@ public final class ClusterLayout {
         .build();
   }
 
-  NodeGroup group(NodePlan.Part part) {
+  /** Internal: not a supported API. */
+  public NodeGroup group(NodePlan.Part part) {
     return switch (part) {
       case MANAGER -> managers;
       case WORKER -> workers;

@@ -30,7 +30,7 @@ public final class EmbeddedSwarm {
         && (text.length() < MAX_LENGTH / 4 || pack(text).length() <= MAX_LENGTH);
   }
 
-  static String pack(String text) {
+  public static String pack(String text) {
     if (text.length() <= MAX_PLAIN_LENGTH) {
       return text;
     }

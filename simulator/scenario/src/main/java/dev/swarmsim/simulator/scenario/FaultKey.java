@@ -93,12 +93,12 @@ public final class FaultKey<T> {
   }
 
   /** Adds the field's value; empty if it is invalid, which is reported as a problem. */
-  Optional<FaultValues> read(FaultField field, FaultValues values) {
+  public Optional<FaultValues> read(FaultField field, FaultValues values) {
     return format.reader().apply(field).map(value -> values.with(this, value));
   }
 
   /** Adds the default value, if there is one. */
-  FaultValues addDefault(FaultValues values) {
+  public FaultValues addDefault(FaultValues values) {
     return fallback.map(value -> values.with(this, value)).orElse(values);
   }
 

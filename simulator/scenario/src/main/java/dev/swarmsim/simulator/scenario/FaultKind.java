@@ -139,16 +139,16 @@ public final class FaultKind<F extends Fault> {
   }
 
   /** Returns the subject, then the options. */
-  List<FaultKey<?>> keys() {
+  public List<FaultKey<?>> keys() {
     return bindings.stream().<FaultKey<?>>map(Binding::key).toList();
   }
 
   /** Returns the name under which a key appears in a step. */
-  String nameOf(FaultKey<?> key) {
+  public String nameOf(FaultKey<?> key) {
     return key.equals(subject()) ? name : key.name();
   }
 
-  Optional<String> randomForm() {
+  public Optional<String> randomForm() {
     return randomForm;
   }
 
@@ -157,16 +157,16 @@ public final class FaultKind<F extends Fault> {
   }
 
   /** Returns the message of the first rule that the values break. */
-  Optional<String> violation(FaultValues values) {
+  public Optional<String> violation(FaultValues values) {
     return rules.stream().filter(rule -> !rule.holds().test(values)).map(Rule::message).findFirst();
   }
 
-  Fault create(FaultValues values) {
+  public Fault create(FaultValues values) {
     return constructor.apply(values);
   }
 
   /** Adds a fault's keys to a step, omitting options that have their default value. */
-  void write(Fault fault, FlowMap step) {
+  public void write(Fault fault, FlowMap step) {
     FaultValues values = values(fault);
     step.put(name, subject().write(values));
     for (FaultKey<?> key : options()) {

@@ -4,8 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Immutable values of one fault, by key. */
-final class FaultValues {
-  static final FaultValues EMPTY = new FaultValues(Map.of());
+public final class FaultValues {
+  public static final FaultValues EMPTY = new FaultValues(Map.of());
 
   private final Map<FaultKey<?>, Object> values;
 
@@ -19,7 +19,7 @@ final class FaultValues {
     return new FaultValues(copy);
   }
 
-  boolean has(FaultKey<?> key) {
+  public boolean has(FaultKey<?> key) {
     return values.containsKey(key);
   }
 

@@ -49,7 +49,7 @@ public enum FileLimit {
     return file.toString().endsWith(".swarm") ? SWARM : SCENARIO;
   }
 
-  byte[] readAll(InputStream in) throws IOException {
+  public byte[] readAll(InputStream in) throws IOException {
     byte[] bytes = in.readNBytes(maxBytes() + 1);
     if (bytes.length > maxBytes()) {
       throw exceeded();

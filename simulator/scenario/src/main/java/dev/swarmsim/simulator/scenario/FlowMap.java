@@ -6,59 +6,59 @@ import java.util.List;
 import java.util.Optional;
 
 /** Builder for a YAML flow mapping: {@code {at: 30s, crash: leader}}. */
-final class FlowMap {
+public final class FlowMap {
   private final List<String> entries = new ArrayList<>();
 
   /** Adds a value that is already YAML. */
-  FlowMap put(String key, String yaml) {
+  public FlowMap put(String key, String yaml) {
     entries.add(YamlScalars.inFlow(key) + ": " + yaml);
     return this;
   }
 
   /** Adds a YAML value unless it is the default. */
-  FlowMap unless(boolean standard, String key, String yaml) {
+  public FlowMap unless(boolean standard, String key, String yaml) {
     return standard ? this : put(key, yaml);
   }
 
-  FlowMap text(String key, String text) {
+  public FlowMap text(String key, String text) {
     return put(key, YamlScalars.inFlow(text));
   }
 
-  FlowMap text(String key, Optional<String> text) {
+  public FlowMap text(String key, Optional<String> text) {
     text.ifPresent(present -> text(key, present));
     return this;
   }
 
   /** Adds one text or a list; adds nothing for an empty list. */
-  FlowMap texts(String key, List<String> texts) {
+  public FlowMap texts(String key, List<String> texts) {
     return unless(texts.isEmpty(), key, YamlScalars.oneOrList(texts));
   }
 
-  FlowMap duration(String key, long nanos) {
+  public FlowMap duration(String key, long nanos) {
     return put(key, Durations.format(nanos));
   }
 
   /** Adds a duration unless it is the default. */
-  FlowMap duration(String key, long nanos, long standard) {
+  public FlowMap duration(String key, long nanos, long standard) {
     return nanos == standard ? this : duration(key, nanos);
   }
 
-  FlowMap duration(String key, Optional<Long> nanos) {
+  public FlowMap duration(String key, Optional<Long> nanos) {
     nanos.ifPresent(present -> duration(key, present));
     return this;
   }
 
   /** Adds a value whose {@code toString} is YAML, unless it is the default. */
-  <T> FlowMap value(String key, T given, T standard) {
+  public <T> FlowMap value(String key, T given, T standard) {
     return unless(given.equals(standard), key, given.toString());
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return entries.isEmpty();
   }
 
   /** Formats the mapping, wrapping long lines where that helps. */
-  String wrapped(int column) {
+  public String wrapped(int column) {
     var text = new StringBuilder("{");
     int at = column + 1;
     for (int i = 0; i < entries.size(); i++) {

@@ -18,7 +18,7 @@ public record InstalledPlugin(Kind kind, String name) {
   private static final Pattern NETWORK_NAME = Pattern.compile("\\b(net\\b|network|weave)");
 
   /** Returns a volume plugin, unless a word of the name suggests a log or network plugin. */
-  static InstalledPlugin named(String name) {
+  public static InstalledPlugin named(String name) {
     if (LOG_NAME.matcher(name).find()) {
       return new InstalledPlugin(Kind.LOG, name);
     }

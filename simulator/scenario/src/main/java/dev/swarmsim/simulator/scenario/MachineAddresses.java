@@ -4,14 +4,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The syntax and the defaults of machines' IPv4 addresses. */
-final class MachineAddresses {
+public final class MachineAddresses {
   /** A unicast address outside 0.0.0.0/8 and 127.0.0.0/8, without leading zeros. */
-  static final Pattern SHAPE =
+  public static final Pattern SHAPE =
       Pattern.compile(
           "(?!127\\.)(22[0-3]|2[01]\\d|1\\d\\d|[1-9]\\d?)(\\.(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)){3}");
 
   /** Describes {@link #SHAPE} in an error message. */
-  static final String SYNTAX =
+  public static final String SYNTAX =
       "an IPv4 address that other machines can reach, such as 192.168.7.20";
 
   private static final Pattern NUMBER = Pattern.compile("[1-9][0-9]{0,4}$");

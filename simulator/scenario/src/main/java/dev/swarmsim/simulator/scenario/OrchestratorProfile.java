@@ -164,17 +164,26 @@ public final class OrchestratorProfile {
             });
   }
 
-  /** Returns whether a file need not name it. */
-  boolean isDefault() {
+  /**
+   * Returns whether a file need not name it.
+   *
+   * <p>Internal: not a supported API.
+   */
+  public boolean isDefault() {
     return equals(SWARM);
   }
 
-  String managerPrefix() {
+  /** Internal: not a supported API. */
+  public String managerPrefix() {
     return managerPrefix;
   }
 
-  /** Returns the random form of a firewall, if that of the fault's row has the wrong ports. */
-  Optional<String> firewallForm() {
+  /**
+   * Returns the random form of a firewall, if that of the fault's row has the wrong ports.
+   *
+   * <p>Internal: not a supported API.
+   */
+  public Optional<String> firewallForm() {
     return firewallForm;
   }
 
@@ -182,7 +191,8 @@ public final class OrchestratorProfile {
     return maxNodes;
   }
 
-  SortedMap<String, List<String>> randomCommands() {
+  /** Internal: not a supported API. */
+  public SortedMap<String, List<String>> randomCommands() {
     return randomCommands;
   }
 

@@ -11,9 +11,9 @@ import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Collects the errors of one file, so that they are reported together. */
-final class Problems {
+public final class Problems {
   /** The maximum number of problems reported. */
-  static final int MAX_PROBLEMS = 50;
+  public static final int MAX_PROBLEMS = 50;
 
   private static final int MAX_MESSAGE_LENGTH = 2000;
 
@@ -21,16 +21,16 @@ final class Problems {
   private final List<String> lines;
   private final List<Problem> found = new ArrayList<>();
 
-  Problems(String file, String text) {
+  public Problems(String file, String text) {
     this.file = file;
     this.lines = text.lines().toList();
   }
 
-  void add(Node at, String message) {
+  public void add(Node at, String message) {
     add(at, message, Optional.empty());
   }
 
-  void add(Node at, String message, Optional<String> suggestion) {
+  public void add(Node at, String message, Optional<String> suggestion) {
     Mark start = at.getStartMark().orElseThrow();
     Mark end = at.getEndMark().orElseThrow();
     int length =
@@ -40,23 +40,23 @@ final class Problems {
     add(start.getLine() + 1, start.getColumn() + 1, length, message, suggestion);
   }
 
-  void add(Node at, TextException error) {
+  public void add(Node at, TextException error) {
     add(at, error.getMessage(), error.suggestion());
   }
 
   /** Reports an unknown word and suggests the nearest known one. */
-  void unknown(Node at, String message, String word, Collection<String> known) {
+  public void unknown(Node at, String message, String word, Collection<String> known) {
     add(at, message, Suggestions.nearest(word, known));
   }
 
   /** Reports an unknown word; suggests a near match, or else lists the known words. */
-  void unknownOf(Node at, String message, String word, Collection<String> known) {
+  public void unknownOf(Node at, String message, String word, Collection<String> known) {
     Optional<String> nearest = Suggestions.nearest(word, known);
     String list = nearest.isPresent() ? "" : "; expected one of " + String.join(", ", known);
     add(at, message + list, nearest);
   }
 
-  void add(int line, int column, int length, String message, Optional<String> suggestion) {
+  public void add(int line, int column, int length, String message, Optional<String> suggestion) {
     if (found.size() < MAX_PROBLEMS) {
       found.add(
           new Problem(
@@ -79,15 +79,15 @@ final class Problems {
   }
 
   /** Returns a line of the file, from 1; empty beyond its end. */
-  String line(int number) {
+  public String line(int number) {
     return number >= 1 && number <= lines.size() ? lines.get(number - 1) : "";
   }
 
-  boolean none() {
+  public boolean none() {
     return found.isEmpty();
   }
 
-  ScenarioException exception() {
+  public ScenarioException exception() {
     return new ScenarioException(
         found.stream()
             .sorted(Comparator.comparingInt(Problem::line).thenComparingInt(Problem::column))

@@ -51,7 +51,7 @@ public record Range(BigDecimal low, BigDecimal high, boolean logarithmic, Unit u
   }
 
   /** Returns whether a text looks like a range for {@link #parse}. */
-  static boolean looksLike(String text) {
+  public static boolean looksLike(String text) {
     int begin = text.startsWith(LOGARITHMIC) ? LOGARITHMIC.length() : 0;
     int dots = text.indexOf("..", begin);
     return dots > begin && digit(text, begin) && digit(text, dots + 2);
@@ -62,7 +62,7 @@ public record Range(BigDecimal low, BigDecimal high, boolean logarithmic, Unit u
   }
 
   /** Reads a range. */
-  static Range parse(String text) throws TextException {
+  public static Range parse(String text) throws TextException {
     boolean logarithmic = text.startsWith(LOGARITHMIC);
     String ends = logarithmic ? text.substring(LOGARITHMIC.length()) : text;
     int dots = ends.indexOf("..");

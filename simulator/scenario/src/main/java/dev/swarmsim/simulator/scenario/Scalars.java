@@ -16,18 +16,18 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
 /** Reads single values. An empty result means that a problem was reported. */
-final class Scalars {
+public final class Scalars {
   private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,15}");
   private static final Pattern DECIMAL = Pattern.compile("[0-9]{1,9}(\\.[0-9]{1,9})?");
 
   private final Problems problems;
 
-  Scalars(Problems problems) {
+  public Scalars(Problems problems) {
     this.problems = problems;
   }
 
   /** Reads a non-blank text. */
-  Optional<String> text(Node node, String what) {
+  public Optional<String> text(Node node, String what) {
     if (!(node instanceof ScalarNode scalar)) {
       problems.add(node, what + " must be a single value, not a list or mapping");
       return Optional.empty();
@@ -40,7 +40,7 @@ final class Scalars {
   }
 
   /** Reads a text that matches a pattern. */
-  Optional<String> text(Node node, String what, Pattern shape, String syntax) {
+  public Optional<String> text(Node node, String what, Pattern shape, String syntax) {
     Optional<String> text = text(node, what);
     if (text.isPresent() && !shape.matcher(text.get()).matches()) {
       problems.add(node, "%s must be %s, not \"%s\"".formatted(what, syntax, text.get()));
@@ -50,7 +50,7 @@ final class Scalars {
   }
 
   /** Reads a list of texts, or a single one. */
-  List<String> texts(Node node, String what) {
+  public List<String> texts(Node node, String what) {
     var texts = new ArrayList<String>();
     for (Node item : items(node)) {
       text(item, what).ifPresent(texts::add);
@@ -59,12 +59,12 @@ final class Scalars {
   }
 
   /** Returns the items of a list; anything else counts as a list of one. */
-  static List<Node> items(Node node) {
+  public static List<Node> items(Node node) {
     return node instanceof SequenceNode sequence ? sequence.getValue() : List.of(node);
   }
 
   /** Returns the items of a list; reports any other node. */
-  List<Node> list(Node node, String what) {
+  public List<Node> list(Node node, String what) {
     if (node instanceof SequenceNode sequence) {
       return sequence.getValue();
     }
@@ -73,7 +73,7 @@ final class Scalars {
   }
 
   /** Reads one of the given words. */
-  Optional<String> oneOf(Node node, String what, List<String> words) {
+  public Optional<String> oneOf(Node node, String what, List<String> words) {
     Optional<String> text = text(node, what);
     if (text.isPresent() && !words.contains(text.get())) {
       problems.unknown(
@@ -88,12 +88,12 @@ final class Scalars {
     return text;
   }
 
-  Optional<Boolean> flag(Node node, String what) {
+  public Optional<Boolean> flag(Node node, String what) {
     return oneOf(node, what, List.of("true", "false")).map(Boolean::valueOf);
   }
 
   /** Reads an integer within inclusive limits. */
-  Optional<Long> number(Node node, String what, long min, long max) {
+  public Optional<Long> number(Node node, String what, long min, long max) {
     Optional<String> text = text(node, what);
     if (text.isEmpty()) {
       return Optional.empty();
@@ -111,12 +111,12 @@ final class Scalars {
     return Optional.empty();
   }
 
-  Optional<Integer> integer(Node node, String what, int min, int max) {
+  public Optional<Integer> integer(Node node, String what, int min, int max) {
     return number(node, what, min, max).map(Math::toIntExact);
   }
 
   /** Reads a decimal number within inclusive limits. */
-  Optional<BigDecimal> decimal(Node node, String what, String min, String max) {
+  public Optional<BigDecimal> decimal(Node node, String what, String min, String max) {
     Optional<String> text = text(node, what);
     if (text.isEmpty()) {
       return Optional.empty();
@@ -135,12 +135,12 @@ final class Scalars {
   }
 
   /** Reads a duration, in virtual nanoseconds. */
-  Optional<Long> duration(Node node, String what) {
+  public Optional<Long> duration(Node node, String what) {
     return parsed(node, what, Durations::parse);
   }
 
   /** Reads a positive duration, in virtual nanoseconds. */
-  Optional<Long> positiveDuration(Node node, String what) {
+  public Optional<Long> positiveDuration(Node node, String what) {
     Optional<Long> nanos = duration(node, what);
     if (nanos.isPresent() && nanos.get() == 0) {
       problems.add(node, what + " must be longer than 0s");
@@ -149,12 +149,12 @@ final class Scalars {
     return nanos;
   }
 
-  Optional<Long> bytes(Node node, String what) {
+  public Optional<Long> bytes(Node node, String what) {
     return parsed(node, what, ByteSizes::parse);
   }
 
   /** Reads a platform by any of its names. */
-  Optional<CpuPlatform> platform(Node node) {
+  public Optional<CpuPlatform> platform(Node node) {
     List<String> words = Stream.of(CpuPlatform.values()).map(CpuPlatform::toString).toList();
     return text(node, "a platform")
         .flatMap(
@@ -164,7 +164,7 @@ final class Scalars {
   }
 
   /** Reads {@code 5ms}, {@code 1ms..5ms} or {@code {min: 1ms, exp: 5ms}}. */
-  Optional<Distribution> distribution(Node node, String what) {
+  public Optional<Distribution> distribution(Node node, String what) {
     if (node instanceof ScalarNode) {
       return parsed(node, what, Scalars::fixedOrRange);
     }
@@ -208,7 +208,8 @@ final class Scalars {
   }
 
   /** Reads a value for a key that may be missing. */
-  static <T> T or(Section section, String key, T fallback, Function<Node, Optional<T>> reader) {
+  public static <T> T or(
+      Section section, String key, T fallback, Function<Node, Optional<T>> reader) {
     return section.get(key).flatMap(reader).orElse(fallback);
   }
 

@@ -212,7 +212,7 @@ public final class ScenarioCatalogue {
         new Entry("time", "the time since the start, as in time > 30s"));
   }
 
-  static List<String> actionNames() {
+  public static List<String> actionNames() {
     return ACTION_NAMES;
   }
 
@@ -221,7 +221,7 @@ public final class ScenarioCatalogue {
   }
 
   /** Returns whether some action takes this key. */
-  static boolean isOption(String key) {
+  public static boolean isOption(String key) {
     return actions().stream().anyMatch(entry -> entry.options().contains(key));
   }
 

@@ -92,16 +92,16 @@ public final class ScenarioParser {
     return new ScenarioParser(dialects, true, swarmFiles);
   }
 
-  Dialects dialects() {
+  public Dialects dialects() {
     return dialects;
   }
 
-  ImportedCluster.Parser swarmFiles() {
+  public ImportedCluster.Parser swarmFiles() {
     return swarmFiles;
   }
 
   /** Returns a parser like this one, for other orchestrators and swarm files. */
-  ScenarioParser with(Dialects others, ImportedCluster.Parser files) {
+  public ScenarioParser with(Dialects others, ImportedCluster.Parser files) {
     return new ScenarioParser(others, choicesMade, files);
   }
 

@@ -11,7 +11,7 @@ import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /** A YAML mapping with unique scalar keys. */
-final class Section {
+public final class Section {
   private final Node node;
   private final Map<String, NodeTuple> entries = new LinkedHashMap<>();
 
@@ -20,7 +20,7 @@ final class Section {
   }
 
   /** Reads a mapping with any keys; reports duplicate and non-scalar keys. */
-  static Optional<Section> open(Node node, String what, Problems problems) {
+  public static Optional<Section> open(Node node, String what, Problems problems) {
     if (!(node instanceof MappingNode mapping)) {
       problems.add(node, what + " must be a mapping, as in {key: value}");
       return Optional.empty();
@@ -41,7 +41,8 @@ final class Section {
   }
 
   /** Reads a mapping and reports unknown keys. */
-  static Optional<Section> of(Node node, String what, Collection<String> keys, Problems problems) {
+  public static Optional<Section> of(
+      Node node, String what, Collection<String> keys, Problems problems) {
     Optional<Section> section = open(node, what, problems);
     section.ifPresent(
         opened -> {
@@ -55,36 +56,36 @@ final class Section {
     return section;
   }
 
-  List<String> keys() {
+  public List<String> keys() {
     return List.copyOf(entries.keySet());
   }
 
-  boolean has(String key) {
+  public boolean has(String key) {
     return entries.containsKey(key);
   }
 
-  Optional<Node> get(String key) {
+  public Optional<Node> get(String key) {
     return Optional.ofNullable(entries.get(key)).map(NodeTuple::getValueNode);
   }
 
   /** Returns the value of a required key; reports it if missing. */
-  Optional<Node> need(String key, String what, Problems problems) {
+  public Optional<Node> need(String key, String what, Problems problems) {
     if (!has(key)) {
       problems.add(node, "%s has no \"%s\"".formatted(what, key));
     }
     return get(key);
   }
 
-  Node keyNode(String key) {
+  public Node keyNode(String key) {
     return entries.get(key).getKeyNode();
   }
 
-  Node node() {
+  public Node node() {
     return node;
   }
 
   /** Returns the line on which it begins, from 1. */
-  int line() {
+  public int line() {
     return node.getStartMark().orElseThrow().getLine() + 1;
   }
 }

@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Formats YAML values: plain where that is safe, otherwise quoted or as a block. */
-final class YamlScalars {
+public final class YamlScalars {
   /** The line width at which output wraps, where possible. */
-  static final int MAX_WIDTH = 120;
+  public static final int MAX_WIDTH = 120;
 
   private static final Pattern NOT_A_TEXT = Pattern.compile("~|null|Null|NULL");
   private static final Pattern PLAIN_BEGIN = Pattern.compile("[^\\s\\-?:,\\[\\]{}#&*!|>'\"%@`].*");
@@ -23,35 +23,35 @@ final class YamlScalars {
   private YamlScalars() {}
 
   /** Formats a key or value for use inside braces or brackets. */
-  static String inFlow(String text) {
+  public static String inFlow(String text) {
     return plain(text) && !FLOW_SIGNS.matcher(text).find() && !text.contains(":,")
         ? text
         : quoted(text);
   }
 
   /** Formats a block mapping key, such as {@code nginx:1.27}. */
-  static String key(String text) {
+  public static String key(String text) {
     return inFlow(text);
   }
 
   /** Formats a single text as a scalar, and several as a list. */
-  static String oneOrList(List<String> texts) {
+  public static String oneOrList(List<String> texts) {
     return texts.size() == 1 ? inFlow(texts.get(0)) : list(texts);
   }
 
   /** Formats a flow list. */
-  static String list(List<String> texts) {
+  public static String list(List<String> texts) {
     return texts.stream().map(YamlScalars::inFlow).collect(Collectors.joining(", ", "[", "]"));
   }
 
   /** Formats a number with at most nine decimals, the reader's limit. */
-  static String decimal(double number) {
+  public static String decimal(double number) {
     BigDecimal rounded = BigDecimal.valueOf(number).setScale(MAX_DECIMALS, RoundingMode.HALF_UP);
     return rounded.signum() == 0 ? "0" : rounded.stripTrailingZeros().toPlainString();
   }
 
   /** Returns the text in double quotes. */
-  static String quoted(String text) {
+  public static String quoted(String text) {
     var quoted = new StringBuilder("\"");
     text.codePoints().forEach(sign -> quoted.append(escaped(sign)));
     return quoted.append('"').toString();
@@ -62,7 +62,7 @@ final class YamlScalars {
    *
    * @param room how many characters the key takes
    */
-  static String prose(String text, int room) {
+  public static String prose(String text, int room) {
     if (text.length() + room <= MAX_WIDTH && plain(text)) {
       return text;
     }
@@ -88,7 +88,7 @@ final class YamlScalars {
    *
    * @param indent the indentation, in spaces
    */
-  static String literal(String text, int indent) {
+  public static String literal(String text, int indent) {
     if (!text.contains("\n")) {
       return plain(text) ? text : quoted(text);
     }

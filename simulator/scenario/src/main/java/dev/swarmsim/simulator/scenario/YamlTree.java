@@ -19,19 +19,19 @@ import org.snakeyaml.engine.v2.nodes.Node;
  * Parses a file into YAML 1.2 nodes with positions. Rejects deep nesting, aliases and huge files,
  * which scenarios do not need and which could exhaust memory or the stack.
  */
-final class YamlTree {
+public final class YamlTree {
   /** The maximum file length in characters; large because lock files inline the files they read. */
-  static final int MAX_LENGTH = FileLimit.SCENARIO.maxBytes();
+  public static final int MAX_LENGTH = FileLimit.SCENARIO.maxBytes();
 
   /** The maximum number of keys and values in a file. */
-  static final int MAX_VALUES = 1 << 17;
+  public static final int MAX_VALUES = 1 << 17;
 
   private static final int MAX_DEPTH = 20;
 
   private YamlTree() {}
 
   /** Returns the tree, or reports a problem and returns empty. */
-  static Optional<Node> compose(String file, String text, Problems problems) {
+  public static Optional<Node> compose(String file, String text, Problems problems) {
     if (text.length() > MAX_LENGTH) {
       problems.add(
           1,

@@ -6,8 +6,8 @@ import java.util.List;
  * The names of the checks that the shipped scenarios use. The language has none built in; its
  * reader receives them.
  */
-final class CheckNames {
-  static final List<String> SOME =
+public final class CheckNames {
+  public static final List<String> SOME =
       List.of(
           "acknowledged-writes-last",
           "applied-once",

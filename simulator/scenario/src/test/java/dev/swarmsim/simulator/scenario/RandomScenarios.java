@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Generates random scenarios that use every part of the language. */
-final class RandomScenarios {
+public final class RandomScenarios {
   private static final List<String> CONDITIONS =
       List.of("leader exists", "leaders <= 1", "running(web) == 3 or not writable", "term < 9");
 
@@ -25,13 +25,13 @@ final class RandomScenarios {
   private final RandomTexts texts;
   private final RandomBehaviours behaviours;
 
-  RandomScenarios(long seed) {
+  public RandomScenarios(long seed) {
     this.random = new SplittableRandom(seed);
     this.texts = new RandomTexts(random);
     this.behaviours = new RandomBehaviours(random, texts);
   }
 
-  ScenarioSpec scenario() {
+  public ScenarioSpec scenario() {
     var cluster = ClusterLayout.of(group(1), group(0), group(0));
     List<Step> steps = new RandomSteps(random, texts, cluster.names()).steps();
     Expectations expect = expect(cluster, steps);

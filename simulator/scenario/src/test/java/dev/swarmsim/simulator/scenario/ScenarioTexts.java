@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** Scenario texts and a reader for the tests. */
-final class ScenarioTexts {
+public final class ScenarioTexts {
   /** The example of the format's page. */
-  static final String QUORUM_LOSS =
+  public static final String QUORUM_LOSS =
       """
       scenario: 1
       name: quorum-loss
@@ -41,7 +41,7 @@ final class ScenarioTexts {
   private ScenarioTexts() {}
 
   /** A reader that knows Raft's checks and rejects docker commands that begin with «frobnicate». */
-  static ScenarioParser reader() {
+  public static ScenarioParser reader() {
     return new ScenarioReader(
             CHECKS,
             command ->
@@ -51,12 +51,12 @@ final class ScenarioTexts {
         .parser();
   }
 
-  static ScenarioSpec read(String text) throws ScenarioException {
+  public static ScenarioSpec read(String text) throws ScenarioException {
     return reader().read("test.yml", text);
   }
 
   /** A scenario with one manager group and these steps. */
-  static String withSteps(String... steps) {
+  public static String withSteps(String... steps) {
     var text =
         new StringBuilder(
             "scenario: 1\nname: test\ncluster: {managers: 3, workers: 2, spare: 1}\nsteps:\n");
@@ -67,7 +67,7 @@ final class ScenarioTexts {
   }
 
   /** A scenario without steps and with these lines at its end. */
-  static String withLines(String... lines) {
+  public static String withLines(String... lines) {
     return "scenario: 1\nname: test\ncluster: {managers: 3, workers: 2, spare: 1}\n"
         + String.join("\n", lines)
         + "\n";

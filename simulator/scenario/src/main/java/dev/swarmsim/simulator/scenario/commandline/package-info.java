@@ -1,0 +1,9 @@
+/**
+ * Handles the command lines of steps as text. It knows no command's meaning and runs none.
+ *
+ * <p>Start at {@code DockerCommandLine}, which splits a line into words as a shell does. {@code
+ * Passwords} removes passwords from a line for logs and reports.
+ *
+ * <p>Internal: not a supported API.
+ */
+package dev.swarmsim.simulator.scenario.commandline;
