@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.cli.command.WorldSimulator;
-import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
+import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -6,7 +6,7 @@ import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.kube.KubeApi;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
-import dev.swarmsim.simulator.scenario.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;

@@ -14,7 +14,7 @@ import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
-import dev.swarmsim.simulator.scenario.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

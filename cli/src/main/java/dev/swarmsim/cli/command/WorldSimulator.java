@@ -9,9 +9,9 @@ import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.SubsetExperiment;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
-import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -6,7 +6,7 @@ import dev.swarmsim.cli.input.ScenarioLoader;
 import dev.swarmsim.cli.recording.Session;
 import dev.swarmsim.cli.recording.SessionDirectory;
 import dev.swarmsim.cli.text.DurationConverter;
-import dev.swarmsim.simulator.scenario.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;

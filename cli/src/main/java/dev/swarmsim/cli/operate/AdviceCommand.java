@@ -26,7 +26,7 @@ import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.ScenarioWriter;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.swarmsim.cli.report;
 import dev.swarmsim.cli.text.InertText;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.simulator.run.RunLogLine;
-import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.function.Consumer;
 

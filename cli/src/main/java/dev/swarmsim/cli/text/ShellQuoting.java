@@ -1,6 +1,6 @@
 package dev.swarmsim.cli.text;
 
-import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 
 /** Quotes arguments for a POSIX shell. */
 public final class ShellQuoting {

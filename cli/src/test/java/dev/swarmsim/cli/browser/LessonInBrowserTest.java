@@ -9,7 +9,7 @@ import dev.swarmsim.simulator.lesson.Pointer;
 import dev.swarmsim.simulator.lesson.ScriptStep;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.lesson.play.StepResult;
-import dev.swarmsim.simulator.scenario.TypedStep;
+import dev.swarmsim.simulator.scenario.write.TypedStep;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

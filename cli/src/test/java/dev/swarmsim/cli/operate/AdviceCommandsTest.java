@@ -8,7 +8,7 @@ import dev.swarmsim.cli.TestTerminal;
 import dev.swarmsim.cli.browser.Browser;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.WorldSimulator;
-import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.text.json.Json;
 import java.io.IOException;
 import java.nio.charset.Charset;

@@ -30,7 +30,7 @@ import dev.swarmsim.simulator.scenario.FileLimit;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.ScenarioWriter;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.time.RandomStreams;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -8,7 +8,7 @@ import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.page.DiagramFeed;
 import dev.swarmsim.server.session.Branches;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.scenario.TypedStep;
+import dev.swarmsim.simulator.scenario.write.TypedStep;
 import dev.swarmsim.simulator.text.json.Json;
 import java.util.List;
 import java.util.Map;

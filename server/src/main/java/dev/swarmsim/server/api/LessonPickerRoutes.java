@@ -11,7 +11,7 @@ import dev.swarmsim.simulator.lesson.LessonLibrary;
 import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.page.CoursePage;
 import dev.swarmsim.simulator.run.Orchestrators;
-import dev.swarmsim.simulator.scenario.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import dev.swarmsim.simulator.text.json.Json;
 import java.util.List;
 import java.util.Map;

@@ -9,8 +9,8 @@ import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import dev.swarmsim.simulator.text.json.Json;
 import java.util.concurrent.CompletableFuture;
 

@@ -15,7 +15,7 @@ import dev.swarmsim.simulator.run.Stage.Printed;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.TextException;
 import dev.swarmsim.simulator.text.json.Json;

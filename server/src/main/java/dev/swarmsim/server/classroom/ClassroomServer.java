@@ -7,7 +7,7 @@ import dev.swarmsim.server.http.HttpListener;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.http.HttpServer;
 import dev.swarmsim.server.http.Limits;
-import dev.swarmsim.simulator.scenario.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

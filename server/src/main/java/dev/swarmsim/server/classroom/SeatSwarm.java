@@ -19,7 +19,7 @@ import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import dev.swarmsim.simulator.lesson.LessonReader;
 import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -10,7 +10,7 @@ import dev.swarmsim.simulator.lesson.experiment.ExperimentCache;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 

@@ -6,7 +6,7 @@ import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.ScenarioWriter;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.swarmsim.server.cases;
 
-import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

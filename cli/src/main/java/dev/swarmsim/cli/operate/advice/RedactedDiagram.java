@@ -12,8 +12,8 @@ import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.StageLook;
 import dev.swarmsim.simulator.run.WorldChange;
-import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import java.util.stream.Collectors;
 
 /**

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.docker;
 
-import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;

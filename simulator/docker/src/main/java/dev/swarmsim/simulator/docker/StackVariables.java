@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.docker;
 
 import dev.swarmsim.simulator.docker.command.UserEnvironment;
-import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.stack.ComposeException;
 import dev.swarmsim.simulator.stack.ComposeLoader;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.docker;
 
-import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.time.EventQueue;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.util.Optional;

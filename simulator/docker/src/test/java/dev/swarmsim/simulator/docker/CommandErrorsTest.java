@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.docker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.swarmsim.simulator.engine.EngineException;
-import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

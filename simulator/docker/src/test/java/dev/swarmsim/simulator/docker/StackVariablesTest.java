@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.docker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

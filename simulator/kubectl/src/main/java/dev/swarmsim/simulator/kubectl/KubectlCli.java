@@ -2,8 +2,8 @@ package dev.swarmsim.simulator.kubectl;
 
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.Infrastructure;
-import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.lesson;
 
 import dev.swarmsim.simulator.report.DiagramLayer;
-import dev.swarmsim.simulator.scenario.DocumentValue;
 import dev.swarmsim.simulator.scenario.expression.Vocabulary;
+import dev.swarmsim.simulator.scenario.read.DocumentValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -2,10 +2,10 @@ package dev.swarmsim.simulator.lesson;
 
 import dev.swarmsim.simulator.report.DiagramLayer;
 import dev.swarmsim.simulator.scenario.Capability;
-import dev.swarmsim.simulator.scenario.DocumentValue;
-import dev.swarmsim.simulator.scenario.ScenarioDocument;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.DocumentValue;
+import dev.swarmsim.simulator.scenario.read.ScenarioDocument;
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

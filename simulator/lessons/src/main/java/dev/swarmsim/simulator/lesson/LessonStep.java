@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.lesson;
 
 import dev.swarmsim.simulator.scenario.Action;
-import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.Facts;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

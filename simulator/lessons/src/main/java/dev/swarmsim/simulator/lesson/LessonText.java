@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.lesson;
 
-import dev.swarmsim.simulator.scenario.DocumentValue;
 import dev.swarmsim.simulator.scenario.expression.Expression;
 import dev.swarmsim.simulator.scenario.expression.ExpressionException;
 import dev.swarmsim.simulator.scenario.expression.ExpressionParser;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import dev.swarmsim.simulator.scenario.expression.Vocabulary;
+import dev.swarmsim.simulator.scenario.read.DocumentValue;
 import dev.swarmsim.simulator.text.Suggestions;
 import java.util.List;
 import java.util.Locale;

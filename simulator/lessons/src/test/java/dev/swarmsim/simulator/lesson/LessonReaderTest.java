@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.scenario.Problem;
-import dev.swarmsim.simulator.scenario.ScenarioDocument;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.read.ScenarioDocument;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;

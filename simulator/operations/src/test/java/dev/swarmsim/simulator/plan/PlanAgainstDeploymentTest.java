@@ -15,7 +15,7 @@ import dev.swarmsim.simulator.rehearsal.Impact;
 import dev.swarmsim.simulator.rehearsal.TestSwarms;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

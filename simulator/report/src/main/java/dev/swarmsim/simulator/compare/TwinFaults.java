@@ -13,7 +13,7 @@ import dev.swarmsim.simulator.scenario.ContainerFault;
 import dev.swarmsim.simulator.scenario.SiteFault;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.Target;
-import dev.swarmsim.simulator.scenario.UnresolvedTargetException;
+import dev.swarmsim.simulator.scenario.targets.UnresolvedTargetException;
 import dev.swarmsim.simulator.world.node.Machine;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -4,7 +4,7 @@ import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.ScenarioWriter;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.stored.Checksum;
 import dev.swarmsim.simulator.text.json.Json;

@@ -11,7 +11,7 @@ import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.SwarmPlan;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.Template;
-import dev.swarmsim.simulator.scenario.Variation;
+import dev.swarmsim.simulator.scenario.read.Variation;
 import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -2,8 +2,8 @@ package dev.swarmsim.simulator.generate;
 
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.record;
 
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.ScenarioWriter;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.stored.Checksum;
 import dev.swarmsim.simulator.text.Durations;

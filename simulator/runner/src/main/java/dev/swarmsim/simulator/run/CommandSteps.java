@@ -4,7 +4,7 @@ import dev.swarmsim.simulator.json.HumanDuration;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.scenario.Action;
-import dev.swarmsim.simulator.scenario.Passwords;
+import dev.swarmsim.simulator.scenario.commandline.Passwords;
 import dev.swarmsim.simulator.wording.Phrase;
 import java.util.Map;
 import java.util.Optional;

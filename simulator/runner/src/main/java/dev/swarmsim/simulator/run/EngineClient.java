@@ -4,7 +4,7 @@ import dev.swarmsim.simulator.docker.DockerCli;
 import dev.swarmsim.simulator.docker.Workspace;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.machine.CommandClient;
-import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.time.VirtualClock;
 import dev.swarmsim.simulator.world.SwarmClient;
 import java.util.Optional;

@@ -14,7 +14,7 @@ import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.simulator.check.MemberStart;
 import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.StoreCommit;
-import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
+import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;

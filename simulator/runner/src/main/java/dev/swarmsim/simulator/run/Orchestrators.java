@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.simulator.scenario.Orchestrator;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
-import dev.swarmsim.simulator.scenario.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import java.util.Optional;
 
 /** The table of orchestrators. */

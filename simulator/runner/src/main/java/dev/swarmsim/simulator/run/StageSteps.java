@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.simulator.machine.Injection;
-import dev.swarmsim.simulator.scenario.Passwords;
 import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.scenario.commandline.Passwords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.docker.DockerCli;
 import dev.swarmsim.simulator.docker.DockerResult;
 import dev.swarmsim.simulator.engine.Engine;
-import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.world.SimWorld;
 import java.util.List;
 import java.util.Optional;

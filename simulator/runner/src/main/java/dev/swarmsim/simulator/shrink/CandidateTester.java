@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.shrink;
 
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.ScenarioWriter;
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

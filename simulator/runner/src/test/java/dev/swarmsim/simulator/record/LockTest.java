@@ -8,7 +8,7 @@ import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.ScenarioWriter;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.stored.Checksum;
 import java.io.IOException;

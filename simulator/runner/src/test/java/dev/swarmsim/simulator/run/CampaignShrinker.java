@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.run;
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.ScenarioWriter;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.shrink.OrderedExecutor;
 import dev.swarmsim.simulator.shrink.ResolvedScenarios;
 import dev.swarmsim.simulator.shrink.ScenarioSize;

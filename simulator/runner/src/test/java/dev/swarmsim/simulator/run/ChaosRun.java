@@ -12,7 +12,7 @@ import dev.swarmsim.simulator.explain.ExplainRecorder;
 import dev.swarmsim.simulator.explain.Explanations;
 import dev.swarmsim.simulator.scenario.ContainerBehaviours;
 import dev.swarmsim.simulator.scenario.DiskModel;
-import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.world.InitialSwarm;
 import dev.swarmsim.simulator.world.MemberFactory;
 import dev.swarmsim.simulator.world.SimWorld;

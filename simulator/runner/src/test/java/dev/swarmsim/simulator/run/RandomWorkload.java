@@ -2,10 +2,10 @@ package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.docker.DockerCli;
-import dev.swarmsim.simulator.scenario.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.ArrayList;
 import java.util.List;

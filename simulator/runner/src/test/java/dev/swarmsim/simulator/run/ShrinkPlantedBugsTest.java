@@ -12,7 +12,7 @@ import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.LivenessPlan;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.ScenarioWriter;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.shrink.DirectExecutor;
 import dev.swarmsim.simulator.shrink.OrderedExecutor;
 import dev.swarmsim.simulator.shrink.ResolvedScenarios;

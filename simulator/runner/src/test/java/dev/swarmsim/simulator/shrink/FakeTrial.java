@@ -2,8 +2,8 @@ package dev.swarmsim.simulator.shrink;
 
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.ScenarioWriter;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,8 +3,8 @@ package dev.swarmsim.simulator.shrink;
 import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 
 /** Builds scenarios from a few lines. */
 final class SmallScenarios {

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.scenario;
 
+import dev.swarmsim.simulator.scenario.yaml.output.FlowMap;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

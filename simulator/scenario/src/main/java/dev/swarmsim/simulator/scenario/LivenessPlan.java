@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.scenario;
 
+import dev.swarmsim.simulator.scenario.yaml.output.FlowMap;
+
 /**
  * The {@code liveness:} section: a core of machines that can make progress is healed and must
  * recover, while the rest keep their faults. {@code toString} returns the scenario syntax.

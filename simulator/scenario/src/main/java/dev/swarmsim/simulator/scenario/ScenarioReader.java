@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.scenario;
 
+import dev.swarmsim.simulator.scenario.read.Dialects;
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.scenario;
 
+import dev.swarmsim.simulator.scenario.yaml.output.FlowMap;
 import dev.swarmsim.simulator.text.Durations;
 import java.util.List;
 import java.util.Locale;

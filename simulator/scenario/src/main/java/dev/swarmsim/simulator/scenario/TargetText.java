@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.scenario;
 
+import dev.swarmsim.simulator.scenario.yaml.output.YamlScalars;
 import java.util.ArrayList;
 import java.util.List;
 

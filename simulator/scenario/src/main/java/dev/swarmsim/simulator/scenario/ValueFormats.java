@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.scenario;
 
+import dev.swarmsim.simulator.scenario.yaml.output.YamlScalars;
 import dev.swarmsim.simulator.text.ByteSizes;
 import dev.swarmsim.simulator.text.Durations;
 import java.math.BigDecimal;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

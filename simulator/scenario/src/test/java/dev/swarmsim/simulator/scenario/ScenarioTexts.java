@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.scenario;
 
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import java.util.List;
 import java.util.Optional;
 

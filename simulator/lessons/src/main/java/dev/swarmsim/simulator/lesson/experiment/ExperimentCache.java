@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.lesson.experiment;
 
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.ScenarioWriter;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import java.util.LinkedHashMap;
 
 /**

@@ -14,7 +14,7 @@ import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.PlantedViolation;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.TypedStep;
+import dev.swarmsim.simulator.scenario.write.TypedStep;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -1,0 +1,82 @@
+package dev.swarmsim.simulator.scenario.read;
+
+import dev.swarmsim.simulator.scenario.ClusterLayout;
+import dev.swarmsim.simulator.scenario.FaultCatalogue;
+import dev.swarmsim.simulator.scenario.FaultKind;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
+import dev.swarmsim.simulator.scenario.Template;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Templates for the fault and command names in a {@code random:} section. */
+final class RandomCatalogue {
+  /** Replaces {@code $NODES} in a fault's random form. */
+  private static final String NODES =
+      "{any: [leader, leader, leader, a-live-manager, a-live-manager, one-follower, minority,"
+          + " majority, managers, a-live-worker]}";
+
+  /** Replaces {@code $SERVICE}: one of the services that drawn commands create. */
+  private static final String SERVICE = "{any: [s0, s1, s2, s3, s4]}";
+
+  /** Replaces {@code $MANAGER}: for permanent damage, which must not hit all managers. */
+  private static final String MANAGER = "{any: [leader, a-live-manager, one-follower]}";
+
+  /** A series that causes elections in quick succession, as in figure 8 of the Raft paper. */
+  private static final String TOPPLE =
+      "{again: {any: [{crash: leader, for: log:50ms..5s}, {isolate: leader, for: log:50ms..5s},"
+          + " {kill: leader, for: log:50ms..5s}]}, times: 3..12, every: log:100ms..5s}";
+
+  /** Faults of one process of Kubernetes; %s is the kind. */
+  private static final String OF_PROCESS =
+      "{any: [{%1$s: $NODES, process: {any: [kubelet, engine]}}, {%1$s: {any: [leader, leader,"
+          + " a-live-manager, majority, managers]}, process: {any: [etcd, api-server, scheduler,"
+          + " controller-manager]}}]}";
+
+  private static final Map<String, String> FAULTS = randomForms();
+
+  private RandomCatalogue() {}
+
+  private static Map<String, String> randomForms() {
+    var forms =
+        new TreeMap<>(
+            Map.of(
+                "topple",
+                TOPPLE,
+                "kill-process",
+                OF_PROCESS.formatted("kill"),
+                "pause-process",
+                OF_PROCESS.formatted("pause")));
+    for (FaultKind<?> kind : FaultCatalogue.kinds()) {
+      kind.randomForm().ifPresent(form -> forms.put(kind.name(), form));
+    }
+    return forms;
+  }
+
+  static List<String> faults() {
+    return List.copyOf(FAULTS.keySet());
+  }
+
+  /** Returns the YAML template for a fault name. */
+  static String fault(String word, OrchestratorProfile orchestrator) {
+    return orchestrator
+        .firewallForm()
+        .filter(form -> word.equals("firewall"))
+        .orElse(FAULTS.get(word))
+        .replace("$NODES", NODES)
+        .replace("$MANAGER", MANAGER)
+        .replace("$SERVICE", SERVICE);
+  }
+
+  /** Returns the template for a command name: a choice of its variants. */
+  static Template command(String word, ClusterLayout cluster) {
+    List<String> nodes = cluster.names();
+    String node = "{" + String.join("|", nodes) + "}";
+    // With one machine there is nothing to choose.
+    String any = nodes.size() == 1 ? nodes.getFirst() : node;
+    return new Template.Any(
+        cluster.orchestrator().randomCommands().get(word).stream()
+            .<Template>map(text -> new Template.Text(text.replace("NODE", any)))
+            .toList());
+  }
+}

@@ -1,0 +1,13 @@
+package dev.swarmsim.simulator.scenario.targets;
+
+import dev.swarmsim.simulator.scenario.Target;
+import dev.swarmsim.simulator.wording.Phrase;
+
+/** Thrown if a target currently matches no node; the message gives the reason. No stack trace. */
+public final class UnresolvedTargetException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  public UnresolvedTargetException(Target target, String reason) {
+    super(Phrase.NO_TARGET.with(target, reason), null, true, false);
+  }
+}

@@ -1,0 +1,162 @@
+package dev.swarmsim.simulator.scenario.write;
+
+import dev.swarmsim.simulator.scenario.ClientsPlan;
+import dev.swarmsim.simulator.scenario.Limits;
+import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.scenario.Trigger;
+import dev.swarmsim.simulator.scenario.read.EmbeddedSwarm;
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.yaml.output.FlowMap;
+import dev.swarmsim.simulator.scenario.yaml.output.YamlScalars;
+import dev.swarmsim.simulator.text.Durations;
+import java.util.Map;
+
+/**
+ * Writes a scenario as readable YAML: one line per step, defaults omitted.
+ *
+ * <p>{@link ScenarioParser} reads it back to an equal scenario, except for line numbers and the
+ * file directory: only {@link ScenarioFiles#inline()} files are written. Raft settings without a
+ * key, and decimals beyond the ninth of a probability or factor, are lost. Equal scenarios give
+ * equal texts.
+ */
+public final class ScenarioWriter {
+  private static final int STEP_COLUMN = 4;
+  private static final int FILE_INDENT = 4;
+
+  private final StringBuilder text = new StringBuilder("scenario: 1\n");
+  private final ScenarioSpec scenario;
+
+  private ScenarioWriter(ScenarioSpec scenario) {
+    this.scenario = scenario;
+  }
+
+  /** Returns the file content, ending with a line feed. */
+  public static String write(ScenarioSpec scenario) {
+    return new ScenarioWriter(scenario).write();
+  }
+
+  /** Formats a step on one line: {@code {at: 30s, crash: leader, for: 20s}}. */
+  public static String step(Step step) {
+    return map(step).toString();
+  }
+
+  /** Formats a step without its time: {@code {crash: m2, for: 20s}}. */
+  public static String untimed(Step step) {
+    return rest(step, new FlowMap()).toString();
+  }
+
+  private String write() {
+    line("name", YamlScalars.inFlow(scenario.name()));
+    if (!scenario.about().isEmpty()) {
+      line("about", YamlScalars.prose(scenario.about(), "about: ".length()));
+    }
+    if (scenario.seed() != ScenarioSpec.DEFAULT_SEED) {
+      line("seed", seed(scenario.seed()));
+    }
+    scenario.campaignSeeds().ifPresent(seeds -> line("seeds", seeds.toString()));
+    long standardEnd = scenario.standardEndNanos();
+    if (scenario.endsNanos() != standardEnd) {
+      line("ends", Durations.format(scenario.endsNanos()));
+    }
+    section(
+        "cluster",
+        SettingsWriter.cluster(scenario.cluster(), scenario.settings().raft().quorumRule()));
+    section("settings", SettingsWriter.settings(scenario.settings()));
+    section("network", SettingsWriter.network(scenario.network()));
+    section("disk", SettingsWriter.disk(scenario.disk()));
+    section("clocks", SettingsWriter.clocks(scenario.clocks()));
+    text.append(
+        BehaviourWriter.section(
+            "images", scenario.containers().images(), scenario.containers().platforms()));
+    text.append(BehaviourWriter.section("services", scenario.containers().services(), Map.of()));
+    files();
+    workload();
+    steps();
+    scenario
+        .swarm()
+        .ifPresent(
+            swarm ->
+                line(scenario.orchestrator().isDefault() ? "swarm" : "random", swarm.toString()));
+    scenario.liveness().ifPresent(liveness -> line("liveness", liveness.toString()));
+    text.append(new ExpectWriter(scenario.steps()).section(scenario.expect()));
+    text.append(ExpectWriter.verdict(scenario.verdict()));
+    if (!scenario.limits().equals(Limits.STANDARD)) {
+      line("limits", "{events: " + scenario.limits().events() + "}");
+    }
+    scenario
+        .cluster()
+        .imported()
+        .ifPresent(
+            swarm ->
+                line(EmbeddedSwarm.KEY, YamlScalars.literal(EmbeddedSwarm.pack(swarm.text()), 2)));
+    return text.toString();
+  }
+
+  private void line(String key, String yaml) {
+    text.append(key).append(": ").append(yaml).append('\n');
+  }
+
+  private void section(String key, FlowMap map) {
+    if (!map.isEmpty()) {
+      line(key, map.wrapped(key.length() + 2));
+    }
+  }
+
+  /** Formats a seed in decimal, or in hexadecimal if it has more than 18 digits. */
+  private static String seed(long seed) {
+    String decimal = Long.toString(seed);
+    return decimal.replace("-", "").length() <= 18 ? decimal : "0x" + Long.toHexString(seed);
+  }
+
+  private void files() {
+    Map<String, String> inline = scenario.files().inline();
+    if (!inline.isEmpty()) {
+      text.append("files:\n");
+      inline.forEach(
+          (path, content) ->
+              line("  " + YamlScalars.key(path), YamlScalars.literal(content, FILE_INDENT)));
+    }
+  }
+
+  private void workload() {
+    if (!scenario.workload().isEmpty()) {
+      text.append("workload:\n");
+      for (ClientsPlan plan : scenario.workload()) {
+        text.append("  - ").append(WorkloadWriter.map(plan).wrapped(STEP_COLUMN)).append('\n');
+      }
+    }
+  }
+
+  private void steps() {
+    if (!scenario.steps().isEmpty()) {
+      text.append("steps:\n");
+      for (Step step : scenario.steps()) {
+        text.append("  - ").append(map(step).wrapped(STEP_COLUMN)).append('\n');
+      }
+    }
+  }
+
+  private static String trigger(Trigger when) {
+    if (when.afterNanos() == 0 && when.times() == 1) {
+      return YamlScalars.inFlow(when.that().text());
+    }
+    return new FlowMap()
+        .text("that", when.that().text())
+        .duration("after", when.afterNanos(), 0)
+        .unless(when.times() == 1, "times", Integer.toString(when.times()))
+        .toString();
+  }
+
+  private static FlowMap map(Step step) {
+    return rest(step, new FlowMap().duration("at", step.atNanos()));
+  }
+
+  private static FlowMap rest(Step step, FlowMap map) {
+    step.when().ifPresent(when -> map.put("when", trigger(when)));
+    map.text("id", step.id());
+    StepActionWriter.write(step.action(), map);
+    return map.duration("for", step.forNanos()).unless(!step.mayFail(), "may-fail", "true");
+  }
+}

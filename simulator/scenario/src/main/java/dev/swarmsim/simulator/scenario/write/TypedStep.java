@@ -1,0 +1,180 @@
+package dev.swarmsim.simulator.scenario.write;
+
+import dev.swarmsim.simulator.scenario.Action;
+import dev.swarmsim.simulator.scenario.Fault;
+import dev.swarmsim.simulator.scenario.FaultCatalogue;
+import dev.swarmsim.simulator.scenario.FaultKind;
+import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.scenario.Target;
+import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
+import dev.swarmsim.simulator.text.Suggestions;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Translates the plain words that a person types into a step in scenario syntax: {@code crash m2
+ * m3}, {@code kill web.1}, {@code partition m1 m2,m3}, {@code pause leader --for 20s}, {@code
+ * docker node ls} or {@code w1 docker ps}.
+ */
+public final class TypedStep {
+  private static final Pattern DOCKER =
+      Pattern.compile("(?:([\\w.-]+)\\s+(?:\\$\\s+)?)?(docker|kubectl)\\s+(.+)");
+
+  /** Docker knows no container of this name, but the drawing shows it. */
+  private static final Pattern DOCKER_KILL = Pattern.compile("docker\\s+(kill\\s+[\\w-]+\\.\\d+)");
+
+  /** One line whose first word, unlike a YAML key, has no colon. */
+  private static final Pattern WORDS = Pattern.compile("[a-zA-Z][\\w.-]*(?:[ \\t]+[^:\\s].*)?");
+
+  private static final Pattern TARGET = Pattern.compile("(?:worker-of|label)\\s+[^\\s,]+|[^\\s,]+");
+  private static final String EXAMPLES =
+      "type a docker command, or a fault such as: crash m2, restart m2, kill web.1, heal";
+
+  private TypedStep() {}
+
+  /** Returns whether a text is plain words, and not YAML. */
+  public static boolean isWords(String text) {
+    return WORDS.matcher(text.strip()).matches();
+  }
+
+  /**
+   * Returns the step that a line means. YAML is returned unchanged.
+   *
+   * @param machines the names of all machines; {@code kill} with any other name means containers
+   * @param dockerNode where a docker command runs unless the line names a node
+   * @throws IllegalArgumentException if the words are not a command or a fault
+   */
+  public static String yaml(String text, List<String> machines, String dockerNode) {
+    if (!isWords(text)) {
+      return text;
+    }
+    String line = DOCKER_KILL.matcher(text.strip()).replaceFirst("$1");
+    Matcher docker = DOCKER.matcher(line);
+    if (docker.matches()) {
+      String usual =
+          docker.group(2).equals("docker") ? dockerNode : Target.Group.A_LIVE_MANAGER.toString();
+      return "{on: %s, %s: '%s'}"
+          .formatted(
+              Objects.requireNonNullElse(docker.group(1), usual),
+              docker.group(2),
+              docker.group(3).replace("'", "''"));
+    }
+    String[] parts = line.split("\\s+--", -1);
+    String[] words = parts[0].split("\\s+", 2);
+    String name = words[0].toLowerCase(Locale.ROOT);
+    List<String> targets = targets(name, words.length == 1 ? "" : words[1]);
+    var options = new LinkedHashMap<String, String>();
+    for (String option : List.of(parts).subList(1, parts.length)) {
+      String[] pair = option.split("[\\s=]+", 2);
+      if (pair.length == 1) {
+        throw new IllegalArgumentException("--" + option + " needs a value");
+      }
+      options.put(pair[0], pair[1]);
+    }
+    if (name.equals("kill") && !targets.isEmpty() && areContainers(targets, machines)) {
+      options.putIfAbsent("code", "137");
+      return yaml("die", targets, options);
+    }
+    return yaml(name, targets, options);
+  }
+
+  /**
+   * Returns a fault in scenario syntax.
+   *
+   * @param targets for a partition the groups, each with commas between its nodes
+   * @param options further keys with their values, in the order in which they are written
+   * @throws IllegalArgumentException if the fault is unknown or lacks its target
+   */
+  public static String yaml(String fault, List<String> targets, Map<String, String> options) {
+    List<String> known = ScenarioCatalogue.actionNames();
+    if (!known.contains(fault)) {
+      throw new IllegalArgumentException(
+          "unknown command \"%s\"; %s"
+              .formatted(
+                  fault,
+                  Suggestions.nearest(fault, known)
+                      .map(meant -> "did you mean: " + meant)
+                      .orElse(EXAMPLES)));
+    }
+    var step = new StringBuilder("{").append(fault).append(": ").append(subject(fault, targets));
+    options.forEach((key, value) -> step.append(", ").append(key).append(": ").append(list(value)));
+    return step.append('}').toString();
+  }
+
+  /** Returns a step as the words that {@link #yaml} reads, or in braces if it has none. */
+  public static String words(Step step) {
+    if (step.action() instanceof Action.Command command) {
+      return command.toString();
+    }
+    String yaml =
+        ScenarioWriter.untimed(new Step(Optional.empty(), 0, step.action(), step.forNanos(), 0));
+    if (!(step.action() instanceof Fault) || yaml.lastIndexOf('{') > 0 || yaml.contains("\"")) {
+      return yaml;
+    }
+    return yaml.replaceAll(", ([a-z-]+): ", " --$1 ")
+        .replaceFirst(": ", " ")
+        .replace("], [", " ")
+        .replace(", ", yaml.contains("[[") ? "," : " ")
+        .replaceAll("[\\[\\]{}]", "")
+        .replaceFirst("^die (\\S+)$", "kill $1")
+        .replaceFirst("^heal all$", "heal");
+  }
+
+  /** Splits at spaces and commas, except that the groups of a partition keep their commas. */
+  private static List<String> targets(String fault, String text) {
+    if (text.isEmpty() || !splits(fault)) {
+      return names(text);
+    }
+    return Stream.of(text.contains("|") ? text.split("\\|", -1) : text.split("(?<!,)\\s+(?!,)", -1))
+        .map(group -> String.join(",", names(group)))
+        .toList();
+  }
+
+  private static List<String> names(String text) {
+    return TARGET.matcher(text).results().map(MatchResult::group).toList();
+  }
+
+  /** A mistyped machine, such as m9, stays a machine, so that the error lists the machines. */
+  private static boolean areContainers(List<String> targets, List<String> machines) {
+    return targets.stream()
+        .noneMatch(
+            target ->
+                machines.contains(target)
+                    || target.matches("(cp|[mwn])[0-9]+|.* .*")
+                    || Stream.of(Target.Group.values())
+                        .anyMatch(group -> group.toString().equals(target)));
+  }
+
+  private static boolean splits(String fault) {
+    return FaultCatalogue.named(fault).filter(row -> row.has(FaultKind.Trait.SPLITS)).isPresent();
+  }
+
+  private static String subject(String fault, List<String> targets) {
+    if (targets.isEmpty()) {
+      return FaultCatalogue.named(fault)
+          .flatMap(row -> row.subject().defaultText())
+          .orElseThrow(
+              () ->
+                  new IllegalArgumentException(
+                      fault + ": missing target, such as m2, leader, workers or worker-of web.1"));
+    }
+    if (splits(fault)) {
+      return targets.stream().map(TypedStep::list).toList().toString();
+    }
+    return targets.size() == 1 ? list(targets.getFirst()) : targets.toString();
+  }
+
+  /** Converts {@code m1,m2} to a YAML list; returns any other value unchanged. */
+  private static String list(String names) {
+    boolean yaml = names.startsWith("{") || names.startsWith("[");
+    return names.contains(",") && !yaml ? "[" + names.replace(",", ", ") + "]" : names;
+  }
+}

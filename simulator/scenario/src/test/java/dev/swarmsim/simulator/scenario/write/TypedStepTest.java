@@ -1,0 +1,77 @@
+package dev.swarmsim.simulator.scenario.write;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.swarmsim.simulator.scenario.ClusterLayout;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.Step;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TypedStepTest {
+  private static final List<String> MACHINES = List.of("m1", "m2", "m3", "w1");
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiterString = "=>",
+      quoteCharacter = '`',
+      textBlock =
+          """
+          crash m2 => {crash: m2}
+          Crash m2, m3 => {crash: [m2, m3]}
+          crash label zone=a => {crash: label zone=a}
+          kill m1 => {kill: m1}
+          kill leader => {kill: leader}
+          kill web.1 => {die: web.1, code: 137}
+          docker kill web.1 => {die: web.1, code: 137}
+          heal => {heal: all}
+          partition m1 m2,m3 => {partition: [m1, [m2, m3]]}
+          partition m1, w1 m2, m3 => {partition: [[m1, w1], [m2, m3]]}
+          partition m1 | m2 m3 => {partition: [m1, [m2, m3]]}
+          delay m1 --to m2,m3 --by=1s => {delay: m1, to: [m2, m3], by: 1s}
+          docker node ls => {on: m3, docker: 'node ls'}
+          w1 docker ps --format '{{.ID}}' => {on: w1, docker: 'ps --format ''{{.ID}}\'''}
+          {crash: m2} => {crash: m2}
+          crash: m2 => crash: m2
+          crash : m2 => crash : m2
+          """)
+  void wordsBecomeAStepAndYamlStays(String typed, String yaml) {
+    assertEquals(yaml, TypedStep.yaml(typed, MACHINES, "m3"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiterString = "=>",
+      textBlock =
+          """
+          crahs m2 => did you mean: crash
+          xyzzy => a fault such as: crash m2
+          crash => crash: missing target
+          pause m1 --for => --for needs a value
+          """)
+  void mistakesGetOneShortLine(String typed, String message) {
+    var error =
+        assertThrows(IllegalArgumentException.class, () -> TypedStep.yaml(typed, MACHINES, "m1"));
+
+    assertTrue(error.getMessage().contains(message), error.getMessage());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"crash m2 m3", "partition m1,w1 m2,m3", "heal", "pause m1 --for 20s", "docker ps"})
+  void stepIsWrittenAsItIsTyped(String typed) throws ScenarioException {
+    var reader = new ScenarioReader(List.of(), line -> Optional.empty()).parser();
+    ClusterLayout cluster =
+        reader.read("", "{scenario: 1, name: a, cluster: {managers: 3, workers: 1}}").cluster();
+
+    Step step = reader.step(cluster, TypedStep.yaml(typed, MACHINES, "m1"), "typed", 0);
+
+    assertEquals(typed, TypedStep.words(step));
+  }
+}

@@ -1,0 +1,76 @@
+package dev.swarmsim.simulator.scenario.write;
+
+import dev.swarmsim.simulator.scenario.ClientsPlan;
+import dev.swarmsim.simulator.scenario.Expectations;
+import dev.swarmsim.simulator.scenario.Expectations.During;
+import dev.swarmsim.simulator.scenario.Expectations.Eventually;
+import dev.swarmsim.simulator.scenario.Expectations.Moment;
+import dev.swarmsim.simulator.scenario.Expectations.NamedCheck;
+import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.Step;
+import java.util.List;
+import java.util.Optional;
+
+/** Removes from a scenario what depends on its file: line numbers and the directory. */
+final class WithoutPositions {
+  private WithoutPositions() {}
+
+  static ScenarioSpec of(ScenarioSpec scenario) {
+    return scenario
+        .but()
+        .files(new ScenarioFiles(scenario.files().inline(), Optional.empty()))
+        .workload(scenario.workload().stream().map(WithoutPositions::clients).toList())
+        .steps(steps(scenario.steps()))
+        .expect(expect(scenario.expect()))
+        .build();
+  }
+
+  private static List<Step> steps(List<Step> steps) {
+    return steps.stream()
+        .map(
+            step ->
+                new Step(
+                    step.id(),
+                    step.atNanos(),
+                    step.action(),
+                    step.forNanos(),
+                    0,
+                    step.mayFail(),
+                    step.when()))
+        .toList();
+  }
+
+  private static Expectations expect(Expectations expect) {
+    return new Expectations(
+        expect.checks().stream().map(check -> new NamedCheck(check.name(), 0)).toList(),
+        expect.always().stream().map(WithoutPositions::during).toList(),
+        expect.never().stream().map(WithoutPositions::during).toList(),
+        expect.at().stream().map(at -> new Moment(at.timeNanos(), at.that(), 0)).toList(),
+        expect.eventually().stream()
+            .map(when -> new Eventually(when.afterNanos(), when.withinNanos(), when.that(), 0))
+            .toList(),
+        expect.sometimes(),
+        expect
+            .history()
+            .map(history -> new Expectations.History(history.linearizable(), history.budget(), 0)));
+  }
+
+  private static ClientsPlan clients(ClientsPlan plan) {
+    return new ClientsPlan(
+        plan.fromNanos(),
+        plan.toNanos(),
+        plan.clients(),
+        plan.operations(),
+        plan.keys(),
+        plan.perSecond(),
+        plan.on(),
+        plan.timeoutNanos(),
+        plan.retries(),
+        0);
+  }
+
+  private static During during(During during) {
+    return new During(during.fromNanos(), during.toNanos(), during.that(), 0);
+  }
+}
