@@ -145,7 +145,11 @@ public final class ClusterLayout {
         .build();
   }
 
-  /** Internal: not a supported API. */
+  /**
+   * Returns the managers, the workers or the spare machines.
+   *
+   * <p>Internal: not a supported API.
+   */
   public NodeGroup group(NodePlan.Part part) {
     return switch (part) {
       case MANAGER -> managers;

@@ -77,7 +77,7 @@ public final class ContainerBehaviours {
         .flatMap(
             spelling -> platforms.keySet().stream().filter(key -> familiar(key).equals(spelling)))
         .findFirst()
-        .map(platforms::get)
+        .map(key -> platforms.get(key))
         .orElse(List.of());
   }
 

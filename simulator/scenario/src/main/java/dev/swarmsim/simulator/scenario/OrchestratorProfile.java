@@ -173,7 +173,11 @@ public final class OrchestratorProfile {
     return equals(SWARM);
   }
 
-  /** Internal: not a supported API. */
+  /**
+   * Returns what precedes the number in the name of a manager, such as {@code cp}.
+   *
+   * <p>Internal: not a supported API.
+   */
   public String managerPrefix() {
     return managerPrefix;
   }
@@ -191,7 +195,11 @@ public final class OrchestratorProfile {
     return maxNodes;
   }
 
-  /** Internal: not a supported API. */
+  /**
+   * Returns the command lines that {@code random: commands:} draws from, by their kind.
+   *
+   * <p>Internal: not a supported API.
+   */
   public SortedMap<String, List<String>> randomCommands() {
     return randomCommands;
   }
