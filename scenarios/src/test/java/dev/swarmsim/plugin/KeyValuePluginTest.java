@@ -105,7 +105,8 @@ class KeyValuePluginTest {
         swarmsim("fuzz", file, "--seeds", "1..2", "--jobs", "1"),
         ExitCode.CHECK_FAILED,
         "a majority is");
-    assertShows(swarmsim("shrink", file, "--jobs", "1", "-o", small.toString()), ExitCode.CHECK_FAILED);
+    assertShows(
+        swarmsim("shrink", file, "--jobs", "1", "-o", small.toString()), ExitCode.CHECK_FAILED);
 
     String shrunk = Files.readString(small);
     assertTrue(shrunk.contains("orchestrator: kv") && shrunk.contains("quorum-rule: half"), shrunk);

@@ -4,7 +4,7 @@ import dev.swarmsim.cli.text.InertText;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.simulator.cluster.WorkloadStatus;
 import dev.swarmsim.simulator.run.RunLogLine;
-import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.function.Consumer;
 

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.cluster;
 import dev.swarmsim.simulator.docker.DockerCli;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.machine.CommandClient;
-import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

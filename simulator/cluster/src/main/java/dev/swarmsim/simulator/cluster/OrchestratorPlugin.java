@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.cluster;
 
 import dev.swarmsim.simulator.machine.check.RaftRule;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
-import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
+import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.scenario;
 
+import dev.swarmsim.simulator.scenario.yaml.output.FlowMap;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -139,16 +140,16 @@ public final class FaultKind<F extends Fault> {
   }
 
   /** Returns the subject, then the options. */
-  List<FaultKey<?>> keys() {
+  public List<FaultKey<?>> keys() {
     return bindings.stream().<FaultKey<?>>map(Binding::key).toList();
   }
 
   /** Returns the name under which a key appears in a step. */
-  String nameOf(FaultKey<?> key) {
+  public String nameOf(FaultKey<?> key) {
     return key.equals(subject()) ? name : key.name();
   }
 
-  Optional<String> randomForm() {
+  public Optional<String> randomForm() {
     return randomForm;
   }
 
@@ -157,16 +158,16 @@ public final class FaultKind<F extends Fault> {
   }
 
   /** Returns the message of the first rule that the values break. */
-  Optional<String> violation(FaultValues values) {
+  public Optional<String> violation(FaultValues values) {
     return rules.stream().filter(rule -> !rule.holds().test(values)).map(Rule::message).findFirst();
   }
 
-  Fault create(FaultValues values) {
+  public Fault create(FaultValues values) {
     return constructor.apply(values);
   }
 
   /** Adds a fault's keys to a step, omitting options that have their default value. */
-  void write(Fault fault, FlowMap step) {
+  public void write(Fault fault, FlowMap step) {
     FaultValues values = values(fault);
     step.put(name, subject().write(values));
     for (FaultKey<?> key : options()) {
@@ -258,7 +259,7 @@ public final class FaultKind<F extends Fault> {
 
     /**
      * Sets the {@link Template} that a campaign draws from when {@code swarm: from:} names this
-     * fault. It may use the placeholders of {@link SwarmCatalogue}. Changing it changes what
+     * fault. It may use the placeholders of {@code RandomCatalogue}. Changing it changes what
      * existing seeds draw.
      */
     Builder<F> random(String template) {

@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.cluster.LivenessGoal;
 import dev.swarmsim.simulator.docker.DockerCli;
 import dev.swarmsim.simulator.docker.DockerResult;
 import dev.swarmsim.simulator.engine.Engine;
-import dev.swarmsim.simulator.scenario.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.world.SimWorld;
 import java.util.List;
 import java.util.Optional;

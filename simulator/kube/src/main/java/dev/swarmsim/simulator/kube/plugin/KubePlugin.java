@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.cluster.OrchestratorPlugin;
 import dev.swarmsim.simulator.kube.check.KubeRule;
 import dev.swarmsim.simulator.kubectl.KubectlCli;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
-import dev.swarmsim.simulator.scenario.ScenarioCatalogue;
+import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -14,7 +14,7 @@ import dev.swarmsim.simulator.machine.check.CheckFailure;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.report.DiagramRecorder;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.TypedStep;
+import dev.swarmsim.simulator.scenario.write.TypedStep;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
