@@ -166,7 +166,7 @@ class LiveDiagramTest {
       browser.awaitText("[data-node=m3]", "candidate");
       browser.eval("page.step('{heal: all}')");
       browser.awaitText("#notice", "no effect");
-      browser.eval("page.docker('m1', '\"<img src=x>\"')");
+      browser.eval("page.run('docker', 'm1', '\"<img src=x>\"')");
       assertEquals(0L, browser.eval("document.images.length"));
       assertEquals(List.of(), browser.problems());
 

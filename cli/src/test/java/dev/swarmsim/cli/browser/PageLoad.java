@@ -30,7 +30,7 @@ public final class PageLoad {
       page.choose("m1", "Crash");
       measure("leader crash", () -> frames(page.browser));
       page.browser.eval(
-          "page.docker('m2', 'service update -d --force --update-parallelism 50 web')");
+          "page.run('docker', 'm2', 'service update -d --force --update-parallelism 50 web')");
       measure("rolling update", () -> frames(page.browser));
       page.pass(1, 600);
       page.browser.await("page.player.idle && !page.player.playing");

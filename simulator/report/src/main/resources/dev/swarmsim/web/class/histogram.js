@@ -56,7 +56,7 @@ function progress(state, shown) {
     return `${guessed} of ${state.seats.length} have guessed.${guessed ? waiting : ""}`;
   }
   if (shown.some(question => question.answer === -1)) {
-    return "Revealed. The answer appears when a swarm has run this step.";
+    return "Revealed. The answer appears when a cluster has run this step.";
   }
   const right = shown.flatMap(question => question.seats[question.answer ?? 0]).length;
   return `${right} of ${guessed} guessed right.`;

@@ -69,7 +69,7 @@ export class SeatCard {
     this.element = html("li", {class: "seat card", "data-seat": number}, this.#title, this.#body,
       html("div", {class: "actions"}, this.#link,
         button("Reset", `Reset seat ${number} to the starting point?`, `seat/${number}/reset`),
-        button("Free", `Delete the swarm and the guesses of seat ${number}?`, `free?seat=${number}`)));
+        button("Free", `Delete the cluster and the guesses of seat ${number}?`, `free?seat=${number}`)));
   }
 
   /**

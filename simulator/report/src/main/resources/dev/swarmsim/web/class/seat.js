@@ -8,8 +8,8 @@ const POLL_MILLIS = 2000;
 
 /** @param {{paused: boolean, restoring: boolean, stopped: string}} seat */
 function noticeOf({paused, restoring, stopped}) {
-  if (stopped) return `This swarm was stopped: ${stopped}. Choose “Start over” in the seat's menu.`;
-  if (restoring) return "Your swarm is being restored. In a large class this takes a few minutes.";
+  if (stopped) return `This cluster was stopped: ${stopped}. Choose “Start over” in the seat's menu.`;
+  if (restoring) return "Your cluster is being restored. In a large class this takes a few minutes.";
   return paused ? "The teacher has paused the class." : "";
 }
 
@@ -21,8 +21,8 @@ export function install(page) {
   const startOver = async () => show(await page.post("reset"));
   button.addEventListener("click", () => openMenu(button, /** @type {any} */ ({
     title: button.textContent,
-    facts: ["The teacher can see this swarm and your first guesses."],
-    items: [{label: "Start over", hint: "deletes this swarm", run: startOver}],
+    facts: ["The teacher can see this cluster and your first guesses."],
+    items: [{label: "Start over", hint: "deletes this cluster", run: startOver}],
   })));
   /** @type {number | undefined} */
   let resets;

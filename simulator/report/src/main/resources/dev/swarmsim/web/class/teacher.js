@@ -106,11 +106,11 @@ const chooseView = () => document.body.classList.toggle("projected", location.ha
 
 hold.onchange = () => post(hold.checked ? "hold" : "release");
 byId("pause").onclick = () => post(paused ? "resume" : "pause");
-byId("copy").onclick = () => ask("Replace every student's swarm with a paused copy of yours?", "copy");
+byId("copy").onclick = () => ask("Replace every student's cluster with a paused copy of yours?", "copy");
 byId("new-code").onclick = () => post("code");
 byId("start").onclick = () => {
   const {text, value} = starts.selectedOptions[0];
-  ask(`Replace every swarm with “${text}”?`, `start?id=${encodeURIComponent(value)}`);
+  ask(`Replace every cluster with “${text}”?`, `start?id=${encodeURIComponent(value)}`);
 };
 addEventListener("hashchange", chooseView);
 chooseView();

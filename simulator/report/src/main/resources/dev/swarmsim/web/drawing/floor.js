@@ -119,12 +119,12 @@ export class Floor {
    */
   draw(frame, layers) {
     const managers = frame.machines.filter(machine => machine.manager), all = frame.machines.filter(machine => !machine.manager);
-    const workers = limited(all, MAX_WORKERS, machine => machineState(machine) !== "worker");
+    const workers = limited(all, MAX_WORKERS, machine => machineState(machine, frame.orchestrator) !== frame.words.worker);
     const machines = [...managers, ...workers], size = chipSize(machines), regions = regionsOf(machines, layers.has("zones"));
     this.#cards = new Map(machines.map(({name}) => [name, this.#cards.get(name) ?? new MachineCard(name, this.#pick)]));
-    for (const machine of machines) this.#cards.get(machine.name)?.draw(machine, size, layers);
+    for (const machine of machines) this.#cards.get(machine.name)?.draw(machine, size, layers, frame.orchestrator);
     this.#visitors.draw(frame);
-    setText(this.#omitted, all.length > MAX_WORKERS ? `${all.length - MAX_WORKERS} more workers are not drawn` : "");
+    setText(this.#omitted, all.length > MAX_WORKERS ? `${all.length - MAX_WORKERS} more ${frame.words.worker}s are not drawn` : "");
 
     const arrangement = regions.map(({key, machines}) => [key, machines.map(({name, manager}) => manager ? [name] : name)]);
     if (differs(this.#regions, arrangement)) {

@@ -1,7 +1,10 @@
 // What the colours, shapes and lines of the drawing mean, shown with the drawing's own styles.
+/** @import {State} from "../model/types.js" */
+/** @import {Orchestrator} from "../orchestrators/types.js" */
 import {UNIT_STATES} from "../model/facts.js";
+import {hasWorkloads} from "../model/sentence.js";
 import {html, svg} from "../ui/dom.js";
-import {GLOSSARY} from "../ui/glossary.js";
+import {capital} from "../ui/format.js";
 
 /** @type {(classes: string, text?: string) => HTMLElement} */
 const sample = (classes, text) => html("span", {class: classes}, text);
@@ -12,8 +15,28 @@ const line = (group, look) => svg("svg", {class: "wires", viewBox: "0 0 60 10"},
 /** @type {(look: string, text: string) => HTMLElement} */
 const card = (look, text) => html("span", {class: `machine ${look}`}, html("span", {class: "machine-sample"}, text));
 
-/** @returns {Record<string, [HTMLElement, string][]>} */
-const sections = () => ({
+/** @typedef {Record<string, [HTMLElement, string][]>} Sections */
+
+/** @type {(orchestrator: Orchestrator) => Sections} */
+const workloadSections = ({words}) => ({
+  [`${capital(words.unit)}s`]: [
+    [sample("task running colour-0", "web.1"), `A running container. Each ${words.workload} has a colour, and a new image gets a new one.`],
+    [sample("task starting colour-0", "web.2"), "It is starting."],
+    [sample("task lost", "web.3"), `It is ${UNIT_STATES.lost}.`],
+    [sample("task obsolete colour-0", "web.4"), `It is ${UNIT_STATES.obsolete}.`],
+  ],
+  "Visitors": [
+    [line("mesh", "serving"), "Visitors, on their way through the routing mesh. They enter evenly at all nodes with power, for up to 12 ports."
+      + " The share is computed from the nodes' routes, in a large cluster from a sample; the dots illustrate it."],
+  ],
+});
+
+/** @type {(orchestrator: Orchestrator) => Sections} */
+const ownSections = ({legend}) => Object.fromEntries(Object.entries(legend)
+  .map(([title, rows]) => [title, rows.map(([classes, text, meaning]) => [sample(classes, text), meaning])]));
+
+/** @type {(orchestrator: Orchestrator, more: Sections) => Sections} */
+const sections = ({words, glossary, examples}, more) => ({
   "Colours": [
     [sample("colour-sample tone-good"), "It works: served, present, committed."],
     [sample("colour-sample tone-tight"), "It is not decided yet: an election, a waiting command or entry."],
@@ -21,48 +44,36 @@ const sections = () => ({
     [sample("colour-sample leads"), "The leader, and what it sends."],
   ],
   "Machines": [
-    [card("manager leader", "leader"), GLOSSARY.leader],
-    [card("manager follower", "follower"), `${GLOSSARY.follower} Its bar is the time left until it starts an election.`],
-    [card("manager candidate", "candidate"), `${GLOSSARY.candidate} With ●○ it has one of the two votes that it needs.`],
-    [card("worker", "worker"), GLOSSARY.worker],
+    [card("manager leader", "leader"), glossary.leader],
+    [card("manager follower", "follower"), `${glossary.follower} Its bar is the time left until it starts an election.`],
+    [card("manager candidate", "candidate"), `${glossary.candidate} With ●○ it has one of the two votes that it needs.`],
+    [card("worker", words.worker), glossary[words.worker] ?? "A machine without a vote."],
     [card("worker off", "no power"), "A machine that has crashed."],
     [html("span", {class: "seats tone-good"}, html("span", {class: "needed"}, html("i", {class: "present"}), html("i", {class: "present"})), html("i")),
-      "One seat for each manager. The framed seats must be taken for a quorum."],
+      `One seat for each ${words.voter}. The framed seats must be taken for a quorum.`],
   ],
-  "Tasks and pods": [
-    [sample("task running colour-0", "web.1"), "A running container. Each service has a colour, and a new image gets a new one."],
-    [sample("task starting colour-0", "web.2"), "It is starting."],
-    [sample("task lost", "web.3"), `It is ${UNIT_STATES.lost}.`],
-    [sample("task obsolete colour-0", "web.4"), `It is ${UNIT_STATES.obsolete}.`],
-  ],
-  "Kubernetes": [
-    [sample("process up leads", "scheduler"), "A process of a control plane that leads: etcd's leader, or the holder of a lease. Click one to kill it."],
-    [sample("process up", "scheduler"), "It runs. A scheduler or controller manager without the lease stands by."],
-    [sample("process down", "scheduler"), "It does not run."],
-    [sample("task unready colour-0", "web-x7k2p"), `A pod that is ${UNIT_STATES.unready}.`],
-    [sample("task failing", "web-x7k2p"), `It is ${UNIT_STATES.failing}, as in CrashLoopBackOff.`],
-    [sample("task terminating", "web-x7k2p"), `It is ${UNIT_STATES.terminating}.`],
-  ],
+  ...more,
   "Lines and dots": [
-    [line("mesh", "serving"), "Visitors, on their way through the routing mesh. They enter evenly at all nodes with power, for up to 12 ports."
-      + " The share is computed from the nodes' routes, in a large swarm from a sample; the dots illustrate it."],
-    [line("links", "led"), "A link between managers. Its dots are heartbeats, and its squares log entries. Click it to cut it."],
+    [line("links", "led"), `A link between ${words.manager}s. Its dots are heartbeats, and its squares log entries. Click it to cut it.`],
     [line("links", "cut"), "A link that is cut. Each half shows the direction that starts there."],
     [line("links", "slow"), "A slow link."],
   ],
   "Logs": [
-    [sample("entry committed", "2 scale web=8"), "A committed entry, with its term. Routine entries show only that; click one for its name."],
-    [sample("entry waiting", "2 scale web=9"), "An entry that waits for a quorum, to the right of the commit line."],
-    [sample("entry conflict", "2 scale web=9"), "An entry that a later leader will replace."],
+    [sample("entry committed", `2 ${examples.entry}=8`), "A committed entry, with its term. Routine entries show only that; click one for its name."],
+    [sample("entry waiting", `2 ${examples.entry}=9`), "An entry that waits for a quorum, to the right of the commit line."],
+    [sample("entry conflict", `2 ${examples.entry}=9`), "An entry that a later leader will replace."],
   ],
 });
 
 /**
  * Opens the legend and the glossary as a dialog.
  *
+ * @param {State[]} states those in view; the first gives the words
  * @param {Node[]} more further sections
  */
-export function openLegend(...more) {
+export function openLegend(states, ...more) {
+  const [first] = states, {orchestrator} = first;
+  const own = Object.assign(hasWorkloads(first) ? workloadSections(orchestrator) : {}, ...states.map(state => ownSections(state.orchestrator)));
   /** @type {(title: string, rows: unknown[][], classes: string) => HTMLElement} */
   const section = (title, rows, classes) => html("section", {}, html("h3", {}, title),
     html("dl", {class: classes}, rows.flatMap(([name, text]) => [html("dt", {}, name), html("dd", {}, text)])));
@@ -70,7 +81,8 @@ export function openLegend(...more) {
   const dialog = html("dialog", {class: "card legend", "aria-label": "Legend", onclose: () => dialog.remove()},
     html("header", {}, html("h2", {}, "How to read the picture"), html("button", {type: "button", onclick: () => dialog.close()}, "Close")),
     html("div", {tabindex: 0, role: "group", "aria-label": "Legend"},
-      html("div", {}, Object.entries(sections()).map(([title, rows]) => section(title, rows, "samples")), more, section("Words", Object.entries(GLOSSARY), "words"))));
+      html("div", {}, Object.entries(sections(orchestrator, own)).map(([title, rows]) => section(title, rows, "samples")), more,
+        section("Words", Object.entries(orchestrator.glossary), "words"))));
   document.body.append(dialog);
   dialog.showModal();
 }

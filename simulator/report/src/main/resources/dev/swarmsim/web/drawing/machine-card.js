@@ -1,10 +1,10 @@
 // One machine: its name and role, its Raft member's term and timer, its processes, and its units.
+/** @import {Orchestrator} from "../orchestrators/types.js" */
 /** @import {Machine, Motion} from "../model/types.js" */
 /** @import {ChipSize, Pick} from "./unit-list.js" */
 import {machineState} from "../model/facts.js";
 import {differs, html, setChildren, setText, spoken} from "../ui/dom.js";
 import {SECOND} from "../ui/format.js";
-import {GLOSSARY} from "../ui/glossary.js";
 import {glyph} from "../ui/icons.js";
 import {clipped} from "./name.js";
 import {ProcessList} from "./process-list.js";
@@ -16,11 +16,12 @@ const OVERDUE = .85;
 /**
  * @param {Machine} machine
  * @param {string} state
+ * @param {Orchestrator} orchestrator
  */
-function lookOf({manager, member, state: power, cutOff, status}, state) {
+function lookOf({manager, member, state: power, cutOff, status}, state, {words}) {
   if (power !== "up" || manager && !member?.running) return power === "off" ? "off" : "stopped";
   if (manager) return member?.stale ? "stale" : state.replace("pre-", "");
-  return cutOff || state === "marked down" || state === "NotReady" ? "apart" : !status ? "outside" : "";
+  return cutOff || state === words.markedDown ? "apart" : !status ? "outside" : "";
 }
 
 export class MachineCard {
@@ -49,27 +50,28 @@ export class MachineCard {
    * @param {Machine} machine
    * @param {ChipSize} size
    * @param {Set<string>} layers
+   * @param {Orchestrator} orchestrator
    */
-  draw(machine, size, layers) {
-    const {name, manager, member, availability} = machine, state = machineState(machine), look = lookOf(machine, state);
+  draw(machine, size, layers, orchestrator) {
+    const {name, manager, member, availability} = machine, state = machineState(machine, orchestrator), look = lookOf(machine, state, orchestrator);
     const roles = layers.has("raft") || layers.has("quorum") || layers.has("log");
-    const kubernetes = machine.processes.length > 0, title = kubernetes ? "control plane" : "manager", notReady = kubernetes && machine.status === "down";
+    const {words, glossary, explainsRoles} = orchestrator, title = words.manager, badge = machine.status === "down" && words.downBadge;
     const word = manager && !roles && member?.running ? title : state;
     const notes = [
       manager && availability !== "active" && availability, !manager && machine.slow.length > 0 && "slow",
-      notReady && look !== "off" && state !== "NotReady" && "NotReady",
+      look !== "off" && state !== badge && badge,
     ].filter(Boolean);
-    this.#processes.draw(machine);
+    this.#processes.draw(machine, orchestrator);
     this.#units.draw(machine.units, size, layers.has("versions"));
     this.#raft.hidden = !manager || !layers.has("raft");
     this.#need = member?.need ?? 0;
     setText(this.#term, member ? `term ${member.term}` : "");
-    if (!differs(this.element, manager, word, look, notes, notReady)) return;
+    if (!differs(this.element, manager, word, look, notes, badge, title)) return;
     this.element.className = `machine ${manager ? "manager" : "worker"} ${word === title ? "follower" : look}`;
-    this.button.title = GLOSSARY[word] && (!kubernetes || !roles) ? `${name} is a ${word}. ${GLOSSARY[word]}` : `${name}: ${word}`;
+    this.button.title = glossary[word] && (explainsRoles || !roles) ? `${name} is a ${word}. ${glossary[word]}` : `${name}: ${word}`;
     setChildren(this.button, spoken(manager ? `${title} ` : "node "), html("b", {}, clipped(name, 3)), " ",
-      html("small", {class: word === "worker" && !notes.length && "plain"},
-        look === "off" && glyph("power"), word.endsWith("leader") && glyph("crown"), html("span", {}, [look === "off" && notReady ? "NotReady" : word, ...notes].join(" · "))));
+      html("small", {class: word === words.worker && !notes.length && "plain"},
+        look === "off" && glyph("power"), word.endsWith("leader") && glyph("crown"), html("span", {}, [look === "off" && badge || word, ...notes].join(" · "))));
   }
 
   /**

@@ -2,7 +2,7 @@
 /** @import {Command, Frame, Tone} from "../model/types.js" */
 /** @import {Box, Point} from "./geometry.js" */
 import {outcomeOf} from "../model/facts.js";
-import {hasApi} from "../model/sentence.js";
+import {splitCommand} from "../orchestrators/table.js";
 import {differs, html, setChildren, svg} from "../ui/dom.js";
 import {glyph} from "../ui/icons.js";
 import {centredOn, linePath} from "./geometry.js";
@@ -35,7 +35,7 @@ export class Operator {
    */
   draw(frame, spoilers) {
     const {command, quorum, t} = frame;
-    const [tone, text] = !spoilers || !quorum ? ["none", ""] : !quorum.writable || !hasApi(frame) ? ["bad", "can change nothing"]
+    const [tone, text] = !spoilers || !quorum ? ["none", ""] : !quorum.writable || !frame.orchestrator.hasApi(frame) ? ["bad", "can change nothing"]
       : quorum.leader ? ["good", "can make changes"] : ["tight", "waits for a leader"];
     if (differs(this.#state, tone)) {
       this.element.className = `actor operator tone-${tone}`;
@@ -54,7 +54,7 @@ export class Operator {
     for (const part of [this.element, this.bubble]) delete part.dataset.target;
     (command ? this.bubble : this.element).dataset.target = "operator";
     setChildren(this.bubble, command && outcome && [
-      html("code", {}, command.line.replace(/^(docker|kubectl) /, "")), html("span", {}, glyph(GLYPHS[outcome.tone]), outcome.text)]);
+      html("code", {}, splitCommand(command.line).rest), html("span", {}, glyph(GLYPHS[outcome.tone]), outcome.text)]);
     return true;
   }
 

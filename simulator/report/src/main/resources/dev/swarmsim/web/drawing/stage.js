@@ -1,7 +1,7 @@
 // The drawing of a frame: a headline, the quorum's seats, the machines, the workloads and the logs.
 /** @import {Frame, Picked} from "../model/types.js" */
 /** @import {Direction} from "./layers.js" */
-import {sentenceOf} from "../model/sentence.js";
+import {hasWorkloads, sentenceOf} from "../model/sentence.js";
 import {differs, html, setChildren} from "../ui/dom.js";
 import {withTerms} from "../ui/glossary.js";
 import {Callout} from "./callout.js";
@@ -72,7 +72,8 @@ export class Stage {
    * @param {boolean} playing whether more frames follow, so that small changes can wait
    */
   draw(frame, playing = false) {
-    const layers = this.#direction.layers ?? LAYERS.filter(layer => !this.compact || layer !== "log" && layer !== "networks");
+    const omitted = [...this.compact ? ["log", "networks"] : [], ...hasWorkloads(frame) ? [] : ["visitors"]];
+    const layers = this.#direction.layers ?? LAYERS.filter(layer => !omitted.includes(layer));
     const changed = differs(this.#scene, layers) || frame.machines !== this.frame?.machines;
     if (changed) this.#layers = new Set(layers);
     this.frame = frame;

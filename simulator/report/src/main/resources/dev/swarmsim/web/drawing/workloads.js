@@ -1,4 +1,4 @@
-// The workloads with their counts and versions, the networks that join them, as bands, and Kubernetes' services.
+// The workloads with their counts and versions, the networks that join them, as bands, and the routes to them.
 /** @import {Route, State, Workload} from "../model/types.js" */
 /** @import {Pick} from "./unit-list.js" */
 import {differs, html, setChildren} from "../ui/dom.js";
@@ -51,16 +51,17 @@ function band(network, workloads) {
 }
 
 /**
- * Returns a service of Kubernetes: its selector, and the workloads that it leads to.
+ * Returns a route: its selector, and the workloads that it leads to.
  *
  * @param {Route} route
  * @param {Workload[]} workloads
+ * @param {string} unit
  */
-function routeChip({name, type, selector, endpoints, workloads: behind}, workloads) {
+function routeChip({name, type, selector, endpoints, workloads: behind}, workloads, unit) {
   return html("div", {class: `route tone-${endpoints ? "good" : "bad"}`, "data-target": `network:${name}`, title: `A service of the type ${type}`},
     html("span", {}, "service ", html("b", {}, name)), html("code", {}, selector),
     html("span", {class: "route-end"}, "→ ", workloads.filter(workload => behind.includes(workload.name)).map(({colour}) => html("i", {class: `swatch colour-${colour}`})),
-      endpoints ? plural(endpoints, "pod") : behind.length ? "no ready pod" : "no pod"));
+      endpoints ? plural(endpoints, unit) : behind.length ? `no ready ${unit}` : `no ${unit}`));
 }
 
 export class Workloads {
@@ -90,10 +91,10 @@ export class Workloads {
     this.#waiting.hidden = !stuck.length;
     this.#unplaced.draw(stuck, stuck.length > 5 ? "dots" : "names", versions);
     // Without a leader, no command reports anything.
-    const source = !quorum?.leader ? "last known" : words.kubernetes ? "ready" : "Docker reports";
+    const source = !quorum?.leader ? "last known" : words.counted;
     const services = layers.has("networks") ? limited(routes, MAX_NETWORKS, ({endpoints}) => !endpoints) : [];
     if (differs(this.#routes, services, routes.length, workloads.map(({name, colour}) => [name, colour]))) {
-      setChildren(this.#routes, services.map(route => routeChip(route, workloads)),
+      setChildren(this.#routes, services.map(route => routeChip(route, workloads, words.unit)),
         services.length > 0 && routes.length > services.length && html("div", {class: "more"}, `and ${routes.length - services.length} more services`));
     }
     if (differs(this.#list, shown, shown.map(workload => [...workload.versions]), workloads.length, networks, versions, source)) {

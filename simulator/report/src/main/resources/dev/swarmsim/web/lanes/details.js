@@ -1,13 +1,13 @@
 // What is known about the thing that is picked in the lanes. A pick is "kind:key".
 /** @import {Cause} from "./causes.js" */
 /** @import {Election, Run} from "./run.js" */
-import {capital, wordsOf} from "../model/words.js";
+import {wordsOf} from "../orchestrators/table.js";
 import {outputView} from "../ui/docker-output.js";
 import {html} from "../ui/dom.js";
-import {clockText, plural} from "../ui/format.js";
+import {capital, clockText, plural} from "../ui/format.js";
 import {roleChangeText} from "./causes.js";
 import {chanceText, fateText} from "./event-lanes.js";
-import {STATES} from "./machine-lanes.js";
+import {stateText} from "./machine-lanes.js";
 import {messageText} from "./messages.js";
 import {lastAt} from "./run.js";
 import {durationText, spanText} from "./view.js";
@@ -49,7 +49,7 @@ function node(run, name, cursor) {
   const election = run.elections.findLast(({candidate, t}) => candidate === name && t <= cursor);
   return span && [
     title(name),
-    remark([`at ${clockText(cursor)}: ${STATES[span.state]}`, ...labels].join("; ")),
+    remark([`at ${clockText(cursor)}: ${stateText(run.recording, span.state)}`, ...labels].join("; ")),
     span.role && line(`${span.role} in term ${span.term}${follows}; its log ends at entry ${last}, committed up to ${commit}`),
     election && html("h4", {}, "Its last election"),
     election && history(electionSteps(election)),

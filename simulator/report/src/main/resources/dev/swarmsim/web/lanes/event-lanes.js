@@ -2,6 +2,7 @@
 /** @import {Call, Fault} from "./run.js" */
 /** @import {Sheet} from "./sheet.js" */
 import {ensure} from "../model/recording.js";
+import {splitCommand} from "../orchestrators/table.js";
 import {SECOND, clockText} from "../ui/format.js";
 import {CHARACTER_WIDTH, packRows} from "./sheet.js";
 import {durationText} from "./view.js";
@@ -104,7 +105,7 @@ export function drawCalls(sheet) {
   if (!run.calls.length) return;
   sheet.heading("Commands");
   const placed = run.calls.filter(({t, to}) => view.has(t, to)).map(call => {
-    const words = `${call.node}$ ${call.line.replace(/^(docker|kubectl) /, "")}`, left = view.clippedX(call.t);
+    const words = `${call.node}$ ${splitCommand(call.line).rest}`, left = view.clippedX(call.t);
     return {call, words, left, right: Math.max(left + 3, view.clippedX(call.to))};
   });
   const labelled = packRows(placed.map(({words, left, right}) =>

@@ -4,6 +4,7 @@
 /** @import {Player} from "../player/player.js" */
 /** @import {Cause} from "./causes.js" */
 /** @import {Verdict} from "./run.js" */
+import {wordsOf} from "../orchestrators/table.js";
 import {html, setChildren, setText, svg} from "../ui/dom.js";
 import {clockText} from "../ui/format.js";
 import {causesOf, drawCauses} from "./causes.js";
@@ -270,7 +271,7 @@ export class Lanes {
   #drawCursor() {
     const {view, board} = this, time = this.#time, x = view.x(Math.min(time, view.last));
     const quorum = this.#run.recording.value("quorum", "", time);
-    const state = quorum && `, ${quorum.reach.length} of ${quorum.voters.length} managers, ${quorum.leader || "nobody"} leads`;
+    const state = quorum && `, ${quorum.reach.length} of ${quorum.voters.length} ${wordsOf(this.#run.recording).voter}s, ${quorum.leader || "nobody"} leads`;
     this.#cursor.hidden = x < view.left - 1 || x > view.right + 1;
     this.#cursor.style.left = `${x}px`;
     this.#cursor.classList.toggle("lane-at-edge", x > view.width - 50);

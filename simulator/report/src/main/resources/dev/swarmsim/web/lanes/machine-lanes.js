@@ -1,14 +1,16 @@
 // The lanes of the quorum, the managers and the workers.
+/** @import {Recording} from "../model/recording.js" */
 /** @import {Lane, MachineSpan} from "./run.js" */
 /** @import {Sheet} from "./sheet.js" */
-import {capital, wordsOf} from "../model/words.js";
+import {wordsOf} from "../orchestrators/table.js";
+import {capital} from "../ui/format.js";
 import {crossPath} from "./sheet.js";
 import {spanText} from "./view.js";
 
 const MAX_WORKERS = 24;
 
-/** @type {Record<string, string>} */
-export const STATES = {up: "up", paused: "paused", killed: "no Engine", off: "no power"};
+/** @type {(recording: Recording, state: string) => string} */
+export const stateText = (recording, state) => state === "killed" ? wordsOf(recording).killed : state === "off" ? "no power" : state;
 
 /** @param {{reach: number, need: number}} quorum */
 export const quorumTone = ({reach, need}) => reach < need ? "bad" : reach === need ? "tight" : "good";
@@ -44,7 +46,7 @@ export function drawQuorum(sheet) {
  * @param {number} y
  */
 function drawGap(sheet, machine, span, y) {
-  const {view} = sheet, left = view.clippedX(span.t), right = view.clippedX(span.to), words = STATES[span.state];
+  const {view} = sheet, left = view.clippedX(span.t), right = view.clippedX(span.to), words = stateText(sheet.run.recording, span.state);
   sheet.add("path", {d: `M${left} ${y}H${right}`, class: "lane-gap"});
   if (right - left > 90) sheet.text(words, left + 14, y - 3, {class: "lane-inside lane-soft"});
   if (span === machine.spans[0] || !view.has(span.t)) return;
@@ -101,7 +103,7 @@ export function drawManagers(sheet, roomy) {
 export function drawWorkers(sheet) {
   const {workers} = sheet.run, many = workers.length > MAX_WORKERS;
   if (!workers.length) return;
-  sheet.heading("Workers");
+  sheet.heading(`${capital(wordsOf(sheet.run.recording).worker)}s`);
   if (many) sheet.fold("workers", workers.length);
   const troubled = workers.filter(({spans}) => spans.slice(1).some(({state}) => state !== "up"));
   const shown = many && !sheet.unfolded.has("workers") ? troubled.slice(0, MAX_WORKERS) : workers;

@@ -3,6 +3,7 @@
 /** @import {Recording} from "../model/recording.js" */
 /** @import {Change} from "../model/types.js" */
 import {ensure, indexAt} from "../model/recording.js";
+import {orchestratorOf, splitCommand} from "../orchestrators/table.js";
 import {Messages} from "./messages.js";
 
 /**
@@ -203,9 +204,9 @@ export class Run {
 
   #readCommands() {
     // A change through the Engine API is also a command, but requests and operations say more about it.
-    const detailed = this.calls.length + this.operations.length > 0;
+    const detailed = this.calls.length + this.operations.length > 0 && orchestratorOf(this.recording).clients.length > 0;
     this.recording.commands.forEach(({t, end, node, line, exit, output}, index) => {
-      if (detailed && !/^(docker|kubectl) /.test(line)) return;
+      if (detailed && !splitCommand(line).client) return;
       this.calls.push({key: `${index}`, t, to: end, node, line, good: exit === 0, fate: `exit code ${exit}`, output});
     });
     this.calls.sort((a, b) => a.t - b.t);

@@ -107,12 +107,12 @@ function itemsFor(picked) {
 
 player.onPick((/** @type {Picked} */ picked, /** @type {HTMLElement} */ anchor) => {
   const facts = player.stage.frame ? factsOf(player.stage.frame, picked).map(withTerms) : [];
-  openMenu(anchor, /** @type {any} */ ({title: titleOf(picked), facts, items: itemsFor(picked)}));
+  openMenu(anchor, /** @type {any} */ ({title: titleOf(picked, player.stage.frame), facts, items: itemsFor(picked)}));
 });
 player.otherStage.onPick = (/** @type {Picked} */ picked, /** @type {HTMLElement} */ anchor) => {
   const {frame} = player.otherStage, index = frame?.machines.findIndex(({name}) => picked.kind === "node" && name === picked.name) ?? -1;
   const same = player.stage.frame?.machines[index], facts = frame ? factsOf(frame, picked).map(withTerms) : [];
-  openMenu(anchor, /** @type {any} */ ({title: titleOf(picked), facts, items: same ? itemsFor({kind: "node", name: same.name}) : []}));
+  openMenu(anchor, /** @type {any} */ ({title: titleOf(picked, frame), facts, items: same ? itemsFor({kind: "node", name: same.name}) : []}));
 };
 element("theme").onclick = toggleTheme;
 if (data.course.length) element("theme").before(html("a", {class: "button", href: "index.html"}, "All lessons"));

@@ -2,6 +2,7 @@
 /** @import {Evidence, Remark, State, Task} from "./state.js" */
 /** @import {Answer} from "../course/progress.js" */
 import {reviewOf, rich} from "../course/review.js";
+import {CLIENTS} from "../orchestrators/table.js";
 import {arrange, html, spoken} from "../ui/dom.js";
 import {clockText, plural} from "../ui/format.js";
 import {glyph} from "../ui/icons.js";
@@ -183,7 +184,7 @@ function taskBox({text, words, commands, goal, targets}, live) {
   const verbs = new Set(words.map(line => line.split(" ")[0])), [verb] = verbs;
   const item = verbs.size === 1 && targets.length > 0 && MENU_ITEMS[verb];
   const typed = live && goal && words.flatMap((line, index) => [index ? ", then " : "", html("code", {}, line)]);
-  const how = verbs.has("docker") || verbs.has("kubectl") ? html("pre", {}, commands.join("\n"))
+  const how = CLIENTS.some(({program}) => verbs.has(program)) ? html("pre", {}, commands.join("\n"))
     : item ? html("p", {}, `Click ${targets.map(nameOf).join(" or ")}, then ${item}.`, typed && [" Or type ", ...typed, "."])
       : typed && html("p", {}, "In the terminal, that is ", typed, ".");
   return html("div", {class: "lesson-task"}, html("p", {}, html("b", {}, "Your turn: "), rich(text)), how);

@@ -7,7 +7,7 @@ const button = (label, onclick, attributes = {}) => html("button", {type: "butto
 export function installBranchBar(page) {
   const {player} = page, tabs = document.getElementById("branches");
   const now = button("Now", () => player.returnToNow(), {title: "Return to the present (n)"});
-  const fork = button("Branch here", () => page.fork(), {id: "branch-here", title: "Continue from this time in a copy of the swarm (b)"});
+  const fork = button("Branch here", () => page.fork(), {id: "branch-here", title: "Continue from this time in a copy of the cluster (b)"});
   player.tools.append(now, fork);
   player.onFrame(() => {
     now.toggleAttribute("hidden", player.following);

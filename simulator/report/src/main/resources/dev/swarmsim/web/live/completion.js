@@ -1,5 +1,6 @@
 // The words of the terminal: which line is a fault, and how a line can go on.
 /** @import {State} from "../model/types.js" */
+import {splitCommand} from "../orchestrators/table.js";
 
 /** The faults of ScenarioCatalogue.java. */
 export const FAULTS = [
@@ -10,81 +11,18 @@ export const FAULTS = [
 ];
 
 /**
- * The usual docker commands. The terminal takes all others too.
- *
- * @type {Record<string, string[]>}
- */
-const DOCKER = {
-  service: ["create", "inspect", "logs", "ls", "ps", "rm", "rollback", "scale", "update"],
-  node: ["demote", "inspect", "ls", "promote", "ps", "rm", "update"],
-  stack: ["deploy", "ls", "ps", "rm", "services"],
-  swarm: ["init", "join", "join-token", "leave", "unlock", "update"],
-  network: ["create", "inspect", "ls", "rm"],
-  secret: ["create", "inspect", "ls", "rm"],
-  config: ["create", "inspect", "ls", "rm"],
-  volume: ["create", "inspect", "ls", "rm"],
-  images: [], info: [], ps: [], run: [], version: [],
-};
-
-/** @type {Record<string, string[]>} */
-const OPTIONS = {
-  "service create": ["--constraint", "--detach", "--mode", "--name", "--network", "--publish", "--replicas"],
-  "service update": ["--detach", "--force", "--image", "--replicas", "--rollback", "--update-delay", "--update-parallelism"],
-  "node update": ["--availability", "--label-add", "--role"],
-  "swarm init": ["--force-new-cluster"],
-};
-
-const KINDS = ["all", "configmaps", "daemonsets", "deployments", "endpointslices", "events", "jobs", "namespaces", "nodes", "pods", "replicasets", "services", "statefulsets"];
-
-/**
- * The commands of KubectlTable.java, with their next words.
- *
- * @type {Record<string, string[]>}
- */
-const KUBECTL = {
-  get: KINDS, describe: ["deployment", "node", "pod", "replicaset", "service"], delete: ["deployment", "pod", "service"],
-  create: ["configmap", "cronjob", "deployment", "job", "namespace", "secret", "service"], apply: ["-f"], run: [],
-  scale: ["deployment"], expose: ["deployment", "pod"], set: ["image"], rollout: ["history", "pause", "restart", "resume", "status", "undo"],
-  label: ["node", "pod"], annotate: ["deployment", "pod"], patch: ["deployment", "service"], taint: ["node"],
-  cordon: [], uncordon: [], drain: [], logs: [], exec: [], help: [],
-};
-
-/** @type {Record<string, string[]>} */
-const KUBECTL_OPTIONS = {
-  get: ["--output", "--selector", "--show-labels"], create: ["--image", "--port", "--replicas"], run: ["--image"], scale: ["--replicas"],
-  expose: ["--port", "--target-port", "--type"], drain: ["--force", "--ignore-daemonsets"], delete: ["--force"],
-};
-
-/**
- * Returns the words that can follow those of a kubectl command.
- *
- * @param {string[]} words
- * @param {State} state
- */
-function nextKubectlWords([command, ...rest], {machines, workloads, routes, unplaced}) {
-  if (!Object.hasOwn(KUBECTL, command)) return [];
-  if (!rest.length && KUBECTL[command].length) return KUBECTL[command];
-  if (rest.length === 1 && (command === "rollout" || command === "set")) return ["deployment"];
-  const kind = command === "create" ? "" : rest.at(-1) ?? (/logs|exec/.test(command) ? "pod" : /cordon|drain/.test(command) ? "node" : "");
-  const named = /^pods?$/.test(kind) ? [...machines.flatMap(({units}) => units), ...unplaced]
-    : /^nodes?$/.test(kind) ? machines : /^(services?|svc)$/.test(kind) ? routes
-      : /^deploy(ments?)?$/.test(kind) ? workloads.filter(({mode}) => mode === "deployment") : [];
-  return [...named.map(({name}) => name), ...KUBECTL_OPTIONS[command] ?? []];
-}
-
-/**
- * Says what a typed line is. Some faults are also docker commands; "docker" in front decides for docker.
+ * Says what a typed line is. Some faults are also commands; a program in front decides for the command.
+ * Without a program, every line is a fault.
  *
  * @param {string} typed
- * @param {string} usual the program of a line that names none
+ * @param {string} usual the program of a line that names none; empty for none
  * @returns {{fault: boolean, line: string, program: string}}
  */
-export function classify(typed, usual = "docker") {
+export function classify(typed, usual) {
   const line = typed.trim().replace(/^(\$ +)?(sudo +)?((\.\/)?swarmsim +)?(fault +)?/, "");
-  // Docker knows no container of this name, but the drawing shows it.
-  if (/^docker +kill +[\w-]+\.\d+$/.test(line)) return {fault: true, line: line.replace(/^docker +/, ""), program: usual};
-  const [, named = "", rest] = line.match(/^(?:(docker|kubectl) +)?(.*)/is) ?? [];
-  return {fault: line.startsWith("{") || FAULTS.includes(line.split(/\s/)[0].toLowerCase()), line: rest, program: named.toLowerCase() || usual};
+  const {client, rest} = splitCommand(line);
+  if (client) return {fault: !!client.fault?.test(rest), line: rest, program: client.program};
+  return {fault: !usual || line.startsWith("{") || FAULTS.includes(line.split(/\s/)[0].toLowerCase()), line, program: usual};
 }
 
 /**
@@ -94,23 +32,14 @@ export function classify(typed, usual = "docker") {
  * @param {State} state
  */
 function nextWords(words, state) {
-  const {machines, workloads} = state;
-  if (state.words.kubernetes && words[0] !== "docker" && !FAULTS.includes(words[0])) {
-    const own = words.slice(Number(words[0] === "kubectl"));
-    return own.length ? nextKubectlWords(own, state) : [...Object.keys(KUBECTL), ...words.length ? [] : ["kubectl", ...FAULTS]];
-  }
-  const typedDocker = words[0] === "docker", [command, subcommand, ...rest] = words.slice(Number(typedDocker));
-  const nodes = machines.map(({name}) => name), services = workloads.map(({name}) => name);
-  if (!command) return [...Object.keys(DOCKER), ...typedDocker ? [] : ["docker", ...FAULTS]];
-  if (!typedDocker && FAULTS.includes(command)) {
-    const tasks = machines.flatMap(({units}) => units.map(({name}) => name));
-    return ["die", "unhealthy", "hang"].includes(command) ? [...services, ...tasks] : [...nodes, "leader", ...command === "kill" ? tasks : []];
-  }
-  if (!Object.hasOwn(DOCKER, command)) return [];
-  if (!subcommand) return DOCKER[command];
-  if (rest.at(-1) === "--availability") return ["active", "drain", "pause"];
-  const names = command === "node" ? nodes : command !== "service" || subcommand === "create" ? [] : services;
-  return [...subcommand === "scale" ? names.map(name => name + "=") : names, ...OPTIONS[`${command} ${subcommand}`] ?? []];
+  const {machines, workloads, orchestrator: {clients}} = state, [first] = words, usual = clients.at(0);
+  const named = clients.find(({program}) => program === first);
+  if (named) return named.nextWords(words.slice(1), state);
+  if (!first) return usual ? [...usual.nextWords([], state), usual.program, ...FAULTS] : FAULTS;
+  if (!FAULTS.includes(first)) return usual?.nextWords(words, state) ?? [];
+  const units = machines.flatMap(machine => machine.units);
+  const targets = ["die", "unhealthy", "hang"].includes(first) ? [...workloads, ...units] : [...machines, {name: "leader"}, ...first === "kill" ? units : []];
+  return targets.map(({name}) => name);
 }
 
 /**

@@ -16,12 +16,14 @@ export function installInvitation(player) {
   ];
 
   player.onFrame((/** @type {Frame} */ frame) => {
-    setText(items[0], `${frame.words.kubernetes ? "Create a deployment" : "Start a service"} in the terminal.`);
+    const {goal} = frame.orchestrator.examples;
+    items[0].hidden = !goal;
+    setText(items[0], `${goal} in the terminal.`);
     setText(items[2], `Crash another ${frame.words.manager}. What still works?`);
     for (const [i, item] of items.entries()) {
       if (item.matches(".done") || !goals[i](frame)) continue;
       item.classList.add("done");
-      box.open = items.some(other => !other.matches(".done"));
+      box.open = items.some(other => !other.matches(".done, [hidden]"));
     }
   });
 }

@@ -69,7 +69,7 @@ export class LivePage {
   #pick(target, anchor) {
     if (this.partition.active && target.kind === "node") return this.partition.toggle(target.name);
     const {frame} = this.player.stage;
-    const open = (facts, items, note) => openMenu(anchor, {title: titleOf(target), facts: facts.map(withTerms), items, note});
+    const open = (facts, items, note) => openMenu(anchor, {title: titleOf(target, this.player.stage.frame), facts: facts.map(withTerms), items, note});
     const past = !this.player.following && !("lesson" in document.body.dataset);
     open(factsOf(frame, target), new Actions(this, frame).itemsFor(target, open), past && "This is the past. An action starts a new branch.");
   }
@@ -82,7 +82,7 @@ export class LivePage {
     if (this.isSplit && this.partition.active && target.kind === "node") return this.partition.toggle(same.name);
     const items = !this.isSplit ? [{label: `Switch to ${other.label}`, hint: "to act there", run: () => this.showBranch(other.branch)}]
       : same ? new Actions(this, stage.frame).itemsFor(same).filter(item => item.both) : [];
-    openMenu(anchor, {title: titleOf(target), facts, items, note: this.isSplit && same && "An action applies to both sides."});
+    openMenu(anchor, {title: titleOf(target, otherStage.frame), facts, items, note: this.isSplit && same && "An action applies to both sides."});
   }
 
   /** Prepares for an action: in the past it starts a branch, except in a lesson. Returns false if that failed. */
@@ -108,9 +108,7 @@ export class LivePage {
     return `$ ${state.command} fault ${words}${location.port === DEFAULT_PORT ? "" : " --control " + location.host}`;
   }
 
-  docker(node, line) { return this.run("docker", node, line); }
-
-  /** Runs a command of docker or kubectl. */
+  /** Runs a command of a client. */
   async run(program, node, line) {
     if (!await this.beginAction()) return NOT_SENT;
     const reply = this.terminal.execute(`${node}$ ${program} ${line}`, () => this.post(`${program}?on=${encodeURIComponent(node)}`, line));

@@ -1,12 +1,11 @@
 // Entry point of the live page: its parts, its keys and its help.
-import {openLegend} from "../drawing/legend.js";
 import {toggleTheme} from "../ui/dom.js";
 import {installBranchBar} from "./branch-bar.js";
+import {installClusterControls} from "./cluster-controls.js";
 import {EXTENSIONS} from "./extensions.js";
 import {installInvitation} from "./invitation.js";
 import {LivePage} from "./live-page.js";
 import {installStory} from "./story-panel.js";
-import {installSwarmControls} from "./swarm-controls.js";
 
 export const page = new LivePage();
 const {player} = page;
@@ -15,7 +14,7 @@ function showHelp() {
   const {recording, hash} = player.feed.state;
   const help = document.getElementById("help").content.cloneNode(true);
   help.querySelector(".session").textContent = `Recording: ${recording}. Trace hash: ${hash}.`;
-  openLegend(help);
+  player.openLegend(help);
 }
 
 const KEYS = {
@@ -47,7 +46,7 @@ function chooseLinkedNodes() {
 
 installStory(player);
 installInvitation(player);
-installSwarmControls(page);
+installClusterControls(page);
 installBranchBar(page);
 document.body.inert = true;
 await new Promise(loaded => {

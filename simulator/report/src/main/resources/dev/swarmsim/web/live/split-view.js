@@ -9,7 +9,7 @@ export function installSplitView(page) {
   const button = html("button", {id: "kubernetes", title: "Run Kubernetes beside this swarm, with the same commands and faults",
     onclick: () => page.split(!page.isSplit)}, "Kubernetes");
   player.tools.append(button);
-  let said = 0;
+  let said = 0, warned = 0;
   player.onFrame(() => {
     button.hidden = page.state.beside !== "twin";
     button.ariaPressed = String(page.isSplit);
@@ -17,6 +17,10 @@ export function installSplitView(page) {
     const untranslated = page.isSplit && page.otherState?.untranslated || [];
     if (untranslated.length > said) page.terminal.print("Kubernetes differs from this swarm", "", untranslated.slice(said).join("\n"));
     said = untranslated.length;
+    /** @type {string[]} */
+    const missed = page.isSplit && page.otherState?.missed || [];
+    if (missed.length > warned) page.terminal.print("No figures to compare", "", missed.slice(warned).join("\n"));
+    warned = missed.length;
   });
   page.onChange(() => {
     // Undo replaces the world, and the other side would wait for news from the old one.

@@ -1,4 +1,4 @@
-// The terminal: docker or kubectl commands and faults, with history and completion. Each world has its own output.
+// The terminal: commands and faults, with history and completion. Each world has its own output.
 /** @import {Frame} from "../model/types.js" */
 import {ensure} from "../model/recording.js";
 import {outputView} from "../ui/docker-output.js";
@@ -12,20 +12,6 @@ const MAX_CHOICES = 14;
 
 /** Browsers open six connections to a server, and the feeds and time controls need three. */
 const MAX_RUNNING = 3;
-
-/** @param {Frame} frame */
-function suggestionsFor({quorum, workloads, routes, words}) {
-  if (words.kubernetes) {
-    const deployment = workloads.find(({mode, name}) => mode === "deployment" && !name.includes("/"));
-    if (!deployment) return ["create deployment web --image nginx --replicas 5", "get nodes"];
-    const {name, desired} = deployment, exposed = routes.some(route => route.name === name);
-    return [exposed ? "get nodes" : `expose deployment ${name} --port 80 --type NodePort`, "get pods -o wide", `scale deployment ${name} --replicas ${desired + 2}`];
-  }
-  if (!quorum) return ["swarm init"];
-  const service = workloads.find(({mode}) => mode === "replicated");
-  return service ? ["node ls", "service ls", `service ps ${service.name}`, `service scale ${service.name}=${service.desired + 2}`]
-    : ["service create --name web --replicas 5 -p 80:80 nginx", "node ls"];
-}
 
 export class Terminal {
   input = /** @type {HTMLInputElement} */ (document.getElementById("docker-line"));
@@ -56,7 +42,7 @@ export class Terminal {
     this.input.oninput = () => this.#drawSuggestions();
     /** @type {HTMLFormElement} */ (this.input.form).onsubmit = event => {
       event.preventDefault();
-      const typed = this.input.value.trim(), {fault: isFault, line, program} = classify(typed, this.#frame?.words.program);
+      const typed = this.input.value.trim(), {fault: isFault, line, program} = classify(typed, this.#program);
       this.input.value = "";
       this.#drawSuggestions();
       if (!line) return;
@@ -66,6 +52,9 @@ export class Terminal {
       else command(this.#node.value, line, program);
     };
   }
+
+  /** The program of the usual client; empty if there is none. */
+  get #program() { return this.#frame?.orchestrator.clients[0]?.program ?? ""; }
 
   get busy() { return this.#waiting.size > 0; }
 
@@ -102,12 +91,11 @@ export class Terminal {
     for (const note of this.#waiting) setText(note, paused ? "Time is paused. Press Play to let this command finish." : `Waiting for the ${frame.words.cluster}…`);
     if (frame.machines === this.#frame?.machines) return;
     this.#frame = frame;
-    const {program, kubernetes} = frame.words;
-    this.#transcript.dataset.hint = `Type a ${program} command, or a fault such as crash ${kubernetes ? "cp2" : "m2"}. Tab completes a word.`;
-    this.input.placeholder = kubernetes ? "get pods, crash cp2" : "node ls, crash m2";
-    this.input.ariaLabel = `A ${program} command or a fault`;
-    const names = frame.machines.map(({name}) => name), up = frame.machines
-      .filter(({state, processes}) => state === "up" && processes.every(process => process.name !== "kube-apiserver" || process.state === "up"));
+    const {examples, takesCommands} = frame.orchestrator, program = this.#program, fault = `crash ${examples.machine}`;
+    this.#transcript.dataset.hint = `Type ${program && `a ${program} command, or `}a fault such as ${fault}. Tab completes a word.`;
+    this.input.placeholder = [examples.command, fault].filter(Boolean).join(", ");
+    this.input.ariaLabel = program ? `A ${program} command or a fault` : "A fault";
+    const names = frame.machines.map(({name}) => name), up = frame.machines.filter(machine => machine.state === "up" && takesCommands(machine));
     const usable = up.some(({manager}) => manager) ? up.filter(({manager}) => manager) : up;
     if (differs(this.#node, names)) setChildren(this.#node, names.map(name => new Option(name)));
     if (!this.#nodeChosen && usable.length && !usable.some(({name}) => name === this.#node.value)) this.#node.value = usable[0].name;
@@ -118,12 +106,11 @@ export class Terminal {
   #drawSuggestions() {
     const typed = this.input.value;
     if (!this.#frame) return;
-    const {program} = this.#frame.words;
-    const offers = typed ? complete(typed, this.#frame).choices.slice(0, MAX_CHOICES) : suggestionsFor(this.#frame);
+    const offers = typed ? complete(typed, this.#frame).choices.slice(0, MAX_CHOICES) : this.#frame.orchestrator.suggestions(this.#frame);
     if (!differs(this.#suggestions, !typed, offers)) return;
     /** @param {string} offer */
     const take = offer => {
-      if (!typed) return this.#command(this.#node.value, this.#remember(offer), program);
+      if (!typed) return this.#command(this.#node.value, this.#remember(offer), this.#program);
       this.input.value = this.input.value.replace(/\S*$/, () => offer + (offer.endsWith("=") ? "" : " "));
       this.input.focus();
       return this.#drawSuggestions();

@@ -1,6 +1,8 @@
 // The bands of the timeline: when there was a leader, when replicas were missing, and when visitors failed.
 /** @import {Recording} from "./recording.js" */
-/** @import {Change, Quorum, Tone} from "./types.js" */
+/** @import {Quorum, Tone} from "./types.js" */
+/** @import {Words} from "../orchestrators/types.js" */
+import {wordsOf} from "../orchestrators/table.js";
 
 /** @typedef {{from: number, to: number, tone: Tone, text: string}} Span */
 
@@ -15,7 +17,7 @@ const all = new WeakMap();
 export function bandsOf(recording) {
   const bands = all.get(recording) ?? new Bands();
   all.set(recording, bands);
-  bands.read(recording.changes);
+  bands.read(recording);
   return bands;
 }
 
@@ -33,10 +35,11 @@ function extend(spans, t, [tone, text]) {
 
 /**
  * @param {Quorum | null} quorum
+ * @param {Words} words
  * @returns {[Tone, string]}
  */
-function quorumLook(quorum) {
-  if (!quorum) return ["none", "no swarm"];
+function quorumLook(quorum, words) {
+  if (!quorum) return ["none", words.unformed];
   if (quorum.rival) return ["bad", "two leaders"];
   if (!quorum.writable) return ["bad", "no quorum"];
   return quorum.leader ? ["good", `${quorum.leader} leads`] : ["tight", "no leader"];
@@ -65,11 +68,12 @@ class Bands {
   /** @type {Map<string, number>} */
   #percents = new Map();
 
-  /** @param {Change[]} changes */
-  read(changes) {
+  /** @param {Recording} recording */
+  read(recording) {
+    const {changes} = recording;
     for (; this.#read < changes.length; this.#read++) {
       const {t, kind, key, value} = changes[this.#read];
-      if (kind === "quorum") extend(this.quorum, t, quorumLook(value));
+      if (kind === "quorum") extend(this.quorum, t, quorumLook(value, wordsOf(recording)));
       if (kind === "workload") extend(this.replicas, t, this.#replicasLook(key, value ?? [0, 0, 0]));
       if (kind === "visits") extend(this.visitors, t, this.#visitorsLook(key, value?.percent));
     }

@@ -1,9 +1,9 @@
 // How long each of two orchestrators needs to recover from the same fault.
 /** @import {Span} from "./bands.js" */
 /** @import {Recording} from "./recording.js" */
+import {ORCHESTRATORS, orchestratorOf, wordsOf} from "../orchestrators/table.js";
 import {SECOND} from "../ui/format.js";
 import {bandsOf} from "./bands.js";
-import {wordsOf} from "./words.js";
 
 /** Trouble that starts again within this time counts as the same. */
 const PAUSE = 2 * SECOND;
@@ -25,6 +25,21 @@ function troubleEnd(spans, start) {
   return spans.filter(({tone}) => tone === "bad" || tone === "tight")
     .reduce((end, {from, to}) => from <= end + PAUSE && to > end ? to : end, start);
 }
+
+/**
+ * Returns the sides in the order of the table of orchestrators.
+ *
+ * @template {{recording: Recording}} Side
+ * @param {Side[]} sides
+ */
+export function inOrder(sides) {
+  /** @param {Side} side */
+  const rank = ({recording}) => ORCHESTRATORS.indexOf(orchestratorOf(recording));
+  return sides.toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** @type {(one: Recording, other: Recording) => boolean} */
+export const haveOtherOrchestrators = (one, other) => orchestratorOf(one) !== orchestratorOf(other);
 
 /**
  * Returns, for each band that was in trouble after the latest fault that did any harm, how long that has lasted by t.

@@ -1,9 +1,8 @@
 // Words for single machines, links, units and commands.
+/** @import {Orchestrator} from "../orchestrators/types.js" */
 /** @import {Command, Machine, Picked, Process, State, Tone} from "./types.js" */
+import {CLIENTS, programOf} from "../orchestrators/table.js";
 import {clockText, nodeList} from "../ui/format.js";
-import {ELECTED, PROGRAMS} from "./words.js";
-
-const STOPPED = {off: "no power", killed: "daemon down", paused: "paused"};
 
 export const UNIT_STATES = {
   running: "running",
@@ -13,39 +12,39 @@ export const UNIT_STATES = {
   obsolete: "still running, but no longer desired",
   unready: "running, but not ready, so services send it nothing",
   failing: "failing, and tried again after a pause",
-  terminating: "deleted, and listed until its kubelet confirms that",
+  terminating: "deleted, and listed until its node confirms that",
 };
 
 /** @type {[RegExp, string][]} */
 const FAILURES = [
-  [/does not have a leader/, "rejected: no leader"],
-  [/lost leader|deadline exceeded|DeadlineExceeded|etcdserver: request timed out/i, "not confirmed"],
+  ...CLIENTS.flatMap(({failures}) => failures),
+  [/lost leader|deadline exceeded|DeadlineExceeded/i, "not confirmed"],
   [/allotted timeout|Client.Timeout/, "no answer"],
   [/timed out waiting|progress deadline/, "gave up"],
   [/timed out/i, "not confirmed"],
   [/Cannot connect|Unable to connect|was refused/, "no connection"],
-  [/not a swarm manager/, "not a manager"],
 ];
 
 /**
  * Returns a machine's state in a word or two.
  *
  * @param {Machine} machine
+ * @param {Orchestrator} orchestrator
  */
-export function machineState({state, manager, member, status, cutOff, availability, processes}) {
-  const kubernetes = processes.length > 0;
-  if (state !== "up") return kubernetes && state === "killed" ? "all killed" : STOPPED[state];
-  if (manager) return !member?.running ? kubernetes ? "no etcd" : "not running" : member.stale ? "stale leader" : member.role;
-  if (!status) return kubernetes ? "no node" : "no swarm";
-  if (cutOff) return "cut off";
-  if (kubernetes && status === "down") return "NotReady";
-  return availability !== "active" ? availability : status === "down" ? "marked down" : "worker";
+export function machineState(machine, {words, workerState}) {
+  const {state, manager, member} = machine;
+  if (state !== "up") return {off: "no power", killed: words.killed, paused: "paused"}[state];
+  if (!manager) return workerState(machine);
+  return !member?.running ? words.noMember : member.stale ? "stale leader" : member.role;
 }
 
-/** @param {Process} process */
-export function processState({name, state, leads}) {
+/**
+ * @param {Process} process
+ * @param {Orchestrator} orchestrator
+ */
+export function processState({name, state, leads}, orchestrator) {
   if (state !== "up") return state === "down" ? "not running" : state;
-  if (ELECTED.includes(name)) return leads ? "holds the lease, and does the work" : "stands by until the lease is free";
+  if (programOf(orchestrator, name).elected) return leads ? "holds the lease, and does the work" : "stands by until the lease is free";
   return leads ? "leader" : "running";
 }
 
@@ -69,7 +68,7 @@ export function outcomeOf({end, exit, output, committed}, t) {
  * @param {State} state
  * @param {Picked} picked
  */
-export function factsOf({machines, quorum, words}, picked) {
+export function factsOf({machines, quorum, orchestrator, words}, picked) {
   /** @param {string} name */
   const named = name => /** @type {Machine} */ (machines.find(machine => machine.name === name));
   if (picked.kind === "task") {
@@ -81,7 +80,7 @@ export function factsOf({machines, quorum, words}, picked) {
   }
   if (picked.kind === "process") {
     const process = /** @type {Process} */ (named(picked.machine).processes.find(({name}) => name === picked.name));
-    return [processState(process), PROGRAMS[picked.name].job];
+    return [processState(process, orchestrator), programOf(orchestrator, picked.name).job ?? ""].filter(Boolean);
   }
   if (picked.kind === "link") {
     const ends = [named(picked.from), named(picked.to)];
@@ -89,9 +88,9 @@ export function factsOf({machines, quorum, words}, picked) {
   }
   const machine = named(picked.name), {member, status, availability} = machine;
   return [
-    (words.kubernetes && member?.running ? "etcd: " : "") + machineState(machine) + (member ? ` in term ${member.term}${member.vote && ", voted for " + member.vote}` : ""),
+    (member?.running ? words.role : "") + machineState(machine, orchestrator) + (member ? ` in term ${member.term}${member.vote && ", voted for " + member.vote}` : ""),
     member ? `log: ${member.last} entries, ${member.commit} committed` : "",
-    status && `${quorum?.leader ? `${words.kubernetes ? words.name : "Docker"} reports` : "last known"}: ${status === "down" ? words.down : status}, ${availability}`,
+    status && `${quorum?.leader ? words.reports : "last known"}: ${status === "down" ? words.down : status}, ${availability}`,
   ].filter(Boolean);
 }
 
@@ -111,10 +110,10 @@ export function linkState(from, to) {
  * @param {State} state
  * @param {Machine} machine
  */
-export function whyRole({machines, quorum, words}, machine) {
+export function whyRole({machines, quorum, orchestrator, words}, machine) {
   const {name, member} = machine;
   if (!member?.running || !quorum) {
-    return [`${name} cannot vote: ${machineState(machine)}.`, `It counts towards the number of ${words.voter}s until it is ${words.kubernetes ? "" : "demoted or "}removed.`];
+    return [`${name} cannot vote: ${machineState(machine, orchestrator)}.`, `It counts towards the number of ${words.voter}s until it is ${words.leaves}.`];
   }
   const needed = `${member.need} of ${quorum.voters.length} ${words.voter}s`;
   if (member.stale) {

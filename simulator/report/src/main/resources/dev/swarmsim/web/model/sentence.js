@@ -1,34 +1,32 @@
 // The state of the cluster in plain words.
+/** @import {Orchestrator, Sentence} from "../orchestrators/types.js" */
 /** @import {Machine, Quorum, State, Tone} from "./types.js" */
-import {clockText, isAre, nodeList, plural} from "../ui/format.js";
-import {ELECTED, PROGRAMS, capital} from "./words.js";
-
-/** @typedef {[tone: Tone, headline: string, detail: string]} Sentence */
+import {programOf} from "../orchestrators/table.js";
+import {capital, clockText, isAre, nodeList, plural} from "../ui/format.js";
 
 /** @param {State} state */
 const missing = state => state.workloads.filter(({running, desired}) => running < desired);
 /** @param {State} state */
 const updating = state => state.workloads.filter(({update}) => update === "updating" || update === "rollback-started");
-/** @param {Machine} machine */
-const unreachable = machine => machine.state !== "up" || machine.cutOff || machine.processes.some(({name, state}) => name === "kubelet" && state !== "up");
+/** @type {(machine: Machine, orchestrator: Orchestrator) => boolean} */
+const unreachable = (machine, orchestrator) => machine.state !== "up" || machine.cutOff
+  || machine.processes.some(({name, state}) => programOf(orchestrator, name).reports && state !== "up");
 /** @param {State} state */
 const unitsOf = state => state.machines.flatMap(({units}) => units);
 
 /**
- * Returns when Kubernetes deletes the next pod of a lost node; Infinity for never.
+ * Returns when the orchestrator deletes the next unit of a lost node; Infinity for never.
  *
  * @param {State} state
  */
 export const nextEviction = state => unitsOf(state).reduce((first, {evicted}) => Math.min(first, evicted), Infinity);
 
 /**
- * Returns whether commands find a server that accepts them, given a leader.
+ * Returns whether there are workloads and visitors to draw, or may be later.
  *
  * @param {State} state
  */
-export function hasApi({words, machines}) {
-  return !words.kubernetes || machines.some(({member, processes}) => member?.running && processes.some(({name, state}) => name === "kube-apiserver" && state === "up"));
-}
+export const hasWorkloads = ({orchestrator, workloads}) => orchestrator.runsWorkloads || workloads.length > 0;
 
 /**
  * Returns the share of all visitors that is served, from 0 to 100; null without a published port.
@@ -46,22 +44,22 @@ export function servedPercent({visits}) {
  * @returns {{tone: Tone, headline: string, detail: string}}
  */
 export function sentenceOf(state) {
-  const {quorum} = state;
-  if (!quorum && state.words.kubernetes) return {tone: "none", headline: "Kubernetes is starting.", detail: ""};
-  if (!quorum) return {tone: "none", headline: "No swarm yet.", detail: "Run docker swarm init on one node."};
-  const [tone, headline, detail] = quorum.rival ? twoLeaders(quorum) : !quorum.writable ? noQuorum(state, quorum)
-    : quorum.leader ? controlTrouble(state) ?? working(state, quorum) : noLeader(state, quorum);
+  const {quorum, orchestrator} = state;
+  if (!quorum) return {tone: "none", headline: orchestrator.unformed[0], detail: orchestrator.unformed[1]};
+  const [tone, headline, detail] = quorum.rival ? twoLeaders(state, quorum) : !quorum.writable ? noQuorum(state, quorum)
+    : quorum.leader ? orchestrator.controlTrouble(state) ?? working(state, quorum) : noLeader(state, quorum);
   const stale = quorum.stale.map(name => ` ${name} does not know yet that it has lost its quorum.`).join("");
   return {tone, headline, detail: detail + stale};
 }
 
 /**
+ * @param {State} state
  * @param {Quorum} quorum
  * @returns {Sentence}
  */
-function twoLeaders({leader, rival, rivalIsOtherGroup, need, voters}) {
+function twoLeaders({words}, {leader, rival, rivalIsOtherGroup, need, voters}) {
   return rivalIsOtherGroup
-    ? ["bad", `Two swarms: ${leader} leads the new one, ${rival} the old one.`, "Each accepts changes that the other never sees."]
+    ? ["bad", `Two ${words.cluster}s: ${leader} leads the new one, ${rival} the old one.`, "Each accepts changes that the other never sees."]
     : ["bad", `Split brain: ${leader} and ${rival} are both leaders.`, `${need} of ${voters.length} is not a majority, so both sides accept changes.`];
 }
 
@@ -75,7 +73,7 @@ function noQuorum(state, {up, reach, voters, need}) {
   const cause = up.length > reach.length ? `the largest connected group has ${count}` : `${count} ${isAre(reach.length)} up`;
   const detail = servedPercent(state) === 100
     ? "The site stays up, but nothing can be changed."
-    : "Nothing can be changed. Running containers keep running.";
+    : `Nothing can be changed.${hasWorkloads(state) ? " Running containers keep running." : ""}`;
   return ["bad", `No quorum: ${cause}, ${need} ${isAre(need)} needed.`, detail];
 }
 
@@ -94,23 +92,6 @@ function noLeader({machines, words}, {reach, up}) {
 }
 
 /**
- * Says which part of Kubernetes' control plane is missing, although etcd works.
- *
- * @param {State} state
- * @returns {Sentence | null}
- */
-function controlTrouble(state) {
-  if (!hasApi(state)) return ["bad", "No API server can reach etcd.", "Nothing can be read or changed. Running containers keep running."];
-  const processes = state.machines.flatMap(machine => machine.processes).filter(process => process.state === "up");
-  const idle = state.words.kubernetes && ELECTED.find(program => !processes.some(({name, leads}) => name === program && leads));
-  if (!idle) return null;
-  const effect = idle === "kube-scheduler" ? "New pods stay Pending" : "No pod is created or replaced";
-  return processes.some(({name}) => name === idle)
-    ? ["tight", `No ${PROGRAMS[idle].name} holds the lease.`, `${effect} until one takes it over.`]
-    : ["bad", `No ${PROGRAMS[idle].name} runs.`, `${effect}.`];
-}
-
-/**
  * @param {State} state
  * @param {Quorum} quorum
  * @returns {Sentence}
@@ -120,7 +101,7 @@ function working(state, quorum) {
   const margin = spare > 0 ? `The ${words.cluster} can lose ${plural(spare, `more ${words.manager}`)}.` : `Losing a ${words.manager} now would end the quorum.`;
   const rule = need * 2 <= voters.length ? ` The quorum rule is unsafe: ${need} of ${voters.length} is not a majority.` : "";
   const trouble = workloadTrouble(state) || machineTrouble(state, quorum) || routeTrouble(state) || visitorTrouble(state), leads = `${leader} is ${words.leader}.`;
-  if (trouble && eviction < Infinity) return ["tight", trouble, `Kubernetes waits for the node until ${clockText(eviction, 0)}, and then replaces its pods.`];
+  if (trouble && eviction < Infinity) return ["tight", trouble, `${words.name} waits for the node until ${clockText(eviction, 0)}, and then replaces its ${words.unit}s.`];
   return trouble ? ["tight", trouble, `${leads} ${margin}${rule}`] : ["good", `Healthy. ${leads}`, margin + rule];
 }
 
@@ -158,12 +139,12 @@ function visitorTrouble(state) {
  * @param {State} state
  * @param {Quorum} quorum
  */
-function machineTrouble({machines, words}, {voters, reach}) {
-  const away = machines.filter(machine => machine.status && (unreachable(machine) || machine.status === "down")
+function machineTrouble({machines, orchestrator, words}, {voters, reach}) {
+  const away = machines.filter(machine => machine.status && (unreachable(machine, orchestrator) || machine.status === "down")
     || voters.includes(machine.name) && !reach.includes(machine.name));
   const word = away.every(machine => machine.state === "off") ? "down" : "not available";
   const [stopped] = machines.flatMap(({name, processes}) => processes.filter(({state}) => state !== "up")
-    .map(process => `${process.name === "etcd" ? "" : "the "}${PROGRAMS[process.name].name} on ${name} is ${process.state}`));
+    .map(process => `${programOf(orchestrator, process.name).subject} on ${name} is ${process.state}`));
   const partly = away.every(machine => machine.state === "up" && !machine.cutOff);
   const problem = partly && stopped || away.length > 0 && `${nodeList(away)} ${isAre(away.length)} ${word}`;
   return problem ? `The ${words.cluster} works, but ${problem}.` : "";
@@ -175,10 +156,10 @@ function machineTrouble({machines, words}, {voters, reach}) {
  * @param {State} state
  */
 export function isSettling(state) {
-  const {quorum, machines} = state;
+  const {quorum, machines, orchestrator} = state;
   if (!quorum) return false;
   if (quorum.stale.length) return true;
   if (!quorum.writable) return machines.some(({member}) => member?.running && member.leader);
-  return !quorum.leader || controlTrouble(state)?.[0] === "tight" || missing(state).length > 0 || updating(state).length > 0
-    || machines.some(machine => machine.status && unreachable(machine) !== (machine.status === "down"));
+  return !quorum.leader || orchestrator.controlTrouble(state)?.[0] === "tight" || missing(state).length > 0 || updating(state).length > 0
+    || machines.some(machine => machine.status && unreachable(machine, orchestrator) !== (machine.status === "down"));
 }

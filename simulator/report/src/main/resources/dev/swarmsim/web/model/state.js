@@ -1,9 +1,9 @@
 // Reads machines, members, workloads and units from a recording.
 /** @import {Recording} from "./recording.js" */
 /** @import {Machine, Member, Quorum, State, Unit, Workload} from "./types.js" */
+import {orchestratorOf} from "../orchestrators/table.js";
 import {byName} from "../ui/format.js";
 import {ensure} from "./recording.js";
-import {wordsOf} from "./words.js";
 
 const COLOURS = 8;
 
@@ -17,10 +17,11 @@ export function stateAt(recording, t) {
   const quorum = recording.value("quorum", "", t);
   const machines = machinesAt(recording, quorum, t);
   const workloads = quorum ? workloadsAt(recording, t) : [];
+  const orchestrator = orchestratorOf(recording);
   markSides(machines);
   return {
     quorum, machines, workloads,
-    words: wordsOf(recording),
+    orchestrator, words: orchestrator.words,
     routes: recording.entries("route", t).map(([, route]) => route),
     unplaced: quorum ? placeUnits(recording, machines, workloads, t) : [],
     visits: quorum ? recording.entries("visits", t).map(([, visits]) => visits) : [],
@@ -160,10 +161,10 @@ function placeUnits(recording, machines, workloads, t) {
     else if (task.desired) place(id, task, task.state === "running" ? "lost" : task.state);
     else if (task.pod) place(id, task, "terminating");
   }
-  const {kubernetes} = wordsOf(recording);
+  const {strayName} = orchestratorOf(recording);
   for (const [key, count] of containers) {
     const [, node, service, slot] = key.match(/^(\S+) (.*)\.([^.]*)$/) ?? [];
-    const pod = kubernetes ? [service, slot].filter(Boolean).join("-") : undefined;
+    const pod = strayName(service, slot);
     for (let copy = 0; node && copy < count; copy++) place(`${key} ${copy}`, {node, service, slot, pod}, "obsolete");
   }
   for (const units of unitsOf.values()) units.sort((a, b) => byName(a.name, b.name));

@@ -1,10 +1,10 @@
 // The main events of a recording, in whole sentences: faults, commands, and what came of them.
 /** @import {Recording} from "./recording.js" */
 /** @import {Change, Command, Line, Process, Quorum, Tone} from "./types.js" */
-import {SECOND, clockText, plural} from "../ui/format.js";
+import {orchestratorOf, programOf} from "../orchestrators/table.js";
+import {SECOND, capital, clockText, plural} from "../ui/format.js";
 import {outcomeOf} from "./facts.js";
 import {indexAt} from "./recording.js";
-import {ELECTED, PROGRAMS, wordsOf} from "./words.js";
 
 /** @typedef {{t: number, tone: Tone, text: string, subject: string}} Event */
 
@@ -70,7 +70,8 @@ class Story {
     this.#recording = recording;
   }
 
-  get #words() { return wordsOf(this.#recording); }
+  get #orchestrator() { return orchestratorOf(this.#recording); }
+  get #words() { return this.#orchestrator.words; }
 
   update() {
     const {lines, changes, commands} = this.#recording, read = this.#read;
@@ -108,7 +109,7 @@ class Story {
     else if (topic === "node" && /^is (set to|now a|removed)/.test(text)) this.#tell(t, "none", sentence);
     else if (topic === "raft" && text.startsWith("steps down")) this.#tell(t, "tight", `${node} steps down as leader`);
     else if (topic === "raft" && text.startsWith("starts a")) this.#candidacy(t, node);
-    else if (topic === "task" && !this.#words.kubernetes && /is (pending|failed|rejected): /.test(text)) this.#taskProblem(t, text);
+    else if (topic === "task" && this.#orchestrator.logsFailures && /is (pending|failed|rejected): /.test(text)) this.#taskProblem(t, text);
   }
 
   /**
@@ -167,13 +168,14 @@ class Story {
     // The reasons of a failing container alternate, as between ErrImagePull and ImagePullBackOff.
     if (state === "failing" && !this.#swap(`failing pod ${pod}`, true)) this.#tell(t, "bad", `${pod} fails: ${status}`, `failing pod ${service}`);
     if (state === "pending" && error && this.#swap(`problem ${service}`, error) !== error) this.#tell(t, "bad", `${pod} cannot be placed: ${error.split(/(?<=\.) /)[0]}`);
-    if (!desired && error && !this.#swap(`evicted ${pod}`, true)) this.#tell(t, "tight", `Pods are evicted from ${node}`, `evicted from ${node}`);
+    if (!desired && error && !this.#swap(`evicted ${pod}`, true)) this.#tell(t, "tight", `${capital(this.#words.unit)}s are evicted from ${node}`, `evicted from ${node}`);
   };
 
   /** @type {(t: number, machine: string, now: Process[], before: Process[]) => void} */
   #processes = (t, machine, now, before) => {
     for (const [i, {name, leads}] of now.entries()) {
-      if (leads && !before[i].leads && ELECTED.includes(name) && this.#recording.faults[0]?.t < t) this.#tell(t, "good", `The ${PROGRAMS[name].name} on ${machine} takes over`);
+      const {elected, subject} = programOf(this.#orchestrator, name);
+      if (elected && leads && !before[i].leads && this.#recording.faults[0]?.t < t) this.#tell(t, "good", `${capital(subject)} on ${machine} takes over`);
     }
   };
 
@@ -187,14 +189,14 @@ class Story {
     const count = `${now.reach.length} of ${plural(now.voters.length, this.#words.voter)}, ${now.need} needed`;
     if (before.writable !== now.writable) this.#tell(t, now.writable ? "good" : "bad", `The quorum is ${now.writable ? "back" : "lost"}: ${count}`);
     if (now.leader && (now.leader !== before.leader && now.leader !== before.rival && !before.stale.includes(now.leader))) {
-      this.#tell(t, "good", `${now.leader} is elected leader${this.#words.kubernetes ? " of etcd" : ""} for term ${now.term}`);
+      this.#tell(t, "good", `${now.leader} is elected leader${this.#words.ofGroup} for term ${now.term}`);
     }
     if (now.rival && !before.rival) this.#tell(t, "bad", `${now.leader} and ${now.rival} are both leaders`);
   }
 
   /** @type {(t: number, name: string, status: string, before: string) => void} */
   #node = (t, name, status, before) => {
-    if (status === "down" && before !== "down") this.#tell(t, "bad", this.#words.kubernetes ? `${name} is marked NotReady` : `The managers mark ${name} as down`);
+    if (status === "down" && before !== "down") this.#tell(t, "bad", this.#orchestrator.markedDown(name));
     if (status === "ready" && before === "down") this.#tell(t, "good", `${name} is ready again`);
   };
 

@@ -1,7 +1,7 @@
 // The data model of all pages: machines, the Raft members on them, and the units of work that they run.
 // In Swarm a workload is a service, and a unit is one of its tasks. In Kubernetes they are a deployment or
 // the like and its pods, and the managers are the control planes. Times are virtual microseconds.
-/** @import {Words} from "./words.js" */
+/** @import {Orchestrator, Words} from "../orchestrators/types.js" */
 
 /** @typedef {"good" | "tight" | "bad" | "none"} Tone */
 
@@ -149,7 +149,8 @@
  * What changes only with a row of the recording.
  *
  * @typedef {object} State
- * @property {Words} words
+ * @property {Orchestrator} orchestrator
+ * @property {Words} words those of the orchestrator
  * @property {Quorum | null} quorum
  * @property {Machine[]} machines
  * @property {Workload[]} workloads

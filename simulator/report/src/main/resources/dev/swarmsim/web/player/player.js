@@ -1,7 +1,7 @@
 // Plays a recording on a stage, with time controls and a timeline. Start reading here.
 import {bandsOf} from "../model/bands.js";
-import {comparisonAt} from "../model/comparison.js";
-import {PROGRAMS, wordsOf} from "../model/words.js";
+import {comparisonAt, haveOtherOrchestrators, inOrder} from "../model/comparison.js";
+import {orchestratorOf, programOf, wordsOf} from "../orchestrators/table.js";
 import {differs, html, setChildren} from "../ui/dom.js";
 import {SECOND, clockText} from "../ui/format.js";
 import {frameAt} from "../model/frame.js";
@@ -10,7 +10,7 @@ import {advance, quietSpeed} from "./pace.js";
 import {Recording} from "../model/recording.js";
 import {factsOf} from "../model/facts.js";
 import {openLegend} from "../drawing/legend.js";
-import {withTerms} from "../ui/glossary.js";
+import {useGlossary, withTerms} from "../ui/glossary.js";
 import {latestAt} from "../model/story.js";
 import {Stage} from "../drawing/stage.js";
 import {TimeBar} from "./time-bar.js";
@@ -25,8 +25,8 @@ const LARGE = {objects: 300, redrawMillis: 400};
 const STILL = {speed: 0, minFlight: 0, slow: false};
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 
-export const titleOf = target => target.kind === "link" ? `Link ${target.from} – ${target.to}`
-  : target.kind === "process" ? `${PROGRAMS[target.name].name} on ${target.machine}` : target.name;
+export const titleOf = (target, frame) => target.kind === "link" ? `Link ${target.from} – ${target.to}`
+  : target.kind === "process" ? `${programOf(frame.orchestrator, target.name).name} on ${target.machine}` : target.name;
 
 export class Player {
   recording;
@@ -54,18 +54,18 @@ export class Player {
 
   constructor(parent) {
     this.element = html("div", {class: "player"}, this.stages, this.#latest, this.bar.element, this.#timeline.element);
-    this.tools.append(html("button", {type: "button", class: "legend-button", onclick: () => openLegend()}, "Legend"));
+    this.tools.append(html("button", {type: "button", class: "legend-button", onclick: () => this.openLegend()}, "Legend"));
     parent.append(this.element);
     this.otherStage.element.hidden = true;
-    this.otherStage.onPick = (target, anchor) => openMenu(anchor, {title: titleOf(target), facts: factsOf(this.otherStage.frame, target).map(withTerms)});
+    this.otherStage.onPick = (target, anchor) => openMenu(anchor, {title: titleOf(target, this.otherStage.frame), facts: factsOf(this.otherStage.frame, target).map(withTerms)});
     for (const stage of [this.stage, this.otherStage]) stage.element.addEventListener("click", () => this.focus(stage));
-    this.onPick((target, anchor) => openMenu(anchor, {title: titleOf(target), facts: factsOf(this.stage.frame, target).map(withTerms)}));
+    this.onPick((target, anchor) => openMenu(anchor, {title: titleOf(target, this.stage.frame), facts: factsOf(this.stage.frame, target).map(withTerms)}));
   }
 
   get label() { return ""; }
 
   /** Whether both orchestrators are shown. */
-  get split() { return !!this.other?.recording && wordsOf(this.other.recording) !== wordsOf(this.recording); }
+  get split() { return !!this.other?.recording && haveOtherOrchestrators(this.recording, this.other.recording); }
 
   /** Chooses the stage that stays open where there is room for only one. */
   focus(stage) {
@@ -181,6 +181,8 @@ export class Player {
 
   // ---- Drawing
 
+  openLegend(...more) { openLegend(this.recordings().map(recording => this.frameOf(recording)), ...more); }
+
   frameOf(recording) {
     const minFlight = this.playing && !reducedMotion.matches ? this.motion.minFlight : 0;
     return frameAt(recording, Math.min(this.time, recording.end), minFlight, this.#state.time);
@@ -192,6 +194,7 @@ export class Player {
       this.#state = {time: this.time, millis: performance.now()};
     }
     const frame = this.frameOf(this.recording);
+    useGlossary(frame.orchestrator.glossary);
     this.#drawOther();
     this.stage.draw(frame, this.playing);
     this.drawBar();
@@ -200,10 +203,10 @@ export class Player {
     for (const listener of this.#frameListeners) listener(frame);
   }
 
-  /** Returns the recordings with their labels; a swarm comes before Kubernetes. */
+  /** Returns the recordings with their labels. */
   #sides() {
     const sides = [this, this.other].map(({recording, label}) => ({recording, label: this.split ? wordsOf(recording).name : label}));
-    return this.split && wordsOf(this.recording).kubernetes ? sides.reverse() : sides;
+    return this.split ? inOrder(sides) : sides;
   }
 
   #drawOther() {
@@ -212,17 +215,18 @@ export class Player {
     this.stages.classList.toggle("split", split);
     for (const stage of [this.stage, this.otherStage]) stage.compact = split;
     if (!other) return delete this.stage.element.dataset.branch;
-    for (const {recording, label} of this.#sides()) {
+    for (const [index, {recording, label}] of this.#sides().entries()) {
       const {dataset} = (recording === other ? this.otherStage : this.stage).element;
       dataset.branch = label + (recording.end < this.time - 2 * SECOND ? `, only at ${clockText(recording.end, 0)}` : "");
-      dataset.orchestrator = wordsOf(recording).name;
+      dataset.side = index ? "second" : "first";
     }
     this.otherStage.draw(this.frameOf(other), this.playing);
   }
 
   #drawLatest() {
-    const measures = this.split ? comparisonAt(this.#sides().map(({recording}) => recording), Math.min(this.time, this.other.recording.end)) : [];
-    const text = measures.length ? "" : latestAt(this.recording, this.time);
+    const missed = this.split && this.other.state?.missed?.[0];
+    const measures = this.split && !missed ? comparisonAt(this.#sides().map(({recording}) => recording), Math.min(this.time, this.other.recording.end)) : [];
+    const text = missed ? `No figures to compare: ${missed}` : measures.length ? "" : latestAt(this.recording, this.time);
     if (!differs(this.#latest, text, measures, this.split)) return;
     this.#latest.classList.toggle("compared", this.split);
     setChildren(this.#latest, text, measures.map(({label, sides}) => html("span", {class: "measure"}, html("span", {}, label + ": "),
@@ -238,7 +242,8 @@ export class Player {
   /** Returns the timeline's bands for one recording. */
   bandsFor(recording, label = "Quorum") {
     const {quorum, replicas, visitors} = bandsOf(recording), {end, faults} = recording;
-    return [{label, spans: quorum, end, marks: faults}, {label: "Replicas", spans: replicas, end},
+    return [{label, spans: quorum, end, marks: faults},
+      ...replicas.length || orchestratorOf(recording).runsWorkloads ? [{label: "Replicas", spans: replicas, end}] : [],
       ...visitors.length ? [{label: "Visitors", spans: visitors, end}] : []];
   }
 

@@ -12,6 +12,7 @@ export function clockText(t, decimals = 3) {
 
 export const speedText = speed => speed >= 1 || !Number.isInteger(1 / speed) ? `${speed}×` : `1/${1 / speed}`;
 export const plural = (count, noun) => `${count} ${noun}${count === 1 ? "" : "s"}`;
+export const capital = text => text[0].toUpperCase() + text.slice(1);
 export const isAre = count => count === 1 ? "is" : "are";
 export const byName = new Intl.Collator("en", {numeric: true}).compare;
 
