@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.run.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
@@ -26,7 +27,7 @@ class ManualTest {
   private static final Pattern LINK = Pattern.compile("]\\(([\\w./-]*)(?:#([\\w-]+))?\\)");
   private static final Pattern FILE =
       Pattern.compile(
-          "(?<![\\w/])(?:(?:scripts|\\.ci)/[\\w-]+|(?:scenarios|docs)/[\\w/-]+\\.(?:yaml|md))");
+          "(?<![\\w/])(?:(?:scripts|\\.ci)/[\\w-]+(?:\\.\\w+)?|(?:scenarios|docs)/[\\w/-]+\\.(?:yaml|md))");
 
   @Test
   void linksAndPathsResolve() throws IOException {
@@ -175,7 +176,7 @@ class ManualTest {
 
   private static RunResult run(String file) throws IOException, ScenarioException {
     return ScenarioRunner.run(
-        ScenarioRunner.reader().read(SourceTree.root().resolve(file)), RunOptions.DEFAULT);
+        Orchestrators.parser().read(SourceTree.root().resolve(file)), RunOptions.DEFAULT);
   }
 
   private static List<String> anchors(Path page) throws IOException {

@@ -1,5 +1,6 @@
 package dev.swarmsim.kubernetes.scheduling;
 
+import dev.swarmsim.kubernetes.object.PodHostPort;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Quantity;
 import dev.swarmsim.kubernetes.object.Tree;
@@ -31,11 +32,7 @@ record PodDemand(
         cpu,
         memory,
         others,
-        pod.trees("spec.containers").stream()
-            .flatMap(container -> container.trees("ports").stream())
-            .filter(port -> port.has("hostPort"))
-            .map(port -> port.number("hostPort") + "/" + port.text("protocol"))
-            .toList());
+        PodHostPort.of(pod).stream().map(PodHostPort::withoutAddress).toList());
   }
 
   long priority() {

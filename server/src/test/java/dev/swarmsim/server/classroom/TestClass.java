@@ -6,8 +6,8 @@ import dev.swarmsim.server.ListenOptions;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.simulator.lesson.LessonReader;
 import dev.swarmsim.simulator.lesson.LessonScript;
-import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.run.Orchestrators;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Build;
 import java.net.URI;
@@ -16,7 +16,7 @@ import java.util.Map;
 
 /** A served class with a short lesson. The real clock is stopped: time passes only by skipping. */
 record TestClass(ClassroomServer server, ClassStore store) implements AutoCloseable {
-  /** The right options are 1 and then 0. */
+  /** The right options are 1 and then 0. The class of {@link RecordedClassTest} has this text. */
   private static final String LESSON =
       """
       lesson: 1
@@ -45,7 +45,7 @@ record TestClass(ClassroomServer server, ClassStore store) implements AutoClosea
       """;
 
   static TestClass open(int seats, ClassStore store) throws Exception {
-    ScenarioReader reader = ScenarioRunner.reader();
+    ScenarioParser reader = Orchestrators.parser();
     LessonScript lesson = LessonReader.read("test", LESSON, reader);
     var header =
         new SessionHeader(

@@ -9,13 +9,14 @@ import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.lesson.play.LessonRemark;
 import dev.swarmsim.simulator.lesson.play.Mistake;
 import dev.swarmsim.simulator.lesson.play.Rewind;
+import dev.swarmsim.simulator.lesson.play.StepResult;
 import dev.swarmsim.simulator.report.DiagramLayer;
 import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.scenario.Action;
-import dev.swarmsim.simulator.scenario.Orchestrator;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.Problem;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.TypedStep;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ public final class TerminalLesson {
   private static final long ATTEMPT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final Sitting sitting;
-  private final ScenarioReader reader;
+  private final ScenarioParser reader;
   private final Paint paint;
   private final Screen screen;
   private final Pager pager;
@@ -59,7 +60,7 @@ public final class TerminalLesson {
   /**
    * @param reader parses the commands that the learner types
    */
-  public TerminalLesson(Sitting sitting, ScenarioReader reader, Paint paint, Pager pager) {
+  public TerminalLesson(Sitting sitting, ScenarioParser reader, Paint paint, Pager pager) {
     this.sitting = sitting;
     this.reader = reader;
     this.paint = paint;
@@ -103,7 +104,7 @@ public final class TerminalLesson {
   }
 
   private boolean isKubernetes() {
-    return play().lesson().scenario().orchestrator() == Orchestrator.KUBERNETES;
+    return play().lesson().scenario().orchestrator().equals(OrchestratorProfile.KUBERNETES);
   }
 
   private LessonPlay play() {
@@ -322,7 +323,7 @@ public final class TerminalLesson {
     return news ? picture : new Evidence.Picture(picture.nodes(), List.of(), List.of());
   }
 
-  private void result(LessonPlay.Result result) {
+  private void result(StepResult result) {
     var lines = new ArrayList<String>();
     if (!result.problems().isEmpty()) {
       lines.addAll(
@@ -342,7 +343,7 @@ public final class TerminalLesson {
     pager.print(Screen.joined(lines, screen.prose(LessonRemark.joined(result.why()))));
   }
 
-  private List<String> verdict(LessonPlay.Result result, int right) {
+  private List<String> verdict(StepResult result, int right) {
     List<ScriptStep.Option> options = play().step().options();
     String text = options.get(right).text();
     if (play().guessed().isEmpty()) {

@@ -13,8 +13,10 @@ import dev.swarmsim.simulator.kube.kubectl.KubectlClient;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.kube.node.PodNetwork;
 import dev.swarmsim.simulator.kube.plane.EtcdGroup;
+import dev.swarmsim.simulator.kube.plane.KubectlEndpoint;
 import dev.swarmsim.simulator.kube.plane.PlaneEvents;
 import dev.swarmsim.simulator.kube.wire.MessagePort;
+import dev.swarmsim.simulator.kubectl.KubectlCli;
 import dev.swarmsim.simulator.machine.Bootstrap;
 import dev.swarmsim.simulator.machine.ClusterSoftware;
 import dev.swarmsim.simulator.machine.FaultHolds;
@@ -32,8 +34,10 @@ import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Orchestrator;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Settings;
 import dev.swarmsim.simulator.scenario.SiteFault;
 import dev.swarmsim.simulator.scenario.expression.Facts;
@@ -123,7 +127,7 @@ public final class KubeSoftware implements ClusterSoftware, GroupLinks {
    * Returns machines with a scenario's network, disks and clocks for Kubernetes, whose messages
    * travel as objects.
    */
-  public static InfrastructurePlan plan(Scenario scenario, List<NodePlan> machines, long seed) {
+  public static InfrastructurePlan plan(ScenarioSpec scenario, List<NodePlan> machines, long seed) {
     InfrastructurePlan plan = InfrastructurePlan.of(scenario);
     return new InfrastructurePlan(
         seed,
@@ -136,10 +140,10 @@ public final class KubeSoftware implements ClusterSoftware, GroupLinks {
   }
 
   /** Returns why a scenario's machines cannot run Kubernetes. */
-  public static Optional<String> unsupported(Scenario scenario) {
+  public static Optional<String> unsupported(ScenarioSpec scenario) {
     return scenario
         .cluster()
-        .runBy(Orchestrator.KUBERNETES)
+        .runBy(OrchestratorProfile.KUBERNETES)
         .problem()
         .or(
             () ->
@@ -224,7 +228,7 @@ public final class KubeSoftware implements ClusterSoftware, GroupLinks {
             .skip(Long.parseLong(slot) - 1)
             .limit(1)
             .toList()
-        : all.filter(one -> one.host().name().equals(Orchestrator.KUBERNETES.nodeName(slot)))
+        : all.filter(one -> one.host().name().equals(OrchestratorProfile.KUBERNETES.nodeName(slot)))
             .toList();
   }
 
@@ -291,7 +295,22 @@ public final class KubeSoftware implements ClusterSoftware, GroupLinks {
     onChange.forEach(Runnable::run);
   }
 
+  /**
+   * Returns the kubectl command of one user.
+   *
+   * @param onRead receives the path and the content of each file that is read
+   */
+  public KubectlCli kubectl(ScenarioFiles files, BiConsumer<String, String> onRead) {
+    return new KubectlCli(
+        infrastructure,
+        controlPlanes,
+        name -> node(name).apiServer().map(KubectlEndpoint::new),
+        files,
+        onRead);
+  }
+
   @Override
+  @SuppressWarnings("deprecation") // The return type is released.
   public KubectlClient client(ScenarioFiles files, BiConsumer<String, String> onRead) {
     return new KubectlClient(
         infrastructure, controlPlanes, name -> node(name).apiServer(), files, onRead);

@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind.Trait;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.Orchestrator;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.TargetResolver;
@@ -145,9 +146,17 @@ final class StepRunner {
   private void inject(Fault fault, Fault written, FaultBegan began, StepVerdict verdict) {
     if (FaultCatalogue.has(fault, Trait.NEEDS_DATAGRAMS) && !infrastructure.carriesDatagrams()) {
       verdict.failed("messages travel on streams here; it needs network: {model: datagram}");
-    } else if (FaultCatalogue.kindOf(fault).needsSwarm()
+    } else if (FaultCatalogue.kindOf(fault)
+            .needs()
+            .filter(needed -> !OrchestratorProfile.KUBERNETES.has(needed))
+            .isPresent()
         && infrastructure.software().orchestrator() != Orchestrator.SWARM) {
-      verdict.failed(FaultCatalogue.kindOf(fault).notOnKubernetes());
+      verdict.failed(
+          OrchestratorProfile.KUBERNETES
+              .refusal(
+                  FaultCatalogue.kindOf(fault).needs().orElseThrow(),
+                  "\"" + FaultCatalogue.kindOf(fault) + "\"")
+              .orElseThrow());
     } else {
       Injection injection = faults.run(fault, began.id(), began.forNanos());
       injections.accept(injection);

@@ -121,8 +121,8 @@ final class NetworkTroubles {
                 gossipFirewall(one, other)
                     .or(() -> gossipFirewall(other, one))
                     .ifPresent(firewalls::add);
-                underlay.dataPathFirewall(one, other).ifPresent(firewalls::add);
-                underlay.tooLarge(one, other, network, Integer.MAX_VALUE).ifPresent(mtus::add);
+                underlay.firewallOnDataPath(one, other).ifPresent(firewalls::add);
+                underlay.mtuInTheWay(one, other, network, Integer.MAX_VALUE).ifPresent(mtus::add);
                 Stream.of(one, other)
                     .filter(end -> underlay.misdirected(end).isPresent())
                     .forEach(misdirected::add);

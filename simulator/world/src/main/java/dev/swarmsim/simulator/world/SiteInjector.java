@@ -81,7 +81,7 @@ final class SiteInjector {
     boolean smaller =
         machines.all().stream()
             .flatMap(machine -> SwarmSoftware.overlaysInUse(machine).stream())
-            .anyMatch(overlay -> Underlay.mtuOf(overlay) > rule.value());
+            .anyMatch(overlay -> rule.value() < Underlay.mtuOf(overlay));
     return Optional.of("large packets")
         .filter(packets -> smaller && infrastructure.installed().connectsContainers(links(rule)));
   }

@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.net.PacketFilters;
 import dev.swarmsim.simulator.net.PacketRule;
 import dev.swarmsim.simulator.net.SimNetwork;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -92,11 +93,11 @@ public final class Underlay {
         || (linked(one, other, real)
             && misdirected(one).isEmpty()
             && misdirected(other).isEmpty()
-            && PacketFilters.passes(dataPathFirewall(one, other), real));
+            && PacketFilters.passes(firewallOnDataPath(one, other), real));
   }
 
   /** Returns a firewall that drops the VXLAN packets between two machines, in either direction. */
-  public Optional<PacketRule> dataPathFirewall(Machine one, Machine other) {
+  public Optional<PacketRule> firewallOnDataPath(Machine one, Machine other) {
     if (filters.firewalls().isEmpty() || onSecondNetwork(one, other)) {
       return Optional.empty();
     }
@@ -115,7 +116,7 @@ public final class Underlay {
   }
 
   /** Returns the rule that drops an IP packet of a container. */
-  public Optional<PacketRule> tooLarge(
+  public Optional<PacketRule> mtuInTheWay(
       Machine one, Machine other, Network overlay, int packetBytes) {
     return filters.mtus().isEmpty() || onSecondNetwork(one, other)
         ? Optional.empty()
@@ -126,5 +127,149 @@ public final class Underlay {
   public static int mtuOf(Network overlay) {
     String option = overlay.getSpec().getDriver().getOptionsOrDefault(MTU_OPTION, "");
     return option.matches("[1-9][0-9]{0,4}") ? Integer.parseInt(option) : PacketFilters.USUAL_MTU;
+  }
+
+  // ---- The released methods, which name the former type of a rule
+
+  /**
+   * A closed port or a limit on the size of packets.
+   *
+   * @deprecated use {@link PacketRule}, to which it delegates
+   */
+  @Deprecated
+  public static final class Rule {
+    private final PacketRule rule;
+
+    public Rule(List<String> targets, Optional<List<String>> peers, int value, long sinceNanos) {
+      this(new PacketRule(targets, peers, value, sinceNanos));
+    }
+
+    private Rule(PacketRule rule) {
+      this.rule = rule;
+    }
+
+    public boolean covers(String from, String to) {
+      return rule.covers(from, to);
+    }
+
+    public List<String> targets() {
+      return rule.targets();
+    }
+
+    public Optional<List<String>> peers() {
+      return rule.peers();
+    }
+
+    public int value() {
+      return rule.value();
+    }
+
+    public long dropped() {
+      return rule.dropped();
+    }
+
+    public void drop() {
+      rule.drop();
+    }
+  }
+
+  /**
+   * Delegates to {@link PacketFilters#firewalls}.
+   *
+   * @deprecated call that
+   */
+  @Deprecated
+  public List<Rule> firewalls() {
+    return filters.firewalls().stream().map(Rule::new).toList();
+  }
+
+  /**
+   * Delegates to {@link PacketFilters#mtus}.
+   *
+   * @deprecated call that
+   */
+  @Deprecated
+  public List<Rule> mtus() {
+    return filters.mtus().stream().map(Rule::new).toList();
+  }
+
+  /**
+   * Delegates to {@link PacketFilters#firewall}.
+   *
+   * @deprecated call that
+   */
+  @Deprecated
+  public Optional<Rule> firewall(String from, String to, int port) {
+    return filters.firewall(from, to, port).map(Rule::new);
+  }
+
+  /**
+   * Delegates to {@link PacketFilters#firewall}.
+   *
+   * @deprecated call that
+   */
+  @Deprecated
+  public Optional<Rule> firewallForVisitors(String node, int port) {
+    return filters.firewall(PacketFilters.OUTSIDE, node, port).map(Rule::new);
+  }
+
+  /**
+   * Delegates to {@link #firewallOnDataPath}.
+   *
+   * @deprecated call that
+   */
+  @Deprecated
+  public Optional<Rule> dataPathFirewall(Machine one, Machine other) {
+    return firewallOnDataPath(one, other).map(Rule::new);
+  }
+
+  /**
+   * Delegates to {@link #mtuInTheWay}.
+   *
+   * @deprecated call that
+   */
+  @Deprecated
+  public Optional<Rule> tooLarge(Machine one, Machine other, Network overlay, int packetBytes) {
+    return mtuInTheWay(one, other, overlay, packetBytes).map(Rule::new);
+  }
+
+  /**
+   * Delegates to {@link PacketFilters#addFirewall}.
+   *
+   * @deprecated call that
+   */
+  @Deprecated
+  public void addFirewall(Rule added) {
+    filters.addFirewall(added.rule);
+  }
+
+  /**
+   * Delegates to {@link PacketFilters#addMtu}.
+   *
+   * @deprecated call that
+   */
+  @Deprecated
+  public void addMtu(Rule added) {
+    filters.addMtu(added.rule);
+  }
+
+  /**
+   * Delegates to {@link PacketFilters#remove}.
+   *
+   * @deprecated call that
+   */
+  @Deprecated
+  public void remove(Rule removed) {
+    filters.remove(removed.rule);
+  }
+
+  /**
+   * Delegates to {@link PacketFilters#repair}.
+   *
+   * @deprecated call that
+   */
+  @Deprecated
+  public void repair(String node) {
+    filters.repair(node);
   }
 }

@@ -129,7 +129,7 @@ public final class IngressRouter {
 
   /** Sends an IP packet over an overlay network, and returns whether it fits through the path. */
   boolean carries(Machine from, Machine to, Network overlay, int packetBytes) {
-    Optional<PacketRule> limit = gossip.underlay().tooLarge(from, to, overlay, packetBytes);
+    Optional<PacketRule> limit = gossip.underlay().mtuInTheWay(from, to, overlay, packetBytes);
     limit.ifPresent(PacketRule::drop);
     return limit.isEmpty();
   }
