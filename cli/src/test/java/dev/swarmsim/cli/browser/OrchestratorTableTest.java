@@ -61,7 +61,7 @@ class OrchestratorTableTest {
       page.pass(1, 20);
       browser.await("document.querySelectorAll('.task.running').length === 5");
       browser.click("[data-node=" + node + "]");
-      browser.awaitText(".menu", item);
+      browser.awaitText(".stage-menu", item);
       picture(browser, "live-" + orchestrator);
 
       assertEquals(fixed, browser.eval("document.getElementById('add-manager').hidden"));
@@ -83,10 +83,10 @@ class OrchestratorTableTest {
       page.pass(1, 5);
       browser.awaitText(SENTENCE, "Losing a member now would end the quorum.");
       browser.click("[data-node=m3]");
-      browser.awaitText(".menu", "Time out now");
+      browser.awaitText(".stage-menu", "Time out now");
       picture(browser, "live-unknown");
 
-      assertNeutral(browser, ".stage-head, .timeline, .menu, #terminal, #invitation");
+      assertNeutral(browser, ".stage-head, .timeline-labels, .stage-menu, #terminal, #invitation");
       assertEquals(List.of(), browser.problems());
     }
   }
@@ -108,6 +108,8 @@ class OrchestratorTableTest {
         .type("report", scenario.toString(), "-o", file.toString());
     String renamed =
         Files.readString(file)
+            // The names of log entries are part of the recording.
+            .replace("\"managers: ", "\"members: ")
             .replaceAll("\\[\\d+,\"orchestrator\",\"\",\"\\w+\"],", "")
             .replace("\"rows\":[", "\"rows\":[[0,\"orchestrator\",\"\",\"store\"],");
     Files.writeString(file, renamed);

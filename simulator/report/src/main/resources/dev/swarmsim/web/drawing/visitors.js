@@ -58,7 +58,7 @@ export class Visitors {
     const bar = html("i");
     bar.style.width = `${percent ?? 0}%`;
     this.element.className = `actor visitors tone-${percent === null ? "none" : percent === 100 ? "good" : percent ? "tight" : "bad"}`;
-    this.element.title = percent === null ? "No service publishes a port." : reason || "Every request reaches a running container.";
+    this.element.title = percent === null ? "No port is published." : reason || "Every request reaches a running container.";
     setChildren(this.#meter, percent === null ? "no open port" : [html("strong", {}, `${percent} %`), " served", html("div", {class: "meter"}, bar)]);
   }
 

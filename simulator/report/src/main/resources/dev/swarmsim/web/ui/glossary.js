@@ -23,7 +23,9 @@ function compiled(entries) {
  * @param {Record<string, string>} entries
  */
 export function useGlossary(entries) {
-  if (entries !== glossary.entries) glossary = compiled(entries);
+  if (entries === glossary.entries) return;
+  glossary = compiled(entries);
+  for (const word of document.querySelectorAll(".term")) word.setAttribute("aria-description", entries[word.getAttribute("data-term") ?? ""] ?? "");
 }
 
 function hide() {
