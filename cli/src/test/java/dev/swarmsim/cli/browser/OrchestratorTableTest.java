@@ -108,8 +108,9 @@ class OrchestratorTableTest {
         .type("report", scenario.toString(), "-o", file.toString());
     String renamed =
         Files.readString(file)
-            // The names of log entries are part of the recording.
+            // The names of log entries and the effects of faults are part of the recording.
             .replace("\"managers: ", "\"members: ")
+            .replace(" and 0 containers", "")
             .replaceAll("\\[\\d+,\"orchestrator\",\"\",\"\\w+\"],", "")
             .replace("\"rows\":[", "\"rows\":[[0,\"orchestrator\",\"\",\"store\"],");
     Files.writeString(file, renamed);
