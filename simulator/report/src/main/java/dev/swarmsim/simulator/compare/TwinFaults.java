@@ -10,6 +10,8 @@ import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.ContainerFault;
+import dev.swarmsim.simulator.scenario.FaultCatalogue;
+import dev.swarmsim.simulator.scenario.FaultKind;
 import dev.swarmsim.simulator.scenario.SiteFault;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.Target;
@@ -86,6 +88,10 @@ final class TwinFaults implements Observer {
       return;
     }
     any = true;
+    if (FaultCatalogue.has(fault.written(), FaultKind.Trait.NEEDS_DATAGRAMS)) {
+      miss(fault, "Kubernetes", "etcd uses streams");
+      return;
+    }
     Action action;
     try {
       action = retargeted(fault);
