@@ -75,6 +75,7 @@
         <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-scenario</artifactId></dependency>
         <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-machine</artifactId></dependency>
         <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-kubernetes</artifactId></dependency>
+        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-cluster</artifactId></dependency>
         <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-kubectl</artifactId></dependency>
         <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-kube</artifactId></dependency>
         <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-engine</artifactId></dependency>

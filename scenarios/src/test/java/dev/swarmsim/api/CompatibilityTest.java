@@ -76,7 +76,8 @@ class CompatibilityTest {
     release =
         Release.parse(
             "before",
-            ReleaseSignatures.reachableFrom(names, List.of(), before, SignatureReader.of(before)).text());
+            ReleaseSignatures.reachableFrom(names, List.of(), before, SignatureReader.of(before))
+                .text());
     breaks = breaksIn(build("after", change -> change.get(1)));
   }
 

@@ -42,8 +42,7 @@ final class ReleaseSignatures {
       named.addAll(SupportedTypes.of(checkout, modules).names());
     }
     System.out.println(
-        "# Written by scripts/api-signatures; do not edit. Left out: "
-            + String.join(" ", leftOut));
+        "# Written by scripts/api-signatures; do not edit. Left out: " + String.join(" ", leftOut));
     System.out.print(reachableFrom(named, leftOut, modules, SignatureReader.of(modules)).text());
   }
 

@@ -4,6 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -19,15 +20,10 @@ class DependencyRulesTest {
       new SliceAssignment() {
         @Override
         public SliceIdentifier getIdentifierOf(JavaClass one) {
-          // A deprecated shim keeps an old name working, and may have to point upwards for it.
-          // So does ScenarioReader, which is not deprecated: it was released in the model's
-          // package,
-          // and delegates to the parser, which depends on the model.
-          return one.isAnnotatedWith(Deprecated.class)
-                  || one.getName()
-                      .matches("dev\\.swarmsim\\.simulator\\.scenario\\.ScenarioReader(\\$.*)?")
+          // An adapter keeps an old name working, and may have to point upwards for it.
+          return one.isAnnotatedWith(Deprecated.class) || ReleasedAdapters.contains(one)
               ? SliceIdentifier.ignore()
-              : SliceIdentifier.of(one.getPackageName());
+              : SliceIdentifier.of(one.getPackageName() + " in " + module(one));
         }
 
         @Override
@@ -37,6 +33,12 @@ class DependencyRulesTest {
       };
 
   private static JavaClasses classes;
+
+  /** Some released packages have their records in one module and their adapters in a higher one. */
+  private static String module(JavaClass one) {
+    String uri = one.getSource().orElseThrow().getUri().toString();
+    return uri.substring(0, uri.lastIndexOf("/dev/swarmsim/"));
+  }
 
   @BeforeAll
   static void read() {
@@ -70,18 +72,16 @@ class DependencyRulesTest {
   }
 
   @Test
-  void stepsReachSwarmOnlyThroughTheInterface() {
+  void clusterModuleKnowsNoOrchestrator() {
     noClasses()
-        .that()
-        .haveNameMatching(
-            ".*\\.run\\.(ScenarioRun|StepRunner|CommandSteps|StepVerdict|ExpectationWatch|TriggerWatch)(\\$.*)?")
+        .that(
+            DescribedPredicate.describe(
+                "are in the module cluster",
+                one ->
+                    module(one).matches(".*/simulator/cluster/target/.*|.*/swarmsim-cluster-.*")))
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage(
-            "dev.swarmsim.scheduler..",
-            "dev.swarmsim.simulator.docker..",
-            "dev.swarmsim.simulator.engine..",
-            "dev.swarmsim.simulator.world..")
+        .resideInAnyPackage("dev.swarmsim.scheduler..", "dev.swarmsim.kubernetes..")
         .check(classes);
   }
 

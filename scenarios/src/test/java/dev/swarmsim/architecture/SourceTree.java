@@ -20,6 +20,7 @@ final class SourceTree {
           "simulator/container",
           "simulator/docker",
           "simulator/machine",
+          "simulator/cluster",
           "simulator/swarm",
           "simulator/kubectl",
           "simulator/kube",

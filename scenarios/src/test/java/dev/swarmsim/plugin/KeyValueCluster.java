@@ -15,10 +15,10 @@ import dev.swarmsim.raft.kv.KeyValueMachine;
 import dev.swarmsim.raft.session.SessionAnswer;
 import dev.swarmsim.raft.session.SessionCommand;
 import dev.swarmsim.raft.session.SessionMachine;
-import dev.swarmsim.simulator.cluster.Cluster;
 import dev.swarmsim.simulator.cluster.ClusterSetup;
 import dev.swarmsim.simulator.cluster.ClusterView;
 import dev.swarmsim.simulator.cluster.RaftGroupEvents;
+import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.machine.Bootstrap;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.Infrastructure;
@@ -50,7 +50,7 @@ import java.util.stream.Stream;
  * The library's key-value store as the software of simulated machines, with its own member hosts,
  * sessions, log and transport. Only the threads are missing.
  */
-final class KeyValueCluster implements Cluster, ClusterView, GroupLinks {
+final class KeyValueCluster implements SimCluster, ClusterView, GroupLinks {
   private static final String GROUP = "kv 1";
 
   private final ClusterSetup setup;

@@ -1,8 +1,8 @@
 package dev.swarmsim.plugin;
 
-import dev.swarmsim.simulator.cluster.Cluster;
 import dev.swarmsim.simulator.cluster.ClusterSetup;
 import dev.swarmsim.simulator.cluster.OrchestratorPlugin;
+import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,7 @@ public final class KeyValuePlugin implements OrchestratorPlugin {
   }
 
   @Override
-  public Cluster create(ClusterSetup setup) {
+  public SimCluster create(ClusterSetup setup) {
     return new KeyValueCluster(setup);
   }
 }

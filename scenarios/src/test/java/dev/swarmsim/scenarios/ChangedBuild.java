@@ -34,6 +34,7 @@ final class ChangedBuild {
           "simulator/container",
           "simulator/docker",
           "simulator/machine",
+          "simulator/cluster",
           "simulator/swarm",
           "simulator/kubectl",
           "simulator/kube",

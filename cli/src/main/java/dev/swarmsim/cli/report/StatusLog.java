@@ -1,9 +1,9 @@
 package dev.swarmsim.cli.report;
 
 import dev.swarmsim.raft.MemberId;
-import dev.swarmsim.simulator.cluster.Cluster;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.ClusterView;
+import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.WorkloadStatus;
 import dev.swarmsim.simulator.cluster.WorkloadStatus.Line;
 import dev.swarmsim.simulator.cluster.quorum.Quorum;
@@ -49,7 +49,7 @@ public final class StatusLog implements ClusterObserver {
   }
 
   @Override
-  public void attached(Cluster cluster) {
+  public void attached(SimCluster cluster) {
     this.look = cluster.view();
     this.tracker = new QuorumTracker(look);
     this.member = cluster.orchestrator().words().member();

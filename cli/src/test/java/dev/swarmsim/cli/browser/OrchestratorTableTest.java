@@ -118,8 +118,7 @@ class OrchestratorTableTest {
             // The names of log entries and the effects of faults are part of the recording.
             .replace("\"managers: ", "\"members: ")
             .replace(" and 0 containers", "")
-            .replaceAll("\\[\\d+,\"orchestrator\",\"\",\"\\w+\"],", "")
-            .replace("\"rows\":[", "\"rows\":[[0,\"orchestrator\",\"\",\"store\"],");
+            .replace("\"orchestrator\",\"\",\"swarm\"", "\"orchestrator\",\"\",\"store\"");
     Files.writeString(file, renamed);
 
     try (Browser browser = Browser.open(file.toUri() + "#t=22&messages=1", Browser.PROJECTOR)) {

@@ -1,10 +1,10 @@
 package dev.swarmsim.cli.operate.advice;
 
 import dev.swarmsim.raft.MemberId;
-import dev.swarmsim.simulator.cluster.Cluster;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.report.DiagramRecorder;
@@ -60,7 +60,7 @@ final class RedactedDiagram implements ClusterObserver {
   }
 
   @Override
-  public void attached(Cluster cluster) {
+  public void attached(SimCluster cluster) {
     diagram.hideRejections();
     diagram.attached(cluster);
   }

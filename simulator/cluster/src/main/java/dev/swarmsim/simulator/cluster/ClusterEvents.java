@@ -21,10 +21,10 @@ public final class ClusterEvents {
   private final List<ClusterObserver> all = new ArrayList<>();
   private final List<ClusterObserver> ofDeliveries = new ArrayList<>();
   private final List<ClusterObserver> ofMachines = new ArrayList<>();
-  private Cluster cluster;
+  private SimCluster cluster;
 
   /** Connects it to the cluster that was created with it, before any observer is added. */
-  public void connect(Cluster created) {
+  public void connect(SimCluster created) {
     cluster = created;
     created
         .infrastructure()

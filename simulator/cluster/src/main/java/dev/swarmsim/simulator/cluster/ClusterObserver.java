@@ -28,7 +28,7 @@ public interface ClusterObserver {
   }
 
   /** Called once, when it is added. The cluster may already be running. */
-  default void attached(Cluster cluster) {}
+  default void attached(SimCluster cluster) {}
 
   /**
    * Called when an event is added to the trace.

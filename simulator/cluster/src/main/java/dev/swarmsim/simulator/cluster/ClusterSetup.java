@@ -12,7 +12,7 @@ import java.util.List;
  * @param scenario supplies the settings, and the models of network, disks, clocks and containers
  * @param machines those of the scenario, unless the caller has others
  * @param checks the names of the checks that report; empty for all
- * @param explains whether {@link Cluster#reasons} will be asked, so that it pays to record them
+ * @param explains whether {@link SimCluster#reasons} will be asked, so that it pays to record them
  * @param beginsNanos the virtual time that people see as 0:00
  * @param events receives what only the cluster knows, such as the steps of its Raft members
  */

@@ -19,7 +19,7 @@ public final class Explainer implements ClusterObserver {
   private long originNanos;
 
   @Override
-  public void attached(Cluster cluster) {
+  public void attached(SimCluster cluster) {
     reasons = cluster.reasons();
     originNanos = cluster.setup().beginsNanos();
   }

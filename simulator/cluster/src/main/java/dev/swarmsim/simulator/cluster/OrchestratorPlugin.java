@@ -30,5 +30,5 @@ public interface OrchestratorPlugin {
   Optional<String> validate(String line);
 
   /** Creates machines that are off, with the orchestrator installed. */
-  Cluster create(ClusterSetup setup);
+  SimCluster create(ClusterSetup setup);
 }

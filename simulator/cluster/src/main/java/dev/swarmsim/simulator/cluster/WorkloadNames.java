@@ -13,7 +13,7 @@ public final class WorkloadNames implements ClusterObserver {
   private String noun = "";
 
   @Override
-  public void attached(Cluster cluster) {
+  public void attached(SimCluster cluster) {
     existed = existed.or(cluster.trackWorkloads());
     noun = cluster.orchestrator().words().workload();
   }

@@ -73,7 +73,7 @@ public final class Infrastructure implements VirtualClock {
   /**
    * Returns the software for the steps of a scenario.
    *
-   * @deprecated use {@link #installed}, or the stage's {@code Cluster}
+   * @deprecated use {@link #installed}, or the stage's {@code SimCluster}
    */
   @Deprecated
   public ClusterSoftware software() {

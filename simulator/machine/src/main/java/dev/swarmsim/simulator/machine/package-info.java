@@ -5,11 +5,11 @@
  * Infrastructure        event queue, random streams, network, TraceHash
  *   SimMachine          power, disk, clock
  *     SimProcess        one program; can be killed and paused by itself
- *   ClusterSoftware     Swarm, or another system: Bootstrap, facts, checks, client
+ *   MachineSoftware     Swarm, or another system
  *     NodeSoftware      its programs and containers on one machine
  * </pre>
  *
- * <p>Start with {@link Infrastructure}. To run other software, implement {@link ClusterSoftware}
+ * <p>Start with {@link Infrastructure}. To run other software, implement {@link MachineSoftware}
  * and {@link NodeSoftware}. The sub-packages inject faults, whose result is an {@link Injection},
  * host a Raft member, and check Raft groups.
  *

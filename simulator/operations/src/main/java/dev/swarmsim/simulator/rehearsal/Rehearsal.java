@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.check.SwarmObserver;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.docker.Workspace;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.WorldChange;
@@ -408,7 +409,7 @@ public final class Rehearsal {
 
   private final class Events implements ClusterObserver, SwarmObserver {
     @Override
-    public void attached(dev.swarmsim.simulator.cluster.Cluster cluster) {
+    public void attached(SimCluster cluster) {
       SwarmCluster.of(cluster).watchedBy(this);
     }
 

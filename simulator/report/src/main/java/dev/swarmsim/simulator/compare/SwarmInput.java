@@ -16,6 +16,7 @@ import dev.swarmsim.simulator.check.SwarmObserver;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.cluster.FaultInjected;
+import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.report.DiagramRecorder;
 import dev.swarmsim.simulator.run.FaultBegan;
@@ -120,7 +121,7 @@ public final class SwarmInput implements ClusterObserver, SwarmObserver {
   }
 
   @Override
-  public void attached(dev.swarmsim.simulator.cluster.Cluster cluster) {
+  public void attached(SimCluster cluster) {
     SwarmCluster.of(cluster).watchedBy(this);
   }
 

@@ -3,11 +3,11 @@ package dev.swarmsim.simulator.report;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftNode;
-import dev.swarmsim.simulator.cluster.Cluster;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.ClusterView;
 import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.cluster.NodeStates;
+import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.diagram.DiagramCanvas;
 import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
 import dev.swarmsim.simulator.cluster.diagram.DiagramWorkloads;
@@ -178,7 +178,7 @@ public final class DiagramRecorder implements ClusterObserver {
   }
 
   @Override
-  public void attached(Cluster cluster) {
+  public void attached(SimCluster cluster) {
     look = cluster.view();
     rows.advanceTo(look.nowNanos());
     machines = new DiagramMachines(rows, look, workloads);

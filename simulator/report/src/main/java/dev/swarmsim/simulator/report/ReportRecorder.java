@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.report;
 
-import dev.swarmsim.simulator.cluster.Cluster;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.Explainer;
 import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
 import dev.swarmsim.simulator.history.ClientOperation;
 import dev.swarmsim.simulator.run.RunLogLine;
@@ -67,7 +67,7 @@ public final class ReportRecorder implements ClusterObserver {
   }
 
   @Override
-  public void attached(Cluster cluster) {
+  public void attached(SimCluster cluster) {
     names = cluster.view().names();
     for (String name : names) {
       if (planned.containsKey(name) && !planned.get(name).labels().isEmpty()) {

@@ -5,9 +5,9 @@ import dev.swarmsim.simulator.check.MemberStart;
 import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.check.SwarmObserver;
-import dev.swarmsim.simulator.cluster.Cluster;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.Explainer;
+import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.explain.KubeReasons;
@@ -47,13 +47,13 @@ public final class ExplainRecorder implements SwarmObserver {
         explainer,
         new ClusterObserver() {
           @Override
-          public void attached(Cluster cluster) {
+          public void attached(SimCluster cluster) {
             show(cluster, explainer);
           }
         });
   }
 
-  private void show(Cluster cluster, Explainer explainer) {
+  private void show(SimCluster cluster, Explainer explainer) {
     elections = explainer.elections();
     reasons = cluster.reasons();
     if (reasons instanceof SwarmReasons ofSwarm) {

@@ -6,11 +6,11 @@ import dev.swarmsim.simulator.check.MemberStart;
 import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.check.SwarmObserver;
-import dev.swarmsim.simulator.cluster.Cluster;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.cluster.CostlyEvent;
 import dev.swarmsim.simulator.cluster.EngineClient;
+import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.history.ClientOperation;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
@@ -29,7 +29,7 @@ record ReleasedObserver(Observer observer) implements ClusterObserver {
   }
 
   @Override
-  public void attached(Cluster cluster) {
+  public void attached(SimCluster cluster) {
     if (cluster instanceof SwarmCluster swarm) {
       swarm.watchedBy(
           new SwarmObserver() {

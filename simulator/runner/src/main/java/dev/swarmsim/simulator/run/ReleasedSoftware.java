@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.run;
 
-import dev.swarmsim.simulator.cluster.Cluster;
+import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.machine.Bootstrap;
 import dev.swarmsim.simulator.machine.ClusterSoftware;
 import dev.swarmsim.simulator.machine.CommandClient;
@@ -19,9 +19,9 @@ import dev.swarmsim.simulator.scenario.expression.Facts;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** A {@link Cluster} as the interface that {@link Infrastructure#software} returns. */
+/** A {@link SimCluster} as the interface that {@link Infrastructure#software} returns. */
 @SuppressWarnings("deprecation")
-record ReleasedSoftware(Cluster cluster, MachineSoftware installed) implements ClusterSoftware {
+record ReleasedSoftware(SimCluster cluster, MachineSoftware installed) implements ClusterSoftware {
 
   @Override
   public Bootstrap bootstrap(Scenario scenario) {

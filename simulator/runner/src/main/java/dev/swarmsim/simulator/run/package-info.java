@@ -1,19 +1,15 @@
 /**
- * Runs a scenario and decides its verdict.
+ * The supported classes for running a scenario, and for driving a cluster step by step.
  *
  * <p>Start at {@link dev.swarmsim.simulator.run.ScenarioRunner}: it takes a scenario and {@link
  * dev.swarmsim.simulator.run.RunOptions}, and returns a {@link
- * dev.swarmsim.simulator.run.RunResult}. It builds on {@link
- * dev.swarmsim.simulator.run.WorldStage}, which tests, lessons and the server also drive directly.
- * An {@link dev.swarmsim.simulator.run.Observer} receives the events of either.
+ * dev.swarmsim.simulator.run.RunResult}. {@link dev.swarmsim.simulator.run.ClusterStage} opens a
+ * cluster whose time the caller advances. An {@link dev.swarmsim.simulator.run.Observer} receives
+ * the events of either.
  *
- * <p>{@link dev.swarmsim.simulator.verdict.RunLoop} is the part that does not know Swarm: {@code
- * StepRunner} schedules faults and commands, {@code ExpectationWatch} evaluates conditions, and
- * {@code Ledger} collects the results. {@code SwarmQueries}, {@code HistoryWatch} and {@code
- * LivenessWatch} add the steps and expectations that only a swarm has.
- *
- * <p>This package neither prints nor stores results, and uses no threads or real time. The
- * invariants are in {@code simulator.check}.
+ * <p>These are adapters: the work is done in {@code simulator.verdict} and {@code
+ * simulator.cluster}. The records of events, such as {@code RunLogLine}, are used there too, so
+ * they are in the module {@code cluster}.
  *
  * <p>Supported API: {@code CheckResult}, {@code ClusterStage}, {@code DockerEnd}, {@code Failure},
  * {@code FaultBegan}, {@code FaultEnded}, {@code NodeView}, {@code Observer}, {@code RunLogLine},

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.verdict;
 
 import dev.swarmsim.raft.history.Verdict;
-import dev.swarmsim.simulator.cluster.Cluster;
+import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.SimulatedClients;
 import dev.swarmsim.simulator.cluster.steps.Ledger;
 import dev.swarmsim.simulator.history.ClientOperation;
@@ -24,7 +24,7 @@ final class HistoryWatch {
   private final Expectations.History expected;
   private final Optional<SimulatedClients.ApiHistory> api;
 
-  private HistoryWatch(Cluster cluster, Ledger ledger, Expectations.History expected) {
+  private HistoryWatch(SimCluster cluster, Ledger ledger, Expectations.History expected) {
     this.infrastructure = cluster.infrastructure();
     this.ledger = ledger;
     this.clients = cluster.simulatedClients();
@@ -40,7 +40,7 @@ final class HistoryWatch {
    * Schedules the clients; empty if the scenario has neither clients nor {@code history:}. Without
    * that key, clients are checked against what the orchestrator guarantees.
    */
-  static Optional<HistoryWatch> start(Cluster cluster, Ledger ledger) {
+  static Optional<HistoryWatch> start(SimCluster cluster, Ledger ledger) {
     ScenarioSpec scenario = cluster.setup().scenario();
     if (scenario.workload().isEmpty() && scenario.expect().history().isEmpty()) {
       return Optional.empty();

@@ -7,12 +7,12 @@ import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.check.CustomChecks;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.check.SwarmObserver;
-import dev.swarmsim.simulator.cluster.Cluster;
 import dev.swarmsim.simulator.cluster.ClusterContainers;
 import dev.swarmsim.simulator.cluster.ClusterSetup;
 import dev.swarmsim.simulator.cluster.ClusterView;
 import dev.swarmsim.simulator.cluster.LivenessGoal;
 import dev.swarmsim.simulator.cluster.ScenarioWorkspace;
+import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.SimulatedClients;
 import dev.swarmsim.simulator.cluster.WorkloadStatus;
 import dev.swarmsim.simulator.cluster.diagram.DiagramCanvas;
@@ -47,7 +47,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
 /** A swarm on simulated machines. Code that belongs to Swarm gets it with {@link #of}. */
-public final class SwarmCluster implements Cluster {
+public final class SwarmCluster implements SimCluster {
   private final ClusterSetup setup;
   private final Checks checks;
   private final SimWorld world;
@@ -83,7 +83,7 @@ public final class SwarmCluster implements Cluster {
    *
    * @throws IllegalArgumentException if it is none
    */
-  public static SwarmCluster of(Cluster cluster) {
+  public static SwarmCluster of(SimCluster cluster) {
     cluster.orchestrator().require(Capability.SWARM_API, "this");
     return (SwarmCluster) cluster;
   }

@@ -63,7 +63,7 @@
  *
  * <p>Not in this package: Raft ({@code dev.swarmsim.raft}), scheduling and orchestration ({@code
  * dev.swarmsim.scheduler}), machines, links and disks ({@code simulator.machine}), the behaviour of
- * a single container ({@code simulator.container}), and running a scenario ({@code simulator.run}).
+ * a single container ({@code simulator.container}), and the plug-in ({@code simulator.swarm}).
  * Nothing here starts a thread or reads the real clock. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.world;

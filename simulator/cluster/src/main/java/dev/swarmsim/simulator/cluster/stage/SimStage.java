@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.cluster.stage;
 
 import dev.swarmsim.raft.quorum.QuorumRule;
-import dev.swarmsim.simulator.cluster.Cluster;
 import dev.swarmsim.simulator.cluster.ClusterEvents;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.ClusterSetup;
@@ -10,6 +9,7 @@ import dev.swarmsim.simulator.cluster.EngineClient;
 import dev.swarmsim.simulator.cluster.Explainer;
 import dev.swarmsim.simulator.cluster.OrchestratorPlugin;
 import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.steps.StageSteps;
 import dev.swarmsim.simulator.container.shell.Printed;
 import dev.swarmsim.simulator.engine.Engine;
@@ -41,7 +41,7 @@ import java.util.concurrent.CompletableFuture;
  * methods.
  */
 public final class SimStage implements Stage {
-  private final Cluster cluster;
+  private final SimCluster cluster;
   private final Infrastructure infrastructure;
   private final Explainer explainer;
   private final StageCommands commands;
@@ -185,7 +185,7 @@ public final class SimStage implements Stage {
 
   // ---- Its parts
 
-  public Cluster cluster() {
+  public SimCluster cluster() {
     return cluster;
   }
 

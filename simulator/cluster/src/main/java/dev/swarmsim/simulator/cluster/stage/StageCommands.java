@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.cluster.stage;
 
-import dev.swarmsim.simulator.cluster.Cluster;
 import dev.swarmsim.simulator.cluster.ClusterEvents;
 import dev.swarmsim.simulator.cluster.EngineClient;
 import dev.swarmsim.simulator.cluster.ScenarioWorkspace;
+import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.steps.StepContext;
 import dev.swarmsim.simulator.docker.DockerCli;
 import dev.swarmsim.simulator.machine.CommandClient;
@@ -43,7 +43,7 @@ public final class StageCommands {
   }
 
   private CommandClient create(String program) {
-    Cluster cluster = stage.cluster();
+    SimCluster cluster = stage.cluster();
     ClusterEvents events = cluster.setup().events();
     if (program.equals(cluster.orchestrator().client())) {
       return cluster.client(files, events::fileRead);

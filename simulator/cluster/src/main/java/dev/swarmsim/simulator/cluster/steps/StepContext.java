@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.cluster.steps;
 
-import dev.swarmsim.simulator.cluster.Cluster;
 import dev.swarmsim.simulator.cluster.ClusterEvents;
 import dev.swarmsim.simulator.cluster.Explainer;
+import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.fault.Injectors;
@@ -15,7 +15,7 @@ import java.util.function.Function;
  * @param clients returns the client of a program, such as {@code docker}
  */
 public record StepContext(
-    Cluster cluster, Explainer explainer, Function<String, CommandClient> clients) {
+    SimCluster cluster, Explainer explainer, Function<String, CommandClient> clients) {
   Injectors faults() {
     return cluster.view().faults();
   }

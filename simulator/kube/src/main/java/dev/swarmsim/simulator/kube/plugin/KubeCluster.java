@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.kube.plugin;
 
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.raft.MemberId;
-import dev.swarmsim.simulator.cluster.Cluster;
 import dev.swarmsim.simulator.cluster.ClusterContainers;
 import dev.swarmsim.simulator.cluster.ClusterEvents;
 import dev.swarmsim.simulator.cluster.ClusterOption;
@@ -10,6 +9,7 @@ import dev.swarmsim.simulator.cluster.ClusterSetup;
 import dev.swarmsim.simulator.cluster.ClusterView;
 import dev.swarmsim.simulator.cluster.LivenessGoal;
 import dev.swarmsim.simulator.cluster.RaftGroupEvents;
+import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.diagram.DiagramCanvas;
 import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
 import dev.swarmsim.simulator.explain.Reasons;
@@ -39,7 +39,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Kubernetes on simulated machines. Code that belongs to Kubernetes gets it with {@link #of}. */
-public final class KubeCluster implements Cluster {
+public final class KubeCluster implements SimCluster {
   private static final long BOOT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final ClusterSetup setup;
@@ -69,7 +69,7 @@ public final class KubeCluster implements Cluster {
    *
    * @throws IllegalArgumentException if it is none
    */
-  public static KubeCluster of(Cluster cluster) {
+  public static KubeCluster of(SimCluster cluster) {
     cluster.orchestrator().require(Capability.KUBERNETES_API, "this");
     return (KubeCluster) cluster;
   }

@@ -26,7 +26,7 @@ import java.util.function.Predicate;
  * <p>The methods without a default are enough to run, step, fuzz, shrink and draw it. A default
  * that throws belongs to a {@link Capability}, and is never called without that.
  */
-public interface Cluster {
+public interface SimCluster {
   /** Returns what it was created from. */
   ClusterSetup setup();
 

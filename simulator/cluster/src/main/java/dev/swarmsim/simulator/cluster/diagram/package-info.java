@@ -1,0 +1,8 @@
+/**
+ * What an orchestrator needs to draw its objects. It implements {@code ObjectDrawing}, and writes
+ * {@code DiagramRows}. The recorder of machines, members and faults is in the module {@code
+ * report}.
+ *
+ * <p>Internal: not a supported API.
+ */
+package dev.swarmsim.simulator.cluster.diagram;

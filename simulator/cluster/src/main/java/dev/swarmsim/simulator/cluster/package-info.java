@@ -1,0 +1,19 @@
+/**
+ * What an orchestrator is to everything above it. This module knows neither Swarm nor Kubernetes.
+ *
+ * <pre>
+ * OrchestratorPlugin     profile, checks, validation of commands; creates a
+ *   SimCluster           processes, facts, client, liveness
+ *     ClusterView        machines and Raft members, for reading
+ *     ClusterContainers  Engines and traffic, if it has containers
+ *     Reasons            what explain says
+ *     ObjectDrawing      what is drawn besides machines and members
+ * </pre>
+ *
+ * <p>Start at {@code OrchestratorPlugin}. A cluster is created from a {@code ClusterSetup}, and
+ * reports to {@code ClusterEvents}, which each {@code ClusterObserver} receives. The package {@code
+ * stage} drives it.
+ *
+ * <p>Internal: not a supported API.
+ */
+package dev.swarmsim.simulator.cluster;

@@ -1,0 +1,8 @@
+/**
+ * Runs the steps of a scenario on a cluster. Start at {@code StepRunner}: it resolves targets, and
+ * passes a step to the faults, to {@code CommandSteps} or to {@code QuerySteps}. The {@code Ledger}
+ * collects the results.
+ *
+ * <p>Internal: not a supported API.
+ */
+package dev.swarmsim.simulator.cluster.steps;

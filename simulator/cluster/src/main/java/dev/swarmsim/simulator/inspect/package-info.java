@@ -1,0 +1,7 @@
+/**
+ * The state of one node as data, for {@code inspect} and {@code step}. Start at {@code NodePage};
+ * {@code PageText} and {@code PageTree} format it as text and for JSON.
+ *
+ * <p>Internal: not a supported API.
+ */
+package dev.swarmsim.simulator.inspect;

@@ -1,0 +1,8 @@
+/**
+ * Explains the present state of workloads, pods, nodes and the control plane. Start at {@code
+ * KubeReasons}. The outlooks say what will happen next, also for the drawing and for {@code
+ * compare}.
+ *
+ * <p>Internal: not a supported API.
+ */
+package dev.swarmsim.simulator.kube.explain;
