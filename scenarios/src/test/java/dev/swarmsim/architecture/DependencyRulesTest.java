@@ -36,8 +36,11 @@ class DependencyRulesTest {
 
   /** Some released packages have their records in one module and their adapters in a higher one. */
   private static String module(JavaClass one) {
-    String uri = one.getSource().orElseThrow().getUri().toString();
-    return uri.substring(0, uri.lastIndexOf("/dev/swarmsim/"));
+    return one.getSource()
+        .map(
+            source ->
+                source.getUri().toString().replaceFirst("/dev/swarmsim/(?!.*/dev/swarmsim/).*", ""))
+        .orElse("");
   }
 
   @BeforeAll

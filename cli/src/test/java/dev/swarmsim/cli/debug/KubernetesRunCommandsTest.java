@@ -22,10 +22,10 @@ class KubernetesRunCommandsTest {
   }
 
   @Test
-  void inspectSaysWhatToUseInstead() {
-    var inspected = shell.type("inspect", DRAIN);
+  void inspectShowsTheMemberOfEtcd() {
+    var inspected = shell.type("inspect", DRAIN, "--node", "cp1");
 
-    assertEquals(2, inspected.exitCode());
-    assertTrue(inspected.err().contains("use explain or report"), inspected.err());
+    assertEquals(0, inspected.exitCode(), inspected.err());
+    assertTrue(inspected.out().contains("etcd 1, voters: cp1"), inspected.out());
   }
 }

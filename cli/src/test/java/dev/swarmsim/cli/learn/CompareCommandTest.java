@@ -58,6 +58,6 @@ class CompareCommandTest {
     var compared = shell.type("compare", "../scenarios/k8s-drain.yaml");
 
     assertEquals(2, compared.exitCode());
-    assertTrue(compared.err().contains("needs a scenario with docker commands"), compared.err());
+    assertTrue(compared.err().contains("compare needs a translation"), compared.err());
   }
 }

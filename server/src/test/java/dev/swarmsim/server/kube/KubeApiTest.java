@@ -8,6 +8,7 @@ import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -34,7 +35,11 @@ class KubeApiTest {
         new ScenarioReader(List.of(), line -> Optional.empty())
             .parser()
             .read("kube.yaml", "{scenario: 1, name: kube, cluster: {managers: 1, workers: 1}}");
-    world = new LiveWorld(Orchestrators.open(scenario, RunSettings.DEFAULT, 0), 10);
+    world =
+        new LiveWorld(
+            Orchestrators.open(
+                scenario.runBy(OrchestratorProfile.KUBERNETES), RunSettings.DEFAULT, 0),
+            10);
     world.start(System::nanoTime);
   }
 

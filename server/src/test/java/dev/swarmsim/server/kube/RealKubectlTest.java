@@ -14,6 +14,7 @@ import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -65,7 +66,8 @@ class RealKubectlTest {
     scenario =
         Orchestrators.parser()
             .read("kube.yaml", "{scenario: 1, name: kube, cluster: {managers: 3, workers: 2}}");
-    stage = Orchestrators.open(scenario, RunSettings.DEFAULT, 0);
+    stage =
+        Orchestrators.open(scenario.runBy(OrchestratorProfile.KUBERNETES), RunSettings.DEFAULT, 0);
     world = new LiveWorld(stage, 0);
     world.start(System::nanoTime);
     var urls = new LinkedHashMap<String, String>();

@@ -1,12 +1,11 @@
 package dev.swarmsim.simulator.text;
 
-import dev.swarmsim.simulator.advice.Advice;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Formats the counts, durations and lists in an {@link Advice}. */
+/** Formats the counts, durations and lists in sentences. */
 public final class Prose {
   private static final int MAX_NAMES = 5;
   private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);

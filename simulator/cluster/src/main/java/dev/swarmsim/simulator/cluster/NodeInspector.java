@@ -150,7 +150,7 @@ public record NodeInspector(ClusterView view, long originNanos) {
   public NodePage.ContainerPage container(Container container) {
     return new NodePage.ContainerPage(
         container.name(),
-        container.task().getSpec().getContainer().getImage(),
+        container.imageName(),
         container.state().word(),
         container.health().word(),
         sinceOrigin(container.startedAtNanos()),

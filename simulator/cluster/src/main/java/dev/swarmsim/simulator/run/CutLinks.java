@@ -45,9 +45,10 @@ public final class CutLinks extends AbstractList<WorldChange.CutLink> {
   /** Compares two sets by their bits, without creating links. */
   @Override
   public boolean equals(Object other) {
-    return other instanceof CutLinks view && links.hasSameMachines(view.links)
-        ? links.hasSameLinks(view.links)
-        : super.equals(other);
+    if (other instanceof CutLinks view && links.hasSameMachines(view.links)) {
+      return links.hasSameLinks(view.links);
+    }
+    return super.equals(other);
   }
 
   @Override

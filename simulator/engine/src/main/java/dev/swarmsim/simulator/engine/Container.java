@@ -276,4 +276,9 @@ public record Container(
         own,
         restarts);
   }
+
+  /** Returns the image as its spec names it. */
+  public String imageName() {
+    return task.getSpec().getContainer().getImage();
+  }
 }

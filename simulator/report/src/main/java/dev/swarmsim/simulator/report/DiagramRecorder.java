@@ -47,7 +47,7 @@ public final class DiagramRecorder implements ClusterObserver {
   private final DiagramCommands commands;
   private final DiagramFaults faults;
   private ClusterView look;
-  private ObjectDrawing store;
+  private ObjectDrawing store = ObjectDrawing.NONE;
   private DiagramMachines machines;
   private DiagramLogs logs;
   private DiagramVisitors visitors;

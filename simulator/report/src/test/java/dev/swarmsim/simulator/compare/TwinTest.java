@@ -281,7 +281,7 @@ class TwinTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "nfs: down|misses Kubernetes: \"nfs\"",
+        "nfs: down|needs NFS servers",
         "firewall: w1, port: 7946|misses Kubernetes: port 7946 has no counterpart",
         "firewall: m1, port: 6443|misses Kubernetes: port 6443 has no counterpart",
         "die: once|misses Kubernetes: no container of once runs"
@@ -325,8 +325,10 @@ class TwinTest {
   void faultThatMissesBothSidesKeepsTheFigures() throws ScenarioException {
     assertTrue(
         compare(
-                "cluster: {managers: 1, workers: 1}\n"
-                    + "steps: [{at: 9s, crash: w1}, {at: 10s, crash: w1}]\n")
+                """
+                cluster: {managers: 1, workers: 1}
+                steps: [{at: 9s, crash: w1}, {at: 10s, crash: w1}]
+                """)
             .phasesJson()
             .containsKey("figures"));
   }

@@ -81,7 +81,7 @@ final class SeedRunner {
       return Optional.empty();
     }
     String where =
-        Determinism.prove(scenario, options.withSeed(seed), again)
+        Determinism.compare(scenario, options.withSeed(seed), again)
             .difference()
             .map(
                 difference ->

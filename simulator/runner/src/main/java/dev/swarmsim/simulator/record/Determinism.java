@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.record;
 
 import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -28,7 +29,7 @@ public final class Determinism {
    *
    * @param options their observers see only the first run
    */
-  public static Proof prove(ScenarioSpec scenario, RunSettings options) {
+  public static Proof prove(ScenarioSpec scenario, RunOptions options) {
     return prove(scenario, options, options);
   }
 
@@ -38,32 +39,41 @@ public final class Determinism {
    * @param options options of the first run
    * @param other options of the second run; their observers are ignored
    */
-  public static Proof prove(ScenarioSpec scenario, RunSettings options, RunSettings other) {
+  public static Proof prove(ScenarioSpec scenario, RunOptions options, RunOptions other) {
+    return compare(scenario, options.toSettings(), other.toSettings());
+  }
+
+  /**
+   * Like {@link #prove(ScenarioSpec, RunOptions, RunOptions)}.
+   *
+   * <p>Internal: not a supported API.
+   */
+  public static Proof compare(ScenarioSpec scenario, RunSettings settings, RunSettings other) {
     TraceBuffer first = TraceBuffer.whole();
     TraceBuffer second = TraceBuffer.whole();
-    RunResult one = ScenarioRun.run(scenario, options.watchedBy(first));
+    RunResult one = ScenarioRun.run(scenario, settings.watchedBy(first));
     RunSettings again = other.unwatched().watchedBy(second);
     RunResult two = ScenarioRun.run(scenario, again);
     return new Proof(one, two, Difference.between(first, second));
   }
 
   /** Runs a scenario twice and returns the first difference, if any. */
-  public static Optional<Difference> check(ScenarioSpec scenario, RunSettings options) {
+  public static Optional<Difference> check(ScenarioSpec scenario, RunOptions options) {
     return prove(scenario, options).difference();
   }
 
   /** Like {@link #prove(ScenarioSpec, RunOptions)}. */
-  public static Proof prove(Scenario scenario, RunSettings options) {
+  public static Proof prove(Scenario scenario, RunOptions options) {
     return prove(scenario.toSpec(), options);
   }
 
   /** Like {@link #prove(ScenarioSpec, RunOptions, RunOptions)}. */
-  public static Proof prove(Scenario scenario, RunSettings options, RunSettings other) {
+  public static Proof prove(Scenario scenario, RunOptions options, RunOptions other) {
     return prove(scenario.toSpec(), options, other);
   }
 
   /** Like {@link #check(ScenarioSpec, RunOptions)}. */
-  public static Optional<Difference> check(Scenario scenario, RunSettings options) {
+  public static Optional<Difference> check(Scenario scenario, RunOptions options) {
     return check(scenario.toSpec(), options);
   }
 }

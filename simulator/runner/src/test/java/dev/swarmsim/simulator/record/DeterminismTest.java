@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.world.MemberFactory;
 import java.io.IOException;
@@ -36,7 +37,7 @@ class DeterminismTest {
   void twoRunsGiveTheSameTrace() {
     ScenarioSpec scenario = Samples.read(directory, Samples.LEADER_CRASH);
 
-    var proof = Determinism.prove(scenario, RunSettings.DEFAULT);
+    var proof = Determinism.prove(scenario, RunOptions.DEFAULT);
 
     assertEquals(Optional.empty(), proof.difference());
     assertEquals(proof.first(), proof.second());
@@ -48,7 +49,10 @@ class DeterminismTest {
     ScenarioSpec scenario = Samples.read(directory, READS_A_FILE);
 
     Difference found =
-        Determinism.check(scenario, RunSettings.DEFAULT.watchedBy(new Rewriter())).orElseThrow();
+        Determinism.compare(
+                scenario, RunSettings.DEFAULT.watchedBy(new Rewriter()), RunSettings.DEFAULT)
+            .difference()
+            .orElseThrow();
 
     assertTrue(found.exact());
     TraceRecord one = found.one().orElseThrow();
@@ -67,8 +71,7 @@ class DeterminismTest {
     ScenarioSpec scenario = Samples.read(directory, Samples.LEADER_CRASH);
 
     Difference found =
-        Determinism.check(scenario, RunSettings.DEFAULT.withMembers(drawsMoreAt(6)::make))
-            .orElseThrow();
+        Determinism.check(scenario, RunOptions.DEFAULT.withMembers(drawsMoreAt(6))).orElseThrow();
 
     assertTrue(found.exact());
     assertEquals(found.equal() + 1, found.one().orElseThrow().number());

@@ -392,7 +392,7 @@ final class EverydayFailuresTest {
       })
   void kubernetesRejectsWhatOnlySwarmSimulates(String rest) {
     String message = error("cluster: {orchestrator: kubernetes, managers: 1, workers: 1" + rest);
-    assertTrue(message.contains("is simulated only for Swarm"), message);
+    assertTrue(message.contains("which the simulated Kubernetes does not have"), message);
   }
 
   @Test
@@ -402,7 +402,8 @@ final class EverydayFailuresTest {
     RunResult result =
         ScenarioRunner.run(scenario.runBy(OrchestratorProfile.KUBERNETES), RunOptions.DEFAULT);
     assertTrue(
-        !result.held() && result.toString().contains("is simulated only for Swarm"),
+        !result.held()
+            && result.toString().contains("which the simulated Kubernetes does not have"),
         result::toString);
   }
 

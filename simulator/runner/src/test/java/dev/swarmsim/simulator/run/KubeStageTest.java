@@ -13,6 +13,7 @@ import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -152,7 +153,8 @@ class KubeStageTest {
             "kube.yaml",
             "{scenario: 1, name: kube, seed: %d, cluster: {managers: 3, workers: 3}}"
                 .formatted(seed));
-    stage = Orchestrators.open(scenario, RunSettings.DEFAULT, 0);
+    stage =
+        Orchestrators.open(scenario.runBy(OrchestratorProfile.KUBERNETES), RunSettings.DEFAULT, 0);
     Tree labels = Tree.of("app", "web");
     Tree deployment =
         ApiKind.DEPLOYMENT

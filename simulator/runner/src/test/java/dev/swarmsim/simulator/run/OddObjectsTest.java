@@ -11,6 +11,7 @@ import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
@@ -80,7 +81,9 @@ class OddObjectsTest {
     ScenarioSpec scenario =
         Orchestrators.parser()
             .read("odd.yaml", "{scenario: 1, name: odd, cluster: {managers: 1, workers: 2}}");
-    SimStage stage = Orchestrators.open(scenario, RunSettings.DEFAULT.withSeed(seed), 0);
+    SimStage stage =
+        Orchestrators.open(
+            scenario.runBy(OrchestratorProfile.KUBERNETES), RunSettings.DEFAULT.withSeed(seed), 0);
     // A client that writes any status can violate invariants, as in a real cluster.
     stage.violations().listen(violation -> {});
     for (int round = 0; round < 300; round++) {

@@ -260,6 +260,7 @@ final class QuietTimeTest {
                     "cluster: {orchestrator: kubernetes, managers: 1}\n"
                         + "steps: [{at: 1m, skip: 1d}]"));
 
-    assertTrue(rejected.getMessage().contains("skip works only on a swarm"), rejected::getMessage);
+    assertTrue(
+        rejected.getMessage().contains("needs quiet time without writes"), rejected::getMessage);
   }
 }

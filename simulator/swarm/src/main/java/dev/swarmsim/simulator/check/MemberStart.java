@@ -15,7 +15,11 @@ import dev.swarmsim.simulator.machine.check.RaftStart;
  */
 public record MemberStart(
     long timeNanos, String node, MemberId member, String group, DurableState durable) {
-  /** Returns the start without its member and group. */
+  /**
+   * Returns the start without its member and group.
+   *
+   * <p>Internal: not a supported API.
+   */
   public RaftStart withoutGroup() {
     return new RaftStart(timeNanos, node, durable);
   }

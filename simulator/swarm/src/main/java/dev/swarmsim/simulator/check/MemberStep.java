@@ -33,7 +33,11 @@ public record MemberStep(
     this(timeNanos, node, group, raft, input, effects, RaftStep.roleChange(effects));
   }
 
-  /** Returns the step without its group. */
+  /**
+   * Returns the step without its group.
+   *
+   * <p>Internal: not a supported API.
+   */
   public RaftStep withoutGroup() {
     return new RaftStep(timeNanos, node, raft, input, effects, roleChange);
   }

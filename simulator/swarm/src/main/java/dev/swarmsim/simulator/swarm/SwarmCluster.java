@@ -53,7 +53,7 @@ public final class SwarmCluster implements SimCluster {
   private final SimWorld world;
   private final SwarmView view;
   private final Facts facts;
-  private final SwarmEvents events;
+  private final WorldRelay events;
   private final SwarmReasons reasons = new SwarmReasons();
 
   SwarmCluster(ClusterSetup setup) {
@@ -69,7 +69,7 @@ public final class SwarmCluster implements SimCluster {
             .apply(plan(), checks);
     this.view = new SwarmView(world);
     this.facts = new WorldFacts(world);
-    this.events = new SwarmEvents(setup.events());
+    this.events = new WorldRelay(setup.events());
     world.observedBy(events);
     if (setup.explains()) {
       reasons.explainSilenceWith(new Obstacles(world)::between);

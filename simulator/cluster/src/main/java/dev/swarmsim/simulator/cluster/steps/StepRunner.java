@@ -62,6 +62,8 @@ public final class StepRunner {
   }
 
   /**
+   * Schedules steps.
+   *
    * @param problems receives each failure, and each expectation that is not checked, when it occurs
    */
   public void schedule(List<Step> steps, BiConsumer<Step, String> problems) {
@@ -131,7 +133,7 @@ public final class StepRunner {
     }
     var began = new FaultBegan(infrastructure.nowNanos(), fault, action, step.forNanos());
     context.events().faultBegan(began);
-    Optional<String> refusal = refusal(action);
+    Optional<String> refusal = refusal(step.action());
     if (refusal.isPresent()) {
       verdict.failed(refusal.get());
     } else if (action instanceof Action.Command command) {

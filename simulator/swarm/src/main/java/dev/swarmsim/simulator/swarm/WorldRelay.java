@@ -12,11 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Passes the events of a world to the observers of any cluster, and to those of a swarm. */
-final class SwarmEvents implements WorldObserver {
+final class WorldRelay implements WorldObserver {
   private final ClusterEvents events;
   private final List<SwarmObserver> observers = new ArrayList<>();
 
-  SwarmEvents(ClusterEvents events) {
+  WorldRelay(ClusterEvents events) {
     this.events = events;
   }
 
