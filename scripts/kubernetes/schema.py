@@ -1,26 +1,39 @@
 #!/usr/bin/env python3
 """Prints the schema table of the kubernetes module, from the descriptions of the real API.
 
-    schema.py KUBECTL KUBECONFIG > kubernetes/src/main/resources/dev/swarmsim/kubernetes/schema/schema.txt
+    schema.py KUBE-APISERVER KUBECONFIG > kubernetes/src/main/resources/dev/swarmsim/kubernetes/schema/schema.txt
 
-KUBECTL is the binary of version 1.34, which contains the protobuf descriptors. KUBECONFIG names a real
-cluster of that version, such as the lab's, whose OpenAPI documents have the rest. No prose is taken.
+KUBE-APISERVER is the binary of version 1.34, which contains the protobuf descriptors. KUBECONFIG names a real
+cluster of that version, such as the lab's, from whose OpenAPI documents kubectl gets the rest. No prose is taken.
 """
 import json, re, subprocess, sys, zlib
 
 ROOTS = {
     "api/v1": "Pod Node Namespace Event Service Endpoints ConfigMap Secret ServiceAccount ResourceQuota "
-              "PersistentVolumeClaim PersistentVolume Binding DeleteOptions Eviction",
+              "PersistentVolumeClaim PersistentVolume Binding DeleteOptions Eviction "
+              "LimitRange PodTemplate ReplicationController TokenRequest",
     "apis/apps/v1": "Deployment ReplicaSet DaemonSet StatefulSet ControllerRevision Scale",
     "apis/batch/v1": "Job CronJob",
     "apis/policy/v1": "PodDisruptionBudget",
-    "apis/networking.k8s.io/v1": "Ingress",
+    "apis/networking.k8s.io/v1": "Ingress IngressClass IPAddress NetworkPolicy ServiceCIDR",
     "apis/discovery.k8s.io/v1": "EndpointSlice",
     "apis/coordination.k8s.io/v1": "Lease",
     "apis/scheduling.k8s.io/v1": "PriorityClass",
-    "apis/storage.k8s.io/v1": "StorageClass",
-    "apis/authorization.k8s.io/v1": "SelfSubjectAccessReview SelfSubjectRulesReview",
-    "apis/authentication.k8s.io/v1": "SelfSubjectReview"}
+    "apis/storage.k8s.io/v1": "StorageClass CSIDriver CSINode CSIStorageCapacity VolumeAttachment VolumeAttributesClass",
+    "apis/authorization.k8s.io/v1": "SelfSubjectAccessReview SelfSubjectRulesReview SubjectAccessReview LocalSubjectAccessReview",
+    "apis/authentication.k8s.io/v1": "SelfSubjectReview TokenReview",
+    "apis/rbac.authorization.k8s.io/v1": "Role RoleBinding ClusterRole ClusterRoleBinding",
+    "apis/autoscaling/v2": "HorizontalPodAutoscaler",
+    "apis/autoscaling/v1": "HorizontalPodAutoscaler",
+    "apis/events.k8s.io/v1": "Event",
+    "apis/admissionregistration.k8s.io/v1": "MutatingWebhookConfiguration ValidatingWebhookConfiguration "
+                                            "ValidatingAdmissionPolicy ValidatingAdmissionPolicyBinding",
+    "apis/apiregistration.k8s.io/v1": "APIService",
+    "apis/certificates.k8s.io/v1": "CertificateSigningRequest",
+    "apis/flowcontrol.apiserver.k8s.io/v1": "FlowSchema PriorityLevelConfiguration",
+    "apis/node.k8s.io/v1": "RuntimeClass",
+    "apis/resource.k8s.io/v1": "DeviceClass ResourceClaim ResourceClaimTemplate ResourceSlice"}
+KEYS: dict[str, str] = {}
 LEAVES = {"Quantity", "IntOrString", "Time", "MicroTime", "RawExtension", "FieldsV1"}
 SCALARS = {3: "int64", 5: "int32", 8: "bool", 9: "string", 12: "bytes"}
 NOT_NULLABLE = b"\xc8\xde\x1f\x00"  # the option (gogoproto.nullable) = false: no pointer in Go
@@ -60,13 +73,15 @@ def descriptors(binary):
 
 
 def full(name):
-    return name.decode().replace(".k8s.io.", "io.k8s.")
+    return name.decode().replace(".k8s.io.", "io.k8s.").replace("kube_aggregator", "kube-aggregator")
 
 
 def short(name):
-    """Two types of the supported kinds have the name of another."""
-    last = name.rpartition(".")[2]
-    return "Slice" + last if name == "io.k8s.api.discovery.v1.EndpointPort" else last
+    """The key of a type: its name, after its group and version if an earlier type has that name."""
+    if name not in KEYS:
+        last = name.rpartition(".")[2]
+        KEYS[name] = ".".join(name.split(".")[-3:]) if last in KEYS.values() else last
+    return KEYS[name]
 
 
 def type_of(field):
@@ -93,7 +108,8 @@ def rows(name, schema, prefix=""):
         single, required = kind[0] not in "[{", key in schema.get("required", [])
         pointer = single and kind != "bytes" and NOT_NULLABLE not in field.get(8, [b""])[0]
         default, strategy = p.get("default"), p.get("x-kubernetes-patch-strategy", "")
-        value = single and not pointer and (kind[0].isupper() and key != "creationTimestamp" or default in ("", 0))
+        value = single and not pointer and (kind not in SCALARS.values() and key != "creationTimestamp" or default in ("", 0))
+        value = value and key != "minReadySeconds"  # OpenAPI states a default, but JSON omits it
         flags = ["pointer"] * pointer + ["required"] * required + ["always"] * (value or required and not pointer)
         flags += ["merge=" + p.get("x-kubernetes-patch-merge-key", "")] * ("merge" in strategy) + ["retain"] * ("retainKeys" in strategy)
         listed = p.get("x-kubernetes-list-type")
@@ -106,18 +122,16 @@ def rows(name, schema, prefix=""):
 
 
 if __name__ == "__main__":
-    kubectl, kubeconfig = sys.argv[1:] if len(sys.argv) == 3 else sys.exit(__doc__)
-    with open(kubectl, "rb") as program:
-        messages, schemas, todo = descriptors(program.read()), {}, []
+    server, kubeconfig = sys.argv[1:] if len(sys.argv) == 3 else sys.exit(__doc__)
+    with open(server, "rb") as program:
+        messages, schemas, table = descriptors(program.read()), {}, {}
     for path, kinds in ROOTS.items():
-        document = subprocess.check_output([kubectl, "--kubeconfig", kubeconfig, "get", "--raw", "/openapi/v3/" + path])
+        document = subprocess.check_output(["kubectl", "--kubeconfig", kubeconfig, "get", "--raw", "/openapi/v3/" + path])
         found = json.loads(document)["components"]["schemas"]
         schemas.update(found)
-        todo += [name for name in found if short(name) in kinds.split() and name not in todo]
-    table = {}
-    for name in todo:
-        head = [short(name), name] + ["atomic"] * (schemas[name].get("x-kubernetes-map-type") == "atomic")
-        assert short(name) not in table, name
-        table[short(name)] = [" ".join(head), *rows(name, schemas[name])]
+        todo = [name for name in found if name.rpartition(".")[2] in kinds.split() and "x-kubernetes-group-version-kind" in found[name]]
+        for name in todo:
+            head = [short(name), name] + ["atomic"] * (schemas[name].get("x-kubernetes-map-type") == "atomic")
+            table[short(name)] = [" ".join(head), *rows(name, schemas[name])]
     print("# Written by scripts/kubernetes/schema.py. SchemaTable describes the format.")
     print("\n".join(line for name in sorted(table) for line in table[name]))

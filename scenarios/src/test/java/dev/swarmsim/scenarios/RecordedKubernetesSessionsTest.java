@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
@@ -127,8 +128,19 @@ class RecordedKubernetesSessionsTest {
     assertEquals("Live", get(websites + "/shop").text("status.phase"));
   }
 
+  @Test
+  void whatIsDecidedDifferentlyNowRepeatsEveryEvent() throws Exception {
+    assertEquals(Optional.empty(), resume("programs").diverged());
+
+    assertEquals(List.of("beside", "kube-root-ca.crt", "owned"), names(CORE + "configmaps"));
+    assertEquals(List.of(), names(CORE + "limitranges"));
+    assertEquals(
+        List.of("", "yes"),
+        pods("web").stream().map(pod -> pod.labels().text("chosen")).sorted().toList());
+  }
+
   /** Restores a session as {@code serve --resume} does, and lets its last changes settle. */
-  private void resume(String session) throws Exception {
+  private RestoreResult resume(String session) throws Exception {
     SessionFile past = SessionFile.read(RECORDED.resolve(session + "/session.jsonl"));
     ScenarioParser reader = Orchestrators.parser();
     ScenarioSpec scenario = reader.read(session, past.header().scenario());
@@ -147,6 +159,7 @@ class RecordedKubernetesSessionsTest {
     assertEquals(past.calls(), restored.requests());
     assertEquals(List.of(), restored.differingResponses());
     assertEquals(List.of(), world.live().violations().first());
+    return restored;
   }
 
   private Tree get(String path) {

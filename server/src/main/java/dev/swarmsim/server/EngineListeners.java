@@ -19,6 +19,7 @@ final class EngineListeners {
   private final Optional<Certificates> certificates;
   private final Optional<Path> socket;
   private final List<HttpListener> open = new ArrayList<>();
+  private boolean optionalTls;
   private InetSocketAddress address;
 
   private EngineListeners(
@@ -47,12 +48,30 @@ final class EngineListeners {
     return listeners;
   }
 
+  /** Starts listening on a port that speaks TLS even without certificates, if a client asks. */
+  static EngineListeners openWithOptionalTls(
+      HttpHandler api,
+      HttpServer server,
+      Optional<Certificates> certificates,
+      InetSocketAddress address)
+      throws IOException {
+    var listeners = new EngineListeners(api, server, certificates, address, Optional.empty());
+    listeners.optionalTls = certificates.isEmpty();
+    listeners.open();
+    return listeners;
+  }
+
   private void open() throws IOException {
-    var guarded = new BrowserGuard(api, certificates.isPresent());
+    var guarded =
+        optionalTls
+            ? BrowserGuard.forBothSchemes(api)
+            : new BrowserGuard(api, certificates.isPresent());
     HttpListener port =
         certificates.isPresent()
             ? server.open(address, certificates.get(), guarded)
-            : server.open(address, guarded);
+            : optionalTls
+                ? server.openWithOptionalTls(address, guarded)
+                : server.open(address, guarded);
     open.add(port);
     // Keep the port that the system chose, so that the node has the same one after a restart.
     address = port.address();

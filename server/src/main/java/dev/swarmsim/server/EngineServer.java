@@ -6,6 +6,7 @@ import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpServer;
 import dev.swarmsim.server.http.Limits;
 import dev.swarmsim.server.kube.KubeApi;
+import dev.swarmsim.server.kube.KubeCredentials;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
@@ -183,12 +184,11 @@ public final class EngineServer implements AutoCloseable {
           new InetSocketAddress(options.host(), firstPort == 0 ? 0 : firstPort + opened.size());
       apiServers.put(
           node,
-          EngineListeners.open(
-              network.apply(session.endpoint(EndpointName.api(node))),
+          EngineListeners.openWithOptionalTls(
+              network.apply(new KubeCredentials(session.endpoint(EndpointName.api(node)))),
               server,
               options.certificates(),
-              address,
-              Optional.empty()));
+              address));
       opened.put(node, apiServers.get(node).address());
     }
     return opened;

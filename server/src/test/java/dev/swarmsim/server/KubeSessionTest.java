@@ -8,6 +8,7 @@ import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.server.kube.KubeCredentials;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.server.session.SessionException;
@@ -21,7 +22,10 @@ import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.Json;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -106,5 +110,98 @@ class KubeSessionTest {
     var request = new HttpRequest(method, PODS, Map.of(), Map.of(), body);
     return ((HttpResponse.Complete) world.endpoint("kube-apiserver cp1").handle(request).join())
         .body();
+  }
+
+  @Test
+  void journalHasTheUserOfATokenButNotTheToken(@TempDir Path directory)
+      throws IOException, ScenarioException, SessionException {
+    Path file = directory.resolve("session.jsonl");
+    SessionJournal journal = SessionJournal.begin(file, HEADER, Long.MAX_VALUE);
+    SessionWorld first = open(RunSettings.DEFAULT.watchedBy(journal), journal);
+    String token;
+    try (LiveWorld live = first.live()) {
+      live.runInLockstep();
+      live.start(System::nanoTime);
+      token =
+          post(first, "/api/v1/namespaces/default/serviceaccounts/default/token", "", "{}")
+              .text("status.token");
+      assertEquals(403, post(first, PODS, token, POD).number("code"));
+      assertTrue(
+          post(
+                  first,
+                  "/apis/authentication.k8s.io/v1/tokenreviews",
+                  "",
+                  "{\"spec\": {\"token\": \"" + token + "\"}}")
+              .flag("status.authenticated"));
+    }
+    journal.close();
+
+    assertFalse(Files.readString(file).contains(token.split("\\.", -1)[1]));
+    SessionWorld second = open(RunSettings.DEFAULT, Journal.NONE);
+    try (LiveWorld live = second.live()) {
+      assertTrue(second.restore(SessionFile.read(file), Long.MAX_VALUE, () -> false).same());
+      assertEquals(List.of(), live.violations().first());
+    }
+  }
+
+  @Test
+  void firstRulesEndWithTheFirstResumeAlsoInLaterReplays(@TempDir Path directory)
+      throws IOException, ScenarioException, SessionException {
+    var header =
+        new SessionHeader(
+            7,
+            HEADER.beginsNanos(),
+            0,
+            false,
+            ServedSwarm.BUILD,
+            TEXT,
+            Optional.of(new SessionHeader.Kubernetes(true, true)));
+    var codes = new ArrayList<Long>();
+    ScenarioSpec scenario = ServedSwarm.reader().read("kube.yaml", TEXT);
+    for (int round = 0; round < 3; round++) {
+      SessionJournal journal =
+          SessionJournal.begin(directory.resolve(round + ".jsonl"), header, Long.MAX_VALUE);
+      SessionWorld world =
+          SessionWorld.open(
+              header,
+              scenario,
+              RunSettings.DEFAULT.watchedBy(journal),
+              EngineServer.handlers(scenario.cluster(), ServedSwarm.reader()),
+              journal);
+      try (LiveWorld live = world.live()) {
+        if (round > 0) {
+          SessionFile past = SessionFile.read(directory.resolve((round - 1) + ".jsonl"));
+          assertEquals(header, past.header());
+          assertTrue(world.restore(past, Long.MAX_VALUE, () -> false).same());
+        }
+        live.runInLockstep();
+        live.start(System::nanoTime);
+        codes.add(
+            post(
+                    world,
+                    "/api/v1/namespaces/default/limitranges",
+                    "",
+                    "{\"metadata\": {\"name\": \"l\"}}")
+                .number("code", 201));
+        live.enter(
+                stage -> {
+                  journal.end(stage);
+                  return null;
+                })
+            .join();
+      }
+      journal.close();
+    }
+
+    assertEquals(List.of(501L, 201L, 409L), codes);
+  }
+
+  private static Tree post(SessionWorld world, String path, String token, String body) {
+    var request =
+        new HttpRequest("POST", path, Map.of(), Map.of("authorization", "Bearer " + token), body);
+    var response =
+        (HttpResponse.Complete)
+            new KubeCredentials(world.endpoint("kube-apiserver cp1")).handle(request).join();
+    return (Tree) Tree.fromJson(Json.parseWhole(response.body()));
   }
 }

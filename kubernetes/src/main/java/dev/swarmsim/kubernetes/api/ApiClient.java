@@ -1,6 +1,7 @@
 package dev.swarmsim.kubernetes.api;
 
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.schema.ApiKind;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -27,4 +28,10 @@ public interface ApiClient {
 
   /** Lists and watches objects until the client is closed. */
   void watch(ObjectFilter filter, Watcher watcher);
+
+  /**
+   * Runs a task once, as soon as a {@linkplain ApiKind#isRare rare} kind has an object. That is
+   * before any watch reports a later change.
+   */
+  void whenUsed(ApiKind kind, Runnable task);
 }

@@ -63,6 +63,11 @@ public final class ApiError extends RuntimeException {
     return about(403, "Forbidden", resource, name, "%s is forbidden: " + cause.replace("%", "%%"));
   }
 
+  /** Returns the error for a token that is not valid. */
+  public static ApiError unauthorized() {
+    return new ApiError(401, "Unauthorized", "Unauthorized");
+  }
+
   public static ApiError methodNotAllowed() {
     return new ApiError(
         405, "MethodNotAllowed", "the server does not allow this method on the requested resource");

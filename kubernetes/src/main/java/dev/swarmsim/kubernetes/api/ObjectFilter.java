@@ -106,8 +106,10 @@ public record ObjectFilter(
       case SERVICE -> "spec\\.(clusterIP|type)";
       case SECRET -> "type";
       case NAMESPACE -> "status\\.phase";
-      case REPLICA_SET -> "status\\.replicas";
+      case REPLICA_SET, REPLICATION_CONTROLLER -> "status\\.replicas";
       case JOB -> "status\\.successful";
+      case SIGNING_REQUEST -> "spec\\.signerName";
+      case RESOURCE_SLICE -> "spec\\.(nodeName|driver)";
       default -> "-";
     };
   }

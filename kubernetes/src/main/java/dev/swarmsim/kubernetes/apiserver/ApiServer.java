@@ -1,8 +1,10 @@
 package dev.swarmsim.kubernetes.apiserver;
 
+import dev.swarmsim.kubernetes.access.DefaultRoles;
 import dev.swarmsim.kubernetes.api.ApiError;
 import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.api.ApiResult;
+import dev.swarmsim.kubernetes.api.RuleSet;
 import dev.swarmsim.kubernetes.api.Timers;
 import dev.swarmsim.kubernetes.custom.Patterns;
 import dev.swarmsim.kubernetes.etcd.StoreChange;
@@ -42,6 +44,7 @@ public final class ApiServer {
   private final Timers timers;
   private final RandomGenerator random;
   private final Patterns patterns;
+  private final RuleSet rules;
   private final WatchCache cache = new WatchCache();
   private final List<Runnable> untilLoaded = new ArrayList<>();
 
@@ -53,7 +56,12 @@ public final class ApiServer {
   private boolean loaded;
   private long compactTo;
 
-  public ApiServer(EtcdClient etcd, Timers timers, RandomGenerator random, Patterns patterns) {
+  /** The new pods that etcd has yet to commit. */
+  private int unstoredPods;
+
+  public ApiServer(
+      EtcdClient etcd, Timers timers, RandomGenerator random, Patterns patterns, RuleSet rules) {
+    this.rules = rules;
     this.patterns = patterns;
     this.etcd = etcd;
     this.timers = timers;
@@ -63,6 +71,10 @@ public final class ApiServer {
   /** Returns the cache, which is empty until it is loaded. */
   public WatchCache cache() {
     return cache;
+  }
+
+  public RuleSet rules() {
+    return rules;
   }
 
   /** Receives all of etcd's keys: at the start, and if changes were missed. */
@@ -88,6 +100,52 @@ public final class ApiServer {
 
   /** Handles a request. The result may be passed before this returns. */
   public void handle(ApiRequest request, Consumer<ApiResult> receiver) {
+    if (request.kind().isRare()
+        && request.kind().resource().group().equals(ApiKind.ROLE.resource().group())) {
+      withRoles(receiver, () -> serve(request, receiver));
+    } else {
+      serve(request, receiver);
+    }
+  }
+
+  /**
+   * Runs a task once the default roles exist. They are created when something first needs them, so
+   * a cluster without users and roles pays nothing for them.
+   *
+   * @param failed receives the error if they cannot be created, or if the task throws one
+   */
+  public void withRoles(Consumer<ApiResult> failed, Runnable task) {
+    List<Tree> missing = DefaultRoles.missingIn(cache.objects());
+    if (missing.isEmpty()) {
+      guarded(failed, task);
+      return;
+    }
+    var results = new ArrayList<ApiResult>();
+    for (Tree object : missing) {
+      serve(
+          ApiRequest.create(ApiKind.of(object).orElseThrow(), object),
+          result -> {
+            results.add(result);
+            if (results.size() == missing.size()) {
+              // A webhook may reject one, which must not fail every request.
+              results.stream()
+                  .filter(one -> one.code() == 504 || one.message().equals(STORE_TIMEOUT))
+                  .findFirst()
+                  .ifPresentOrElse(failed, () -> guarded(failed, task));
+            }
+          });
+    }
+  }
+
+  private static void guarded(Consumer<ApiResult> failed, Runnable task) {
+    try {
+      task.run();
+    } catch (ApiError rejected) {
+      failed.accept(rejected.result());
+    }
+  }
+
+  private void serve(ApiRequest request, Consumer<ApiResult> receiver) {
     Consumer<ApiResult> result = audit.apply(request, receiver);
     long deadline = timers.monotonicNanos() + REQUEST_TIMEOUT_NANOS;
     if (request.isRead()) {
@@ -213,10 +271,16 @@ public final class ApiServer {
     if (!puts.isEmpty() && isTooLarge(request, response.body())) {
       result.accept(tooLarge());
     } else if (!puts.isEmpty()) {
+      int newPods =
+          request.kind() == ApiKind.POD && response.code() == 201 && request.subresource().isEmpty()
+              ? 1
+              : 0;
+      unstoredPods += newPods;
       etcd.commit(
           puts,
           0,
           (ending, revision) -> {
+            unstoredPods -= newPods;
             switch (ending) {
               case DONE ->
                   result.accept(
@@ -231,7 +295,7 @@ public final class ApiServer {
               case TOO_LARGE -> result.accept(tooLarge());
             }
           });
-    } else if (recent || response.code() == 400) {
+    } else if (recent || response.code() == 400 || response.code() == 413) {
       result.accept(response);
     } else {
       catchUp(deadline, result, () -> write(request, deadline, true, result));
@@ -251,7 +315,15 @@ public final class ApiServer {
   /** Computes a write. If it succeeds, adds what etcd must store. */
   private ApiResult attempt(ApiRequest request, List<StoreTransaction.Put> puts) {
     try {
-      var attempt = new WriteAttempt(cache, request, timers.dateNanos(), random, patterns);
+      var attempt =
+          new WriteAttempt(
+              cache,
+              request,
+              timers.dateNanos(),
+              random,
+              patterns,
+              rules.isFirst() ? 0 : unstoredPods,
+              rules);
       ApiResult response = attempt.run();
       puts.addAll(attempt.puts());
       return response;

@@ -106,10 +106,12 @@ public final class Deletions {
   }
 
   private static Tree withPolicy(ApiKind kind, Tree object, Tree options) {
-    // A job keeps its pods by default, for the sake of old clients.
+    // These keep their pods by default, for the sake of old clients.
     boolean orphans =
         options.flag("orphanDependents")
-            || (kind == ApiKind.JOB && !options.has("orphanDependents") && !object.isDeleting());
+            || ((kind == ApiKind.JOB || kind == ApiKind.REPLICATION_CONTROLLER)
+                && !options.has("orphanDependents")
+                && !object.isDeleting());
     String policy = options.text("propagationPolicy", orphans ? "Orphan" : "");
     if (!policy.matches("|Orphan|Foreground|Background")) {
       throw ApiError.badRequest(

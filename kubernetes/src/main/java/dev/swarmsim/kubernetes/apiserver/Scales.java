@@ -1,11 +1,25 @@
 package dev.swarmsim.kubernetes.apiserver;
 
+import dev.swarmsim.kubernetes.api.ApiError;
+import dev.swarmsim.kubernetes.api.ApiRequest;
+import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.object.Selector;
 import dev.swarmsim.kubernetes.object.Tree;
 
 /** The subresource {@code scale}: a view of the replicas of a workload. */
-final class Scales {
+public final class Scales {
   private Scales() {}
+
+  /**
+   * Returns the scale that a request names, or throws the {@link ApiError} that the server would.
+   */
+  public static Tree read(ObjectCache objects, ApiRequest request) {
+    RequestKind kind = RequestKind.of(request, objects);
+    if (!kind.resource().subresources().contains("scale")) {
+      throw ApiError.noSuchResource();
+    }
+    return of(kind, ObjectLists.get(objects, request));
+  }
 
   static Tree of(RequestKind kind, Tree workload) {
     long replicas = workload.number(kind.replicasPath());
@@ -36,7 +50,7 @@ final class Scales {
             "selector",
             kind.custom().isPresent()
                 ? workload.text(kind.custom().get().scalePath("labelSelector"), null)
-                : Selector.at(workload, "spec.selector").toString()));
+                : Selector.ofWorkload(workload).toString()));
   }
 
   static Tree applied(RequestKind kind, Tree workload, Tree scale) {

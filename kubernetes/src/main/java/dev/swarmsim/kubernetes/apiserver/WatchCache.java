@@ -10,13 +10,16 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -66,6 +69,7 @@ public final class WatchCache {
 
   private final Map<ApiKind, OfKind> kinds = new EnumMap<>(ApiKind.class);
   private final Map<String, Long> unique = new LinkedHashMap<>();
+  private final Set<ApiKind> used = EnumSet.noneOf(ApiKind.class);
   private ObjectCache objects = new ObjectCache();
   private long revision;
 
@@ -77,6 +81,11 @@ public final class WatchCache {
 
   public long revision() {
     return revision;
+  }
+
+  /** Returns the rare kinds of which this cache has seen an object. */
+  public Set<ApiKind> rareKindsInUse() {
+    return Collections.unmodifiableSet(used);
   }
 
   long uniqueRevision(String key) {
@@ -110,6 +119,9 @@ public final class WatchCache {
     if (kind == null) {
       unique.compute(key, (same, old) -> stored.value() == null ? null : stored.revision());
       return;
+    }
+    if (kind.isRare()) {
+      used.add(kind);
     }
     Tree object = stored.value() == null ? null : stored.value().atRevision(revision);
     var change = new Change(revision, objects.put(kind, key, object), object);

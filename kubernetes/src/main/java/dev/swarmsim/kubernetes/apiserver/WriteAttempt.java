@@ -1,15 +1,21 @@
 package dev.swarmsim.kubernetes.apiserver;
 
+import dev.swarmsim.kubernetes.access.Access;
+import dev.swarmsim.kubernetes.access.Authorizer;
+import dev.swarmsim.kubernetes.access.Identity;
+import dev.swarmsim.kubernetes.access.Tokens;
 import dev.swarmsim.kubernetes.api.ApiError;
 import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.api.ApiResult;
 import dev.swarmsim.kubernetes.api.FieldErrors;
 import dev.swarmsim.kubernetes.api.ObjectFilter;
+import dev.swarmsim.kubernetes.api.RuleSet;
 import dev.swarmsim.kubernetes.custom.Patterns;
 import dev.swarmsim.kubernetes.etcd.StoreTransaction;
 import dev.swarmsim.kubernetes.object.Conditions;
 import dev.swarmsim.kubernetes.object.Names;
 import dev.swarmsim.kubernetes.object.Pods;
+import dev.swarmsim.kubernetes.object.SimAnnotations;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.patch.FieldManagers;
@@ -17,8 +23,10 @@ import dev.swarmsim.kubernetes.patch.JsonPatch;
 import dev.swarmsim.kubernetes.patch.MergePatch;
 import dev.swarmsim.kubernetes.rules.CustomRules;
 import dev.swarmsim.kubernetes.rules.KindRules;
+import dev.swarmsim.kubernetes.rules.LimitRanges;
 import dev.swarmsim.kubernetes.rules.NameRules;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.kubernetes.schema.ApiView;
 import dev.swarmsim.kubernetes.schema.ResourceName;
 import dev.swarmsim.kubernetes.schema.SchemaTable;
 import dev.swarmsim.kubernetes.schema.SchemaType;
@@ -51,6 +59,8 @@ final class WriteAttempt {
   private final RequestKind served;
   private final ResourceName resource;
   private final KindRules rules;
+
+  private final Optional<ApiView> view;
   private final KindRules.Context context;
   private final Transactions writes;
   private final List<String> warnings = new ArrayList<>();
@@ -62,7 +72,11 @@ final class WriteAttempt {
       ApiRequest request,
       long nowNanos,
       RandomGenerator random,
-      Patterns patterns) {
+      Patterns patterns,
+      int unstoredPods,
+      RuleSet ruleSet) {
+
+    this.view = ApiView.of(request.kind(), request.option("apiVersion"));
     this.request = request;
     this.kind = request.kind();
     this.served = RequestKind.of(request, cache.objects());
@@ -70,7 +84,13 @@ final class WriteAttempt {
     this.rules = served.rules(patterns);
     this.context =
         new KindRules.Context(
-            cache.objects(), key -> cache.uniqueRevision(key) > 0, nowNanos, random, patterns);
+            cache.objects(),
+            key -> cache.uniqueRevision(key) > 0,
+            nowNanos,
+            random,
+            patterns,
+            unstoredPods,
+            ruleSet);
     this.writes = new Transactions(cache);
     this.decoder = new RequestDecoder(request, warnings);
   }
@@ -96,7 +116,7 @@ final class WriteAttempt {
       case CREATE ->
           request.subresource().isEmpty()
               ? result(201, create(managed(Tree.EMPTY, withoutStatus(body(request.tree())))))
-              : result(201, act(current()));
+              : result(201, kind == ApiKind.SERVICE_ACCOUNT ? token(current()) : act(current()));
       case UPDATE -> result(200, replace(current(), versioned(body(request.tree()))));
       case PATCH ->
           request.option("patchType").equals("apply") ? apply() : result(200, patch(current()));
@@ -122,7 +142,7 @@ final class WriteAttempt {
   }
 
   private SchemaType bodyType() {
-    return isScale() ? SchemaTable.type("Scale") : kind.type();
+    return isScale() ? SchemaTable.type("Scale") : view.map(ApiView::type).orElseGet(kind::type);
   }
 
   private boolean isCustom() {
@@ -137,7 +157,43 @@ final class WriteAttempt {
     return placed(
         isCustom()
             ? decoder.decode(served.custom().orElseThrow(), given)
-            : decoder.decode(bodyType(), given, keepsZeros));
+            : stored(decoder.decode(bodyType(), given, keepsZeros), keepsZeros));
+  }
+
+  /** Converts a body to the stored version. An applied one takes nothing from the old object. */
+  private Tree stored(Tree body, boolean applied) {
+    return view.map(
+            shown ->
+                shown.stored(body, applied || request.name().isEmpty() ? Tree.EMPTY : current()))
+        .orElse(body);
+  }
+
+  /** Applies the webhooks of one kind of configuration. */
+  private void admitBy(ApiKind webhooks, String operation, List<Tree> versions) {
+    if (!context.objects().unsorted(webhooks).isEmpty()) {
+      new Webhooks(context.objects())
+          .apply(
+              webhooks,
+              new Webhooks.Write(
+                  operation,
+                  view.map(ApiView::resource).orElse(resource),
+                  request.subresource(),
+                  versions),
+              warnings);
+    }
+  }
+
+  private void admit(String operation, Tree object) {
+    admitBy(ApiKind.MUTATING_WEBHOOKS, operation, List.of(object));
+    admitBy(ApiKind.VALIDATING_WEBHOOKS, operation, List.of(object));
+  }
+
+  /** Rejects a role or a binding that grants more than the request's user has. */
+  private void requireHeld(Tree object, Tree old) {
+    if (resource.group().equals(ApiKind.ROLE.resource().group())
+        && !object.without("metadata").equals(old.without("metadata"))) {
+      new Authorizer(context.objects()).requireHeld(Identity.of(request), kind, object);
+    }
   }
 
   /** Unlike a built-in object, a custom one cannot be replaced blindly. */
@@ -234,7 +290,14 @@ final class WriteAttempt {
                 .formatted(namespace.name()));
       }
     }
+    object = kind == ApiKind.POD ? LimitRanges.withDefaults(object, context.objects()) : object;
+    admitBy(ApiKind.MUTATING_WEBHOOKS, "CREATE", List.of(object));
     object = validated(rules.admit(withoutStatus(object), context), Tree.EMPTY);
+    if (kind == ApiKind.POD || kind == ApiKind.CLAIM) {
+      LimitRanges.require(kind, object, context.objects());
+    }
+    requireHeld(object, Tree.EMPTY);
+    admitBy(ApiKind.VALIDATING_WEBHOOKS, "CREATE", List.of(object));
     Optional<Tree> existing = context.objects().find(kind, kind.key(object));
     if (existing.isPresent()) {
       throw ApiError.alreadyExists(resource, object.name(), existing.get().isDeleting());
@@ -280,6 +343,9 @@ final class WriteAttempt {
     }
     var errors = new FieldErrors();
     NameRules.checkMetadata(object, old, rules, errors);
+    if (isFromUser()) {
+      warnings.addAll(SimAnnotations.warnings(object));
+    }
     if (rules instanceof CustomRules custom) {
       custom.validate(object, old, errors);
     }
@@ -306,7 +372,10 @@ final class WriteAttempt {
   // ---- Update
 
   private Tree patch(Tree old) {
-    Tree target = isScale() ? Scales.of(served, old) : served.typed(old);
+    Tree target =
+        isScale()
+            ? Scales.of(served, old)
+            : view.map(shown -> shown.shown(old)).orElseGet(() -> served.typed(old));
     if (isCustom() && request.option("patchType").equals("strategic")) {
       throw new ApiError(
           415,
@@ -354,7 +423,15 @@ final class WriteAttempt {
                 managers(served.type(old, configuration), old.trees(FieldManagers.PATH), "Apply")
                     .applied(old, configuration, request.option("force").equals("true"))));
     if (old.isEmpty()) {
-      return result(201, create(object));
+      new Authorizer(context.objects())
+          .require(
+              Identity.of(request),
+              Access.to("create", resource, "", request.namespace(), request.name()));
+      // A version is a condition only for an object that exists.
+      return result(
+          201,
+          create(
+              context.ruleSet().isFirst() ? object : object.without("metadata.resourceVersion")));
     }
     requireVersion(old, object);
     Tree stored = update(old, object);
@@ -373,6 +450,7 @@ final class WriteAttempt {
                   .with(
                       "metadata.annotations",
                       (kind == ApiKind.DEPLOYMENT ? body : old).at("metadata.annotations"));
+          case "approval" -> old.with("status.conditions", body.at("status.conditions"));
           case "finalize" -> old.put("spec", body.get("spec"));
           default -> served.guardsStatus() ? body.put("status", old.get("status")) : body;
         };
@@ -401,6 +479,7 @@ final class WriteAttempt {
   private Tree update(Tree old, Tree given) {
     Tree object =
         withServerFields(given, old.tree("metadata")).put("apiVersion", old.get("apiVersion"));
+    admitBy(ApiKind.MUTATING_WEBHOOKS, "UPDATE", List.of(object, old));
     if (request.subresource().isEmpty() || isScale() || isCustom()) {
       Tree valid = validated(rules.admitUpdate(object, old, context), old);
       object =
@@ -409,6 +488,8 @@ final class WriteAttempt {
               : valid;
       QuotaAdmission.charge(writes, kind, old, object);
     }
+    requireHeld(object, old);
+    admitBy(ApiKind.VALIDATING_WEBHOOKS, "UPDATE", List.of(object, old));
     if (Deletions.isReleased(kind, object)) {
       writes.write(kind, old, null);
     } else if (!object.equals(old)) {
@@ -420,6 +501,7 @@ final class WriteAttempt {
   // ---- Delete, evict and bind
 
   private Tree delete(Tree object) {
+    admit("DELETE", object);
     return Deletions.delete(
         writes,
         served,
@@ -432,7 +514,16 @@ final class WriteAttempt {
         context.nowNanos());
   }
 
+  private Tree token(Tree account) {
+    return Tokens.issue(
+        account,
+        decoder.decode(SchemaTable.type("TokenRequest"), request.tree(), false),
+        context.objects(),
+        context.nowNanos());
+  }
+
   private Tree act(Tree pod) {
+    admit("CREATE", pod);
     if (request.subresource().equals("eviction")) {
       Evictions.evict(
           writes,

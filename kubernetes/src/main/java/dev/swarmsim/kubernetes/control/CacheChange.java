@@ -47,7 +47,7 @@ public record CacheChange(ApiKind kind, Tree before, Tree after, ObjectCache obj
         enqueue.accept(version.namespace() + "/" + controller.text("name"));
       } else if (controller.isEmpty() && affects("metadata.labels", Owners.PATH)) {
         objects.in(owner, version.namespace()).stream()
-            .filter(one -> Selector.at(one, "spec.selector").matches(version.labels()))
+            .filter(one -> Selector.ofWorkload(one).matches(version.labels()))
             .map(Tree::key)
             .forEach(enqueue);
       }

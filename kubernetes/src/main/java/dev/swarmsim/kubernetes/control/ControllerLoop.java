@@ -45,9 +45,17 @@ public final class ControllerLoop {
     this.random = random;
     this.workers = controllers.stream().map(Worker::new).toList();
     for (ApiKind kind : kinds) {
-      watchers.add(new CachingWatcher(kind, objects, this::changed, this::listed));
-      client.watch(ObjectFilter.all(kind), watchers.getLast());
+      if (kind.isRare()) {
+        client.whenUsed(kind, () -> watch(kind));
+      } else {
+        watch(kind);
+      }
     }
+  }
+
+  private void watch(ApiKind kind) {
+    watchers.add(new CachingWatcher(kind, objects, this::changed, this::listed));
+    client.watch(ObjectFilter.all(kind), watchers.getLast());
   }
 
   private boolean isCurrent() {

@@ -1,5 +1,6 @@
 package dev.swarmsim.kubernetes.controller;
 
+import dev.swarmsim.kubernetes.api.RuleSet;
 import dev.swarmsim.kubernetes.control.Controller;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import java.util.ArrayList;
@@ -19,12 +20,13 @@ public final class ControllerTable {
    *
    * @param cloud whether a service of the type LoadBalancer gets an address
    */
-  public static List<Controller> create(boolean cloud) {
+  public static List<Controller> create(boolean cloud, RuleSet rules) {
     var controllers =
         new ArrayList<Controller>(
             List.of(
                 new DeploymentController(),
-                new ReplicaSetController(),
+                new ReplicaSetController(ApiKind.REPLICA_SET),
+                new ReplicaSetController(ApiKind.REPLICATION_CONTROLLER),
                 new DaemonSetController(),
                 new StatefulSetController(),
                 new JobController(),
@@ -32,15 +34,18 @@ public final class ControllerTable {
                 new NodeSetup(),
                 new NodeMonitor(),
                 new TaintEviction(),
-                new PodCollector(),
+                new PodCollector(rules),
                 new EndpointsController(),
                 new EndpointSliceController(),
-                new GarbageCollector(),
+                new GarbageCollector(rules),
                 new NamespaceController(),
                 new DefinitionCleanup(),
                 new QuotaController(),
                 new BudgetController(),
-                new VolumeController()));
+                new VolumeController(),
+                new AutoscalerController(),
+                new RoleAggregation(),
+                new TokenController(rules)));
     if (cloud) {
       controllers.add(new CloudBalancers());
     }

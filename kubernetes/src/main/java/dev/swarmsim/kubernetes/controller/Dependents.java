@@ -37,7 +37,7 @@ final class Dependents {
    * or release an object that no longer matches, plans that and returns nothing.
    */
   static Optional<List<Tree>> claim(Tree owner, ApiKind kind, SyncPlan plan) {
-    Selector selector = Selector.at(owner, "spec.selector");
+    Selector selector = Selector.ofWorkload(owner);
     int planned = plan.steps().size();
     List<Tree> owned = controlled(owner, kind, plan.objects());
     plan.examined(owned.size());

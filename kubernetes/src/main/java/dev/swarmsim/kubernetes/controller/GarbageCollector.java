@@ -2,6 +2,7 @@ package dev.swarmsim.kubernetes.controller;
 
 import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.api.ObjectCache;
+import dev.swarmsim.kubernetes.api.RuleSet;
 import dev.swarmsim.kubernetes.apiserver.Deletions;
 import dev.swarmsim.kubernetes.control.CacheChange;
 import dev.swarmsim.kubernetes.control.Controller;
@@ -20,6 +21,12 @@ import java.util.function.Consumer;
  */
 final class GarbageCollector implements Controller {
   private record Dependent(ApiKind kind, Tree object) {}
+
+  private final RuleSet rules;
+
+  GarbageCollector(RuleSet rules) {
+    this.rules = rules;
+  }
 
   @Override
   public String name() {
@@ -63,8 +70,10 @@ final class GarbageCollector implements Controller {
   }
 
   /** Returns the owner; the empty tree if its kind is not watched. */
-  private static Optional<Tree> owner(Tree reference, Tree object, ObjectCache objects) {
-    Optional<ApiKind> builtIn = ApiKind.of(reference).filter(known -> known != ApiKind.EVENT);
+  private Optional<Tree> owner(Tree reference, Tree object, ObjectCache objects) {
+    Optional<ApiKind> builtIn =
+        ApiKind.of(reference)
+            .filter(known -> known != ApiKind.EVENT && !(known.isRare() && rules.isFirst()));
     Optional<Tree> definition =
         builtIn.isPresent() ? Optional.empty() : CustomType.definitionOf(reference, objects);
     if (builtIn.isEmpty() && definition.isEmpty()) {
@@ -99,7 +108,7 @@ final class GarbageCollector implements Controller {
             });
   }
 
-  private static void collect(ApiKind kind, Tree object, SyncPlan plan) {
+  private void collect(ApiKind kind, Tree object, SyncPlan plan) {
     List<Tree> references = object.trees(Owners.PATH);
     List<Tree> solid =
         references.stream()

@@ -15,22 +15,28 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Keeps the number of a replica set's pods. */
+/** Keeps the number of pods of a replica set, or of a replication controller. */
 final class ReplicaSetController implements Controller {
   /**
    * The error of the last creation, by uid. While there is one, only one pod is tried at a time.
    */
   private final Map<String, String> failures = new TreeMap<>();
 
+  private final ApiKind kind;
+
+  ReplicaSetController(ApiKind kind) {
+    this.kind = kind;
+  }
+
   @Override
   public String name() {
-    return "replicaset-controller";
+    return kind == ApiKind.REPLICA_SET ? "replicaset-controller" : "replication-controller";
   }
 
   @Override
   public void changed(CacheChange change, Consumer<String> enqueue) {
-    change.enqueueOwners(ApiKind.REPLICA_SET, ApiKind.POD, enqueue);
-    if (change.kind() == ApiKind.REPLICA_SET && change.after().isEmpty()) {
+    change.enqueueOwners(kind, ApiKind.POD, enqueue);
+    if (change.kind() == kind && change.after().isEmpty()) {
       failures.remove(change.before().uid());
     }
   }
@@ -38,7 +44,7 @@ final class ReplicaSetController implements Controller {
   @Override
   public void sync(String key, SyncPlan plan) {
     plan.objects()
-        .find(ApiKind.REPLICA_SET, key)
+        .find(kind, key)
         .ifPresent(
             set ->
                 Dependents.claim(set, ApiKind.POD, plan)
@@ -94,7 +100,7 @@ final class ReplicaSetController implements Controller {
                 Dependents.count(pods, pod -> Dependents.isAvailable(set, pod, plan))));
     String failure = failures.get(set.uid());
     plan.setStatus(
-        ApiKind.REPLICA_SET,
+        kind,
         set,
         failure == null
             ? Conditions.remove(updated, "ReplicaFailure")

@@ -1,7 +1,9 @@
 package dev.swarmsim.kubernetes.kubelet;
 
 import dev.swarmsim.kubernetes.control.Notice;
+import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Pods;
+import dev.swarmsim.kubernetes.object.SimAnnotations;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
@@ -52,7 +54,12 @@ final class ContainerWorker implements Prober.Listener {
   /** Whether the last attempt failed, and the pod's retry has not come yet. */
   private boolean failed;
 
+  private boolean assumed;
   private String stoppingId = "";
+
+  /** The run that was stopped for a new image. It is replaced under any restart policy. */
+  private String outdatedId = "";
+
   private long stopDeadlineNanos;
   private long restartBackoffNanos;
   private long pullBackoffNanos;
@@ -116,6 +123,7 @@ final class ContainerWorker implements Prober.Listener {
     String policy = isSidecar() ? "Always" : owner.pod().text("spec.restartPolicy");
     return !runs.isEmpty()
         && !isRunning()
+        && !runs.getLast().id().equals(outdatedId)
         && (policy.equals("Never")
             || (hasSucceeded() && !isSidecar() && (init || policy.equals("OnFailure"))));
   }
@@ -136,6 +144,7 @@ final class ContainerWorker implements Prober.Listener {
       prober.get().stop();
       prober = Optional.empty();
     }
+    reportAssumption();
     if (isRunning() && !busy && prober.isEmpty()) {
       boolean wasReady =
           storedStatus.flag("ready")
@@ -152,6 +161,7 @@ final class ContainerWorker implements Prober.Listener {
   /** Takes the next step towards a running container. */
   void run() {
     if (isRunning() && !runs.getLast().image().equals(spec.text("image"))) {
+      outdatedId = context.rules().isFirst() ? "" : runs.getLast().id();
       stop(graceNanos(Tree.EMPTY), "Container " + name + " definition changed, will be restarted");
     }
     if (busy
@@ -301,7 +311,8 @@ final class ContainerWorker implements Prober.Listener {
               expanded.apply("command"),
               expanded.apply("args"),
               variables,
-              new PodVolumes(environment).mounts(spec, variables));
+              new PodVolumes(environment).mounts(spec, variables),
+              role());
     } catch (PodInputs.Missing missing) {
       fail("CreateContainerConfigError", missing.getMessage(), missing.getMessage());
       return;
@@ -309,6 +320,36 @@ final class ContainerWorker implements Prober.Listener {
     busy = true;
     restartBackoffNanos = runs.isEmpty() ? 0 : doubled(restartBackoffNanos);
     context.runtime().start(launch, this::started);
+  }
+
+  private PodRuntime.Role role() {
+    boolean ends =
+        !isSidecar() && (init || Owners.controller(owner.pod()).text("kind").equals("Job"));
+    return context.rules().isFirst()
+        ? PodRuntime.Role.NONE
+        : ends ? PodRuntime.Role.TASK : PodRuntime.Role.SERVER;
+  }
+
+  /** Reports once what is assumed of the container's command. */
+  private void reportAssumption() {
+    if (!assumed && !runs.isEmpty() && !busy) {
+      context
+          .runtime()
+          .assumption(runs.getLast().id())
+          .ifPresent(
+              unknown -> {
+                assumed = true;
+                report(
+                    "Normal",
+                    Prober.NOT_SIMULATED,
+                    "swarmsim cannot run %s, and assumes that it %s"
+                        .formatted(
+                            unknown,
+                            role() == PodRuntime.Role.SERVER && isRunning()
+                                ? "keeps running"
+                                : "succeeds after 1s"));
+              });
+    }
   }
 
   private void started(String error) {
@@ -363,7 +404,12 @@ final class ContainerWorker implements Prober.Listener {
               id,
               Prober.resolved(handler, spec),
               timeoutNanos,
-              (health, text) -> passed.accept(health != PodRuntime.Health.FAILED));
+              (health, text) -> {
+                if (health == PodRuntime.Health.ASSUMED && !context.rules().isFirst()) {
+                  report("Normal", Prober.NOT_SIMULATED, "Hook is assumed to succeed: " + text);
+                }
+                passed.accept(health != PodRuntime.Health.FAILED);
+              });
     }
   }
 
@@ -415,6 +461,14 @@ final class ContainerWorker implements Prober.Listener {
                   id,
                   Math.max(MIN_GRACE_NANOS, stopDeadlineNanos - context.timers().monotonicNanos()));
         });
+  }
+
+  @Override
+  public Optional<Boolean> annotatedResult() {
+    return context.rules().isFirst()
+        ? Optional.empty()
+        : SimAnnotations.passes(
+            owner.pod(), name, context.timers().dateNanos() - runs.getLast().startedNanos());
   }
 
   @Override

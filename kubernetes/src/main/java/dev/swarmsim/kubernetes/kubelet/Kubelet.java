@@ -1,7 +1,9 @@
 package dev.swarmsim.kubernetes.kubelet;
 
 import dev.swarmsim.kubernetes.api.ApiClient;
+import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.api.ObjectFilter;
+import dev.swarmsim.kubernetes.api.RuleSet;
 import dev.swarmsim.kubernetes.api.Timers;
 import dev.swarmsim.kubernetes.control.CacheChange;
 import dev.swarmsim.kubernetes.control.CachingWatcher;
@@ -48,7 +50,8 @@ public final class Kubelet {
       Timers timers,
       RandomGenerator random,
       PodRuntime runtime,
-      ServiceRoutes routes) {
+      ServiceRoutes routes,
+      RuleSet rules) {
     this.context =
         new KubeletContext(
             node.name(),
@@ -59,7 +62,8 @@ public final class Kubelet {
             runtime,
             new EventRecorder(client, timers, "kubelet", node.name()),
             routes.objects(),
-            new TreeMap<>());
+            new TreeMap<>(),
+            rules);
     // Only the rules outlive a kubelet.
     context.objects().clear(ApiKind.NODE);
     context.objects().clear(ApiKind.POD);
@@ -74,6 +78,22 @@ public final class Kubelet {
     watch(ObjectFilter.where(ApiKind.POD, "spec.nodeName", node.name()), this::podChanged);
     watch(ObjectFilter.all(ApiKind.SERVICE), change -> {});
     watch(ObjectFilter.all(ApiKind.ENDPOINT_SLICE), change -> {});
+    ObjectCache filter = routes.policies().objects();
+    // Policies from before a restart may be gone, and then no server reports their kind as used.
+    if (filter.unsorted(ApiKind.NETWORK_POLICY).isEmpty()) {
+      client.whenUsed(ApiKind.NETWORK_POLICY, () -> watchPolicies(filter));
+    } else {
+      watchPolicies(filter);
+    }
+  }
+
+  /** Does the work of a network plugin's agent, which needs the labels of every pod. */
+  private void watchPolicies(ObjectCache filter) {
+    for (ApiKind kind : List.of(ApiKind.NAMESPACE, ApiKind.POD, ApiKind.NETWORK_POLICY)) {
+      context
+          .client()
+          .watch(ObjectFilter.all(kind), new CachingWatcher(kind, filter, change -> {}, () -> {}));
+    }
   }
 
   private void watch(ObjectFilter filter, Consumer<CacheChange> changes) {

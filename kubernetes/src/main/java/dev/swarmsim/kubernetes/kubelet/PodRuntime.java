@@ -3,6 +3,7 @@ package dev.swarmsim.kubernetes.kubelet;
 import dev.swarmsim.kubernetes.object.Tree;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -40,6 +41,16 @@ public interface PodRuntime {
   /** A directory or file of the node in a container. */
   record VolumeMount(String source, String target, boolean readOnly) {}
 
+  /** What a container is for, which decides what is assumed of a program that cannot be run. */
+  enum Role {
+    /** It keeps running. */
+    SERVER,
+    /** It is meant to end: an init container, or a container of a job. */
+    TASK,
+    /** Under the first rules, a container has no role. */
+    NONE
+  }
+
   /** A container's spec with all references resolved. */
   record Launch(
       Tree pod,
@@ -48,7 +59,8 @@ public interface PodRuntime {
       List<String> command,
       List<String> arguments,
       Map<String, String> environment,
-      List<VolumeMount> mounts) {}
+      List<VolumeMount> mounts,
+      Role role) {}
 
   /**
    * The end of a pull.
@@ -112,6 +124,11 @@ public interface PodRuntime {
   void stop(String id, long graceNanos);
 
   void remove(String id);
+
+  /**
+   * Returns what the command of a container needs and the simulation lacks, as far as it has run.
+   */
+  Optional<String> assumption(String id);
 
   /**
    * Runs the {@code exec}, {@code httpGet}, {@code tcpSocket} or {@code grpc} of a probe or a hook,

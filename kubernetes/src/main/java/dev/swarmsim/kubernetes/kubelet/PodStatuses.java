@@ -1,5 +1,6 @@
 package dev.swarmsim.kubernetes.kubelet;
 
+import dev.swarmsim.kubernetes.api.RuleSet;
 import dev.swarmsim.kubernetes.object.Conditions;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Times;
@@ -24,10 +25,15 @@ final class PodStatuses {
    * @param pod with its new phase
    * @param connected whether it has its network
    */
-  static Tree of(Tree pod, List<ContainerWorker> containers, boolean connected, long nowNanos) {
+  static Tree of(
+      Tree pod, List<ContainerWorker> containers, boolean connected, long nowNanos, RuleSet rules) {
     List<String> incomplete =
         containers.stream()
-            .filter(one -> one.isInit() && !one.isStarted() && !one.hasSucceeded())
+            .filter(
+                one ->
+                    one.isInit()
+                        && !(one.isStarted() && (one.isSidecar() || rules.isFirst()))
+                        && !one.hasSucceeded())
             .map(one -> one.spec().text("name"))
             .toList();
     List<String> unready =

@@ -1,5 +1,6 @@
 package dev.swarmsim.kubernetes.kubelet;
 
+import dev.swarmsim.kubernetes.access.Tokens;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import java.util.ArrayList;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The volumes of a pod as directories of its node. */
 record PodVolumes(PodEnvironment environment) {
@@ -69,7 +71,17 @@ record PodVolumes(PodEnvironment environment) {
                 files.put(
                     item.text("path"), PodInputs.encode(environment.downward(item, Tree.EMPTY))));
     if (source.has("serviceAccountToken")) {
-      files.put(source.text("serviceAccountToken.path"), PodInputs.encode("simulated"));
+      files.put(
+          source.text("serviceAccountToken.path"),
+          PodInputs.encode(
+              environment.context().rules().isFirst()
+                  ? "simulated"
+                  : Tokens.boundTo(
+                      pod(),
+                      pod().text("spec.serviceAccountName"),
+                      Stream.of(source.text("serviceAccountToken.audience"))
+                          .filter(audience -> !audience.isEmpty())
+                          .toList())));
     } else if (source.has("configMap") || source.has("secret")) {
       Tree reference = source.tree(source.has("secret") ? "secret" : "configMap");
       Tree data =

@@ -326,7 +326,8 @@ final class PodWorker implements ContainerWorker.Owner {
                             .put("startTime", startTime)),
                     containers,
                     connected,
-                    context.timers().dateNanos()));
+                    context.timers().dateNanos(),
+                    context.rules()));
     if (!failure.isEmpty() && address.isEmpty()) {
       // A rejected pod has no containers, so kubectl shows the reason.
       current = current.without("status.containerStatuses").without("status.initContainerStatuses");

@@ -1,13 +1,19 @@
 package dev.swarmsim.kubernetes.kubelet;
 
 import dev.swarmsim.kubernetes.object.Pods;
+import dev.swarmsim.kubernetes.object.SimAnnotations;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 
 /** The probes of one run of a container. Readiness and liveness wait for the startup probe. */
 final class Prober {
+  /** The reason of an event that states an assumption. */
+  static final String NOT_SIMULATED = "NotSimulated";
+
   /** Receives what the probes find. */
   interface Listener {
     /** Called when the container has started up, or its readiness has changed. */
@@ -17,6 +23,9 @@ final class Prober {
     void failed(String kind, Tree probe);
 
     void report(String type, String reason, String message);
+
+    /** Returns whether probes pass now, if an annotation of the pod says so. */
+    Optional<Boolean> annotatedResult();
   }
 
   private final KubeletContext context;
@@ -104,26 +113,44 @@ final class Prober {
       context.timers().after(Times.SECOND, () -> run(kind, probe, 0));
       return;
     }
-    context
-        .runtime()
-        .probe(
-            id,
-            resolved(probe, container),
-            Times.seconds(probe.number("timeoutSeconds")),
-            (health, text) -> {
-              if (!stopped) {
-                long next =
-                    health == PodRuntime.Health.FAILED
-                        ? Math.min(streak, 0) - 1
-                        : Math.max(streak, 0) + 1;
+    perform(
+        probe,
+        (health, text) -> {
+          if (!stopped) {
+            long next =
+                health == PodRuntime.Health.FAILED
+                    ? Math.min(streak, 0) - 1
+                    : Math.max(streak, 0) + 1;
+            context
+                .timers()
+                .after(dueNanos - context.timers().monotonicNanos(), () -> run(kind, probe, next));
+            report(kind, health, text);
+            conclude(kind, probe, next);
+          }
+        });
+  }
+
+  private void perform(Tree probe, BiConsumer<PodRuntime.Health, String> done) {
+    listener
+        .annotatedResult()
+        .ifPresentOrElse(
+            passes ->
                 context
                     .timers()
                     .after(
-                        dueNanos - context.timers().monotonicNanos(), () -> run(kind, probe, next));
-                report(kind, health, text);
-                conclude(kind, probe, next);
-              }
-            });
+                        0,
+                        () ->
+                            done.accept(
+                                passes ? PodRuntime.Health.PASSED : PodRuntime.Health.FAILED,
+                                "the annotation " + SimAnnotations.HEALTH + " says so")),
+            () ->
+                context
+                    .runtime()
+                    .probe(
+                        id,
+                        resolved(probe, container),
+                        Times.seconds(probe.number("timeoutSeconds")),
+                        done));
   }
 
   private void report(String kind, PodRuntime.Health health, String text) {
@@ -132,7 +159,7 @@ final class Prober {
       listener.report("Warning", "Unhealthy", subject + " failed: " + text);
     } else if (health == PodRuntime.Health.ASSUMED && !assumed) {
       assumed = true;
-      listener.report("Normal", "NotSimulated", subject + " is assumed to pass: " + text);
+      listener.report("Normal", NOT_SIMULATED, subject + " is assumed to pass: " + text);
     }
   }
 

@@ -32,4 +32,24 @@ public final class Addresses {
         + "."
         + (address & 255);
   }
+
+  /** Returns whether a text is a range of IPv4 addresses, such as {@code 10.0.0.0/8}. */
+  public static boolean isRange(String text) {
+    return text.matches("[^/]+/([12]?[0-9]|3[0-2])")
+        && isValid(text.substring(0, text.indexOf('/')));
+  }
+
+  /** Returns the length of the prefix of a range. */
+  public static int prefixLength(String range) {
+    return Integer.parseInt(range.substring(range.indexOf('/') + 1));
+  }
+
+  /** Returns whether an IPv4 range has an address; false if either is something else. */
+  public static boolean contains(String range, String address) {
+    return isRange(range)
+        && isValid(address)
+        && (parse(range.substring(0, range.indexOf('/'))) ^ parse(address))
+                >> (32 - prefixLength(range))
+            == 0;
+  }
 }

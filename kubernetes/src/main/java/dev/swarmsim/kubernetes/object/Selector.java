@@ -81,6 +81,13 @@ public record Selector(List<Requirement> requirements) {
         .and(new Selector(given.trees("matchExpressions").stream().map(Requirement::of).toList()));
   }
 
+  /** Returns the selector of a workload. That of a replication controller is a map of labels. */
+  public static Selector ofWorkload(Tree workload) {
+    return workload.text("kind").equals("ReplicationController")
+        ? ofLabels(workload.tree("spec.selector"))
+        : at(workload, "spec.selector");
+  }
+
   public Selector and(Selector other) {
     return other.requirements.isEmpty()
         ? this

@@ -30,6 +30,7 @@ public final class ServiceRoutes {
 
   private final String node;
   private final ObjectCache objects = new ObjectCache();
+  private final NetworkPolicies policies = new NetworkPolicies(new ObjectCache());
   private final Map<String, Affinity> affinities = new TreeMap<>();
 
   public ServiceRoutes(String node) {
@@ -41,8 +42,15 @@ public final class ServiceRoutes {
     return objects;
   }
 
+  /** Returns the node's filter for connections. Its cache is separate, since it has all pods. */
+  public NetworkPolicies policies() {
+    return policies;
+  }
+
   /** Forgets everything, as after a reboot. */
   public void clear() {
+    List.of(ApiKind.NETWORK_POLICY, ApiKind.NAMESPACE, ApiKind.POD)
+        .forEach(policies.objects()::clear);
     List.of(ApiKind.SERVICE, ApiKind.ENDPOINT_SLICE).forEach(objects::clear);
     affinities.clear();
   }

@@ -42,7 +42,7 @@ final class DefinitionRules implements KindRules {
 
   @Override
   public Tree admitUpdate(Tree definition, Tree old, Context context) {
-    if (definition.text("spec.conversion.strategy").equals("Webhook")) {
+    if (context.ruleSet().isFirst() && hasWebhook(definition)) {
       throw ApiError.notSimulated("conversion webhooks; use the strategy None");
     }
     List<String> own = names(definition.tree("spec.names"));
@@ -83,6 +83,10 @@ final class DefinitionRules implements KindRules {
                 "Established", true, "InitialNamesAccepted", "the initial names have been accepted")
             : Conditions.of("Established", false, "NotAccepted", "not all names are accepted"),
         context.nowNanos());
+  }
+
+  private static boolean hasWebhook(Tree definition) {
+    return definition.text("spec.conversion.strategy").equals("Webhook");
   }
 
   private static List<String> names(Tree names) {
@@ -273,6 +277,11 @@ final class DefinitionRules implements KindRules {
   @Override
   public List<String> warnings(Tree definition) {
     var warnings = new TreeSet<String>();
+    if (hasWebhook(definition)) {
+      warnings.add(
+          "swarmsim calls no conversion webhook; the versions of an object differ only in"
+              + " apiVersion");
+    }
     for (Tree version : definition.trees("spec.versions")) {
       addUnchecked(version.tree("schema.openAPIV3Schema"), warnings);
       if (version.has("selectableFields")) {

@@ -3,6 +3,7 @@ package dev.swarmsim.kubernetes.rules;
 import dev.swarmsim.kubernetes.api.ApiError;
 import dev.swarmsim.kubernetes.api.FieldErrors;
 import dev.swarmsim.kubernetes.api.ObjectCache;
+import dev.swarmsim.kubernetes.api.RuleSet;
 import dev.swarmsim.kubernetes.custom.Patterns;
 import dev.swarmsim.kubernetes.object.Tree;
 import java.util.List;
@@ -16,13 +17,16 @@ public interface KindRules {
    * What the rules may read during one request.
    *
    * @param taken whether a key of {@link #uniqueKeys} belongs to some object
+   * @param unstoredPods the pods that the server has admitted, and etcd has yet to commit
    */
   record Context(
       ObjectCache objects,
       Predicate<String> taken,
       long nowNanos,
       RandomGenerator random,
-      Patterns patterns) {}
+      Patterns patterns,
+      int unstoredPods,
+      RuleSet ruleSet) {}
 
   /** Fills in defaults. It is called for every write, and changes nothing the second time. */
   default Tree defaults(Tree object) {

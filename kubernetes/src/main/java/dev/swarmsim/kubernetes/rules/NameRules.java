@@ -114,6 +114,16 @@ public final class NameRules {
     return SUBDOMAIN.check(name);
   }
 
+  /** Checks a name that only has to fit into a path, such as {@code system:reader}. */
+  static List<String> pathSegment(String name) {
+    return name.matches("\\.\\.?")
+        ? List.of("may not be '" + name + "'")
+        : Stream.of("/", "%")
+            .filter(name::contains)
+            .map(sign -> "may not contain '" + sign + "'")
+            .toList();
+  }
+
   static List<String> serviceName(String name) {
     return SERVICE.check(name);
   }
@@ -200,7 +210,7 @@ public final class NameRules {
   static void each(String prefix, Tree parent, String list, BiConsumer<String, Tree> check) {
     List<Tree> items = parent.trees(list);
     for (int i = 0; i < items.size(); i++) {
-      check.accept(prefix + "." + list + "[" + i + "]", items.get(i));
+      check.accept((prefix.isEmpty() ? "" : prefix + ".") + list + "[" + i + "]", items.get(i));
     }
   }
 

@@ -88,7 +88,7 @@ public final class PodAdmission implements KindRules {
   @Override
   public Tree admit(Tree given, Context context) {
     int limit = MAX_UNPLACED + PODS_PER_NODE * context.objects().unsorted(ApiKind.NODE).size();
-    if (context.objects().unsorted(ApiKind.POD).size() >= limit) {
+    if (context.objects().unsorted(ApiKind.POD).size() + context.unstoredPods() >= limit) {
       throw forbidden(
           given, "swarmsim holds at most %d pods in a cluster of this size".formatted(limit));
     }

@@ -37,6 +37,33 @@ public final class RuleTable {
       case QUOTA -> new ClusterRules.OfQuota();
       case INGRESS -> new ServiceRules.OfIngress();
       case ENDPOINTS, ENDPOINT_SLICE -> new ServiceRules.OfEndpoints(kind);
+      case REPLICATION_CONTROLLER -> new ReplicationRules();
+      case LIMIT_RANGE -> new LimitRanges();
+      case AUTOSCALER -> new AutoscalerRules();
+      case NETWORK_POLICY -> new NetworkPolicyRules();
+      case ROLE, CLUSTER_ROLE, ROLE_BINDING, CLUSTER_ROLE_BINDING -> new RoleRules(kind);
+      case MUTATING_WEBHOOKS, VALIDATING_WEBHOOKS -> new WebhookRules(kind);
+      case POD_TEMPLATE,
+          INGRESS_CLASS,
+          IP_ADDRESS,
+          SERVICE_RANGE,
+          CSI_DRIVER,
+          CSI_NODE,
+          CSI_CAPACITY,
+          VOLUME_ATTACHMENT,
+          VOLUME_ATTRIBUTES,
+          ADMISSION_POLICY,
+          ADMISSION_BINDING,
+          API_SERVICE,
+          SIGNING_REQUEST,
+          FLOW_SCHEMA,
+          PRIORITY_LEVEL,
+          RUNTIME_CLASS,
+          DEVICE_CLASS,
+          RESOURCE_CLAIM,
+          RESOURCE_CLAIM_TEMPLATE,
+          RESOURCE_SLICE ->
+          new StoredRules(kind);
       case DEFINITION -> new DefinitionRules();
       case CUSTOM, EVENT, SERVICE_ACCOUNT, CONTROLLER_REVISION, LEASE -> new KindRules() {};
     };

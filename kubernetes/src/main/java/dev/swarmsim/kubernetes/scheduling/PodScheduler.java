@@ -43,6 +43,7 @@ public final class PodScheduler implements Controller {
           ApiKind.NODE,
           ApiKind.SERVICE,
           ApiKind.REPLICA_SET,
+          ApiKind.REPLICATION_CONTROLLER,
           ApiKind.STATEFUL_SET,
           ApiKind.NAMESPACE,
           ApiKind.CLAIM,

@@ -174,7 +174,7 @@ final class PodTopology {
         ApiKind.of(reference)
             .filter(kind -> kind.has("scale"))
             .flatMap(kind -> objects.find(kind, pod.namespace(), reference.text("name")))
-            .map(owner -> Selector.at(owner, "spec.selector"))
+            .map(owner -> Selector.ofWorkload(owner))
             .orElse(Selector.EVERYTHING);
     for (Tree service : objects.in(ApiKind.SERVICE, pod.namespace())) {
       Tree labels = service.tree("spec.selector");

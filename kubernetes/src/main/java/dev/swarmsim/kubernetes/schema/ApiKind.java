@@ -8,6 +8,8 @@ import java.util.stream.Stream;
 /** The table of kinds, in the order in which {@code kubectl get all} shows them. */
 public enum ApiKind {
   POD("v1 Pod pods po", "all status log exec attach portforward eviction binding"),
+  REPLICATION_CONTROLLER(
+      "v1 ReplicationController replicationcontrollers rc", "rare all scale status"),
   SERVICE("v1 Service services svc", "all status"),
   CONFIG_MAP("v1 ConfigMap configmaps cm", ""),
   ENDPOINTS("v1 Endpoints endpoints ep", ""),
@@ -18,12 +20,16 @@ public enum ApiKind {
   VOLUME("v1 PersistentVolume persistentvolumes pv", "cluster status"),
   QUOTA("v1 ResourceQuota resourcequotas quota", "status"),
   SECRET("v1 Secret secrets", ""),
-  SERVICE_ACCOUNT("v1 ServiceAccount serviceaccounts sa", ""),
+  SERVICE_ACCOUNT("v1 ServiceAccount serviceaccounts sa", "token"),
+  LIMIT_RANGE("v1 LimitRange limitranges limits", "rare"),
+  POD_TEMPLATE("v1 PodTemplate podtemplates", "rare"),
   CONTROLLER_REVISION("apps/v1 ControllerRevision controllerrevisions", ""),
   DAEMON_SET("apps/v1 DaemonSet daemonsets ds", "all status"),
   DEPLOYMENT("apps/v1 Deployment deployments deploy", "all scale status"),
   REPLICA_SET("apps/v1 ReplicaSet replicasets rs", "all scale status"),
   STATEFUL_SET("apps/v1 StatefulSet statefulsets sts", "all scale status"),
+  AUTOSCALER(
+      "autoscaling/v2 HorizontalPodAutoscaler horizontalpodautoscalers hpa", "rare all status"),
   CRON_JOB("batch/v1 CronJob cronjobs cj", "all status"),
   JOB("batch/v1 Job jobs", "all status"),
   INGRESS("networking.k8s.io/v1 Ingress ingresses ing", "status"),
@@ -32,6 +38,49 @@ public enum ApiKind {
   PRIORITY_CLASS("scheduling.k8s.io/v1 PriorityClass priorityclasses pc", "cluster"),
   LEASE("coordination.k8s.io/v1 Lease leases", ""),
   ENDPOINT_SLICE("discovery.k8s.io/v1 EndpointSlice endpointslices", ""),
+  INGRESS_CLASS("networking.k8s.io/v1 IngressClass ingressclasses", "rare cluster"),
+  NETWORK_POLICY("networking.k8s.io/v1 NetworkPolicy networkpolicies netpol", "rare"),
+  IP_ADDRESS("networking.k8s.io/v1 IPAddress ipaddresses ip", "rare cluster"),
+  SERVICE_RANGE("networking.k8s.io/v1 ServiceCIDR servicecidrs", "rare cluster status"),
+  CLUSTER_ROLE("rbac.authorization.k8s.io/v1 ClusterRole clusterroles", "rare cluster"),
+  CLUSTER_ROLE_BINDING(
+      "rbac.authorization.k8s.io/v1 ClusterRoleBinding clusterrolebindings", "rare cluster"),
+  ROLE("rbac.authorization.k8s.io/v1 Role roles", "rare"),
+  ROLE_BINDING("rbac.authorization.k8s.io/v1 RoleBinding rolebindings", "rare"),
+  CSI_DRIVER("storage.k8s.io/v1 CSIDriver csidrivers", "rare cluster"),
+  CSI_NODE("storage.k8s.io/v1 CSINode csinodes", "rare cluster"),
+  CSI_CAPACITY("storage.k8s.io/v1 CSIStorageCapacity csistoragecapacities", "rare"),
+  VOLUME_ATTACHMENT("storage.k8s.io/v1 VolumeAttachment volumeattachments", "rare cluster status"),
+  VOLUME_ATTRIBUTES(
+      "storage.k8s.io/v1 VolumeAttributesClass volumeattributesclasses vac", "rare cluster"),
+  MUTATING_WEBHOOKS(
+      "admissionregistration.k8s.io/v1 MutatingWebhookConfiguration mutatingwebhookconfigurations",
+      "rare cluster"),
+  VALIDATING_WEBHOOKS(
+      "admissionregistration.k8s.io/v1 ValidatingWebhookConfiguration"
+          + " validatingwebhookconfigurations",
+      "rare cluster"),
+  ADMISSION_POLICY(
+      "admissionregistration.k8s.io/v1 ValidatingAdmissionPolicy validatingadmissionpolicies",
+      "rare cluster status"),
+  ADMISSION_BINDING(
+      "admissionregistration.k8s.io/v1 ValidatingAdmissionPolicyBinding"
+          + " validatingadmissionpolicybindings",
+      "rare cluster"),
+  API_SERVICE("apiregistration.k8s.io/v1 APIService apiservices", "rare cluster status"),
+  SIGNING_REQUEST(
+      "certificates.k8s.io/v1 CertificateSigningRequest certificatesigningrequests csr",
+      "rare cluster approval status"),
+  FLOW_SCHEMA("flowcontrol.apiserver.k8s.io/v1 FlowSchema flowschemas", "rare cluster status"),
+  PRIORITY_LEVEL(
+      "flowcontrol.apiserver.k8s.io/v1 PriorityLevelConfiguration prioritylevelconfigurations",
+      "rare cluster status"),
+  RUNTIME_CLASS("node.k8s.io/v1 RuntimeClass runtimeclasses", "rare cluster"),
+  DEVICE_CLASS("resource.k8s.io/v1 DeviceClass deviceclasses", "rare cluster"),
+  RESOURCE_CLAIM("resource.k8s.io/v1 ResourceClaim resourceclaims", "rare status"),
+  RESOURCE_CLAIM_TEMPLATE(
+      "resource.k8s.io/v1 ResourceClaimTemplate resourceclaimtemplates", "rare"),
+  RESOURCE_SLICE("resource.k8s.io/v1 ResourceSlice resourceslices", "rare cluster"),
   DEFINITION(
       "apiextensions.k8s.io/v1 CustomResourceDefinition customresourcedefinitions crd crds",
       "cluster status"),
@@ -46,8 +95,21 @@ public enum ApiKind {
   @SuppressWarnings("ImmutableEnumChecker") // The record has only strings and unmodifiable lists.
   private final ResourceName resource;
 
+  private final boolean rare;
+  private final String typeKey;
+
   ApiKind(String names, String traits) {
     this.resource = ResourceName.parse(names, traits);
+    this.rare = traits.startsWith("rare");
+    this.typeKey = SchemaTable.key(resource.apiVersion(), resource.kind());
+  }
+
+  /**
+   * Returns whether most clusters have no object of this kind, so that components watch it only
+   * from the first one on. The first rules of stored sessions have none of these kinds.
+   */
+  public boolean isRare() {
+    return rare;
   }
 
   public ResourceName resource() {
@@ -72,7 +134,7 @@ public enum ApiKind {
   }
 
   public SchemaType type() {
-    return SchemaTable.type(kind());
+    return SchemaTable.type(typeKey);
   }
 
   /**

@@ -42,6 +42,40 @@ public final class OpenApi {
         Tree.of("schemas", Tree.from(document.schemas)));
   }
 
+  /**
+   * Returns the OpenAPI 2 document of some built-in resources. It has their types, and no paths.
+   */
+  public static Tree version2(List<ResourceName> resources, String serverVersion) {
+    var document = new OpenApi();
+    resources.forEach(resource -> document.add(resource, null));
+    return Tree.of(
+        "swagger",
+        "2.0",
+        "info",
+        Tree.of("title", "Kubernetes", "version", serverVersion),
+        "paths",
+        Tree.EMPTY,
+        "definitions",
+        inVersion2(Tree.from(document.schemas)));
+  }
+
+  /** Version 2 has its references beside the other keywords, and not in {@code allOf}. */
+  private static Tree inVersion2(Tree schema) {
+    Tree plain =
+        schema
+            .without("allOf")
+            .mapValues((key, value) -> value instanceof Tree inner ? inVersion2(inner) : value);
+    return schema.has("allOf")
+        ? plain.put(
+            "$ref",
+            schema
+                .trees("allOf")
+                .getFirst()
+                .text("$ref")
+                .replace("components/schemas", "definitions"))
+        : plain;
+  }
+
   private static Map<String, String> descriptions() {
     var texts = new LinkedHashMap<String, String>();
     SchemaTable.lines("descriptions.txt").stream()
@@ -53,14 +87,15 @@ public final class OpenApi {
   private void add(ResourceName resource, Tree custom) {
     Tree kind =
         Tree.of("group", resource.group(), "version", resource.version(), "kind", resource.kind());
-    SchemaType type = custom == null ? SchemaTable.type(resource.kind()) : null;
+    SchemaType type =
+        custom == null ? SchemaTable.type(resource.apiVersion(), resource.kind()) : null;
     String name = type == null ? resource.qualified(resource.kind()) : type.fullName();
     Tree text = Tree.of("type", "string");
     Tree schema =
         custom != null
             ? custom
             : type == null
-                ? Tree.of("type", "object", "description", "swarmsim does not simulate this kind.")
+                ? Tree.of("type", "object", "description", "swarmsim has no schema of this kind.")
                 : schema(type).with("properties.apiVersion", text).with("properties.kind", text);
     schemas.put(name, schema.put(KIND, List.of(kind)));
     Tree body = Tree.of("schema", Tree.of("type", "object"));

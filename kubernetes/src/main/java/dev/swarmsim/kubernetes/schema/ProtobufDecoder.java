@@ -52,7 +52,7 @@ public final class ProtobufDecoder {
       throw new IllegalArgumentException(
           "swarmsim reads a CustomResourceDefinition only as JSON or YAML");
     }
-    SchemaType type = SchemaTable.type(kind);
+    SchemaType type = SchemaTable.type(last(typeMeta, 1).text(), kind);
     Tree object =
         type == null
             ? Tree.EMPTY

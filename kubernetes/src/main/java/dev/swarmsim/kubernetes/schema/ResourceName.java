@@ -21,47 +21,15 @@ public record ResourceName(
 
   /** The kinds that exist in Kubernetes and are not simulated. There are no objects of them. */
   public static final List<ResourceName> UNSIMULATED =
-      """
-      v1 LimitRange limitranges limits
-      v1 PodTemplate podtemplates
-      v1 ReplicationController replicationcontrollers rc
-      v1 ComponentStatus componentstatuses cs, cluster
-      autoscaling/v2 HorizontalPodAutoscaler horizontalpodautoscalers hpa
-      autoscaling/v1 HorizontalPodAutoscaler horizontalpodautoscalers hpa
-      networking.k8s.io/v1 IngressClass ingressclasses, cluster
-      networking.k8s.io/v1 IPAddress ipaddresses ip, cluster
-      networking.k8s.io/v1 NetworkPolicy networkpolicies netpol
-      networking.k8s.io/v1 ServiceCIDR servicecidrs, cluster
-      rbac.authorization.k8s.io/v1 ClusterRole clusterroles, cluster
-      rbac.authorization.k8s.io/v1 ClusterRoleBinding clusterrolebindings, cluster
-      rbac.authorization.k8s.io/v1 Role roles
-      rbac.authorization.k8s.io/v1 RoleBinding rolebindings
-      storage.k8s.io/v1 CSIDriver csidrivers, cluster
-      storage.k8s.io/v1 CSINode csinodes, cluster
-      storage.k8s.io/v1 CSIStorageCapacity csistoragecapacities
-      storage.k8s.io/v1 VolumeAttachment volumeattachments, cluster
-      storage.k8s.io/v1 VolumeAttributesClass volumeattributesclasses vac, cluster
-      admissionregistration.k8s.io/v1 MutatingWebhookConfiguration mutatingwebhookconfigurations, cluster
-      admissionregistration.k8s.io/v1 ValidatingAdmissionPolicy validatingadmissionpolicies, cluster
-      admissionregistration.k8s.io/v1 ValidatingAdmissionPolicyBinding validatingadmissionpolicybindings, cluster
-      admissionregistration.k8s.io/v1 ValidatingWebhookConfiguration validatingwebhookconfigurations, cluster
-      apiregistration.k8s.io/v1 APIService apiservices, cluster
-      certificates.k8s.io/v1 CertificateSigningRequest certificatesigningrequests csr, cluster
-      flowcontrol.apiserver.k8s.io/v1 FlowSchema flowschemas, cluster
-      flowcontrol.apiserver.k8s.io/v1 PriorityLevelConfiguration prioritylevelconfigurations, cluster
-      node.k8s.io/v1 RuntimeClass runtimeclasses, cluster
-      resource.k8s.io/v1 DeviceClass deviceclasses, cluster
-      resource.k8s.io/v1 ResourceClaim resourceclaims
-      resource.k8s.io/v1 ResourceClaimTemplate resourceclaimtemplates
-      resource.k8s.io/v1 ResourceSlice resourceslices, cluster
-      """
-          .lines()
-          .map(
-              line ->
-                  parse(line.replace(", cluster", ""), line.endsWith(", cluster") ? "cluster" : ""))
-          .toList();
+      List.of(parse("v1 ComponentStatus componentstatuses cs", "cluster"));
 
-  /** The kinds that ask about the caller, and are never stored. */
+  /** The kinds that show the load of pods and nodes, and are never stored. */
+  public static final List<ResourceName> METRICS =
+      List.of(
+          parse("metrics.k8s.io/v1beta1 NodeMetrics nodes", "cluster"),
+          parse("metrics.k8s.io/v1beta1 PodMetrics pods", ""));
+
+  /** The kinds that ask about a user or a token, and are never stored. */
   public static final List<ResourceName> REVIEWS =
       List.of(
           parse(
@@ -69,13 +37,16 @@ public record ResourceName(
               "cluster"),
           parse(
               "authorization.k8s.io/v1 SelfSubjectRulesReview selfsubjectrulesreviews", "cluster"),
-          parse("authentication.k8s.io/v1 SelfSubjectReview selfsubjectreviews", "cluster"));
+          parse("authentication.k8s.io/v1 SelfSubjectReview selfsubjectreviews", "cluster"),
+          parse("authorization.k8s.io/v1 SubjectAccessReview subjectaccessreviews", "cluster"),
+          parse("authorization.k8s.io/v1 LocalSubjectAccessReview localsubjectaccessreviews", ""),
+          parse("authentication.k8s.io/v1 TokenReview tokenreviews", "cluster"));
 
   /**
    * Reads a row of a table.
    *
    * @param names version, kind, plural and short names
-   * @param traits {@code cluster}, {@code all}, and the subresources
+   * @param traits {@code cluster}, {@code all}, {@code rare}, and the subresources
    */
   static ResourceName parse(String names, String traits) {
     List<String> words = List.of(names.split(" ", -1));
@@ -88,7 +59,7 @@ public record ResourceName(
         words.subList(3, words.size()),
         !given.contains("cluster"),
         given.contains("all") ? List.of("all") : List.of(),
-        given.stream().filter(trait -> !trait.matches("cluster|all|")).toList());
+        given.stream().filter(trait -> !trait.matches("cluster|all|rare|")).toList());
   }
 
   /** Returns whether {@code kubectl get all} lists it. */

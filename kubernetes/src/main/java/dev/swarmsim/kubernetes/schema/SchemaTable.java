@@ -37,6 +37,19 @@ public final class SchemaTable {
     return TYPES.get(name);
   }
 
+  /** Returns the type of a kind; null if there is none. */
+  public static SchemaType type(String apiVersion, String kind) {
+    return type(key(apiVersion, kind));
+  }
+
+  /**
+   * Returns the key of a kind: its name, after its group and version if an earlier type has that.
+   */
+  static String key(String apiVersion, String kind) {
+    String qualified = apiVersion.replaceFirst("(\\.[^/]*)?/", ".") + "." + kind;
+    return TYPES.containsKey(qualified) ? qualified : kind;
+  }
+
   public static Collection<SchemaType> types() {
     return Collections.unmodifiableCollection(TYPES.values());
   }
@@ -49,7 +62,10 @@ public final class SchemaTable {
       if (line.startsWith(" ")) {
         types.lastEntry().getValue().add(field(words));
       } else {
-        types.put(words[0], new SchemaType(words[0], words[1], words.length > 2));
+        types.put(
+            words[0],
+            new SchemaType(
+                words[0].substring(words[0].lastIndexOf('.') + 1), words[1], words.length > 2));
       }
     }
     return types;

@@ -194,7 +194,7 @@ public final class TreeDecoder {
       case "bytes" -> "[]uint8";
       case "IntOrString" -> "int32";
       case "Time", "MicroTime" -> "string";
-      default -> (field.type() == null ? "" : "v1.") + field.element();
+      default -> field.type() == null ? field.element() : "v1." + field.type().name();
     };
   }
 

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /** The columns of each kind, and the cells of an object. */
 public final class KindColumns {
   private static final String NONE = "<none>";
+  private static final String UNSET = "<unset>";
   private static final int MAX_LISTED = 3;
 
   private final Tree object;
@@ -124,10 +125,36 @@ public final class KindColumns {
     return time.isEmpty() ? "<unknown>" : Times.age(nowNanos - Times.parse(time));
   }
 
+  private KindColumns size(String name, String list) {
+    return add(name, object.trees(list).size());
+  }
+
+  private String subjects(String kind) {
+    return object.trees("subjects").stream()
+        .filter(one -> one.text("kind").equals(kind))
+        .map(
+            one ->
+                (kind.equals("ServiceAccount") ? one.text("namespace") + "/" : "")
+                    + one.text("name"))
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String reference(Tree to) {
+    return to.isEmpty()
+        ? NONE
+        : to.text("kind")
+            + (to.has("apiGroup") ? "." + to.text("apiGroup") : "")
+            + "/"
+            + to.text("name");
+  }
+
   private KindColumns containers(String template) {
+    return wide().containerNames(template);
+  }
+
+  private KindColumns containerNames(String template) {
     List<Tree> containers = object.tree(template).trees("spec.containers");
-    return wide()
-        .add("Containers", joined(containers, one -> one.text("name"), ""))
+    return add("Containers", joined(containers, one -> one.text("name"), ""))
         .add("Images", joined(containers, one -> one.text("image"), ""));
   }
 
@@ -164,9 +191,102 @@ public final class KindColumns {
       case SECRET -> text("Type", "type").add("Data", object.tree("data").size()).age();
       case SERVICE_ACCOUNT -> add("Secrets", object.trees("secrets").size()).age();
       case NAMESPACE -> text("Status", "status.phase").age();
-      case DEFINITION -> text("Created At", "metadata.creationTimestamp");
+      case DEFINITION, ROLE, CLUSTER_ROLE, LIMIT_RANGE, CSI_CAPACITY ->
+          text("Created At", "metadata.creationTimestamp");
       case CUSTOM ->
           throw new IllegalArgumentException("a custom resource has the columns of its definition");
+      case REPLICATION_CONTROLLER ->
+          number("Desired", "spec.replicas")
+              .number("Current", "status.replicas")
+              .number("Ready", "status.readyReplicas")
+              .age()
+              .containers("spec.template")
+              .add("Selector", labels("spec.selector"));
+      case POD_TEMPLATE ->
+          containerNames("template").add("Pod Labels", labels("template.metadata.labels"));
+      case AUTOSCALER ->
+          add(
+                  "Reference",
+                  object.text("spec.scaleTargetRef.kind")
+                      + "/"
+                      + object.text("spec.scaleTargetRef.name"))
+              .add("Targets", AutoscalerTargets.of(object))
+              .add("MinPods", Long.toString(object.number("spec.minReplicas")))
+              .number("MaxPods", "spec.maxReplicas")
+              .number("Replicas", "status.currentReplicas")
+              .age();
+      case NETWORK_POLICY ->
+          add(
+                  "Pod-Selector",
+                  object.has("spec.podSelector")
+                      ? Selector.at(object, "spec.podSelector").toString()
+                      : NONE)
+              .age();
+      case ROLE_BINDING, CLUSTER_ROLE_BINDING ->
+          add("Role", object.text("roleRef.kind") + "/" + object.text("roleRef.name"))
+              .age()
+              .wide()
+              .add("Users", subjects("User"))
+              .add("Groups", subjects("Group"))
+              .add("ServiceAccounts", subjects("ServiceAccount"));
+      case MUTATING_WEBHOOKS, VALIDATING_WEBHOOKS -> size("Webhooks", "webhooks").age();
+      case INGRESS_CLASS ->
+          text("Controller", "spec.controller")
+              .add("Parameters", reference(object.tree("spec.parameters")))
+              .age();
+      case API_SERVICE ->
+          add(
+                  "Service",
+                  object.has("spec.service")
+                      ? object.text("spec.service.namespace")
+                          + "/"
+                          + object.text("spec.service.name")
+                      : "Local")
+              .add("Available", Conditions.find(object, "Available").text("status", "Unknown"))
+              .age();
+      case ADMISSION_POLICY ->
+          size("Validations", "spec.validations")
+              .add(
+                  "ParamKind",
+                  object.has("spec.paramKind")
+                      ? object.text("spec.paramKind.apiVersion")
+                          + "/"
+                          + object.text("spec.paramKind.kind")
+                      : UNSET)
+              .age();
+      case ADMISSION_BINDING ->
+          text("PolicyName", "spec.policyName")
+              .add("ParamRef", object.text("spec.paramRef.name", UNSET))
+              .age();
+      case SIGNING_REQUEST ->
+          age()
+              .text("SignerName", "spec.signerName")
+              .add(
+                  "Condition",
+                  joined(object.trees("status.conditions"), one -> one.text("type"), "Pending"));
+      case CSI_DRIVER ->
+          add("AttachRequired", object.flag("spec.attachRequired"))
+              .add("PodInfoOnMount", object.flag("spec.podInfoOnMount"))
+              .add("StorageCapacity", object.flag("spec.storageCapacity"))
+              .add(
+                  "TokenRequests",
+                  joined(object.trees("spec.tokenRequests"), one -> one.text("audience"), UNSET))
+              .add("RequiresRepublish", object.flag("spec.requiresRepublish"))
+              .add("Modes", String.join(",", object.texts("spec.volumeLifecycleModes")))
+              .age();
+      case CSI_NODE -> size("Drivers", "spec.drivers").age();
+      case RUNTIME_CLASS -> text("Handler", "handler").age();
+      case VOLUME_ATTRIBUTES -> text("DriverName", "driverName").age();
+      case SERVICE_RANGE -> add("CIDRs", String.join(",", object.texts("spec.cidrs"))).age();
+      case IP_ADDRESS,
+          VOLUME_ATTACHMENT,
+          FLOW_SCHEMA,
+          PRIORITY_LEVEL,
+          DEVICE_CLASS,
+          RESOURCE_CLAIM,
+          RESOURCE_CLAIM_TEMPLATE,
+          RESOURCE_SLICE ->
+          age();
       case LEASE -> text("Holder", "spec.holderIdentity").age();
       case QUOTA -> add("Request", quota(false)).add("Limit", quota(true)).age();
       case DEPLOYMENT ->
@@ -262,14 +382,14 @@ public final class KindColumns {
                       object.trees("ports").stream()
                           .map(port -> Objects.toString(port.get("port"), "*"))
                           .toList(),
-                      "<unset>"))
+                      UNSET))
               .add(
                   "Endpoints",
                   few(
                       object.trees("endpoints").stream()
                           .flatMap(one -> one.texts("addresses").stream())
                           .toList(),
-                      "<unset>"))
+                      UNSET))
               .age();
     };
   }

@@ -7,6 +7,7 @@ import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.api.ApiResult;
 import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.api.ObjectFilter;
+import dev.swarmsim.kubernetes.api.RuleSet;
 import dev.swarmsim.kubernetes.api.Timers;
 import dev.swarmsim.kubernetes.api.WatchEvent;
 import dev.swarmsim.kubernetes.control.Controller;
@@ -18,7 +19,10 @@ import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
@@ -37,7 +41,12 @@ public final class LoneServer implements EtcdClient, Timers, ApiClient {
   private final SplittableRandom random = new SplittableRandom(1);
   private final ApiServer server =
       new ApiServer(
-          this, this, random, expression -> Optional.of(Pattern.compile(expression).asPredicate()));
+          this,
+          this,
+          random,
+          expression -> Optional.of(Pattern.compile(expression).asPredicate()),
+          new RuleSet());
+  private final Map<ApiKind, Runnable> untilUsed = new EnumMap<>(ApiKind.class);
   private long nowNanos;
   private long scheduled;
 
@@ -99,6 +108,10 @@ public final class LoneServer implements EtcdClient, Timers, ApiClient {
           long before = store.revision();
           boolean applied = store.apply(new StoreTransaction("", puts, 0));
           store.since(before).orElseThrow().forEach(server::changed);
+          cache().rareKindsInUse().stream()
+              .map(untilUsed::remove)
+              .filter(Objects::nonNull)
+              .forEach(Runnable::run);
           callback.ended(applied ? Ending.DONE : Ending.CONFLICT, store.revision());
         });
   }
@@ -153,5 +166,10 @@ public final class LoneServer implements EtcdClient, Timers, ApiClient {
                         }
                       });
         });
+  }
+
+  @Override
+  public void whenUsed(ApiKind kind, Runnable task) {
+    untilUsed.put(kind, task);
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.kubernetes.api.ApiRequest;
+import dev.swarmsim.kubernetes.api.RuleSet;
 import dev.swarmsim.kubernetes.apiserver.LoneServer;
 import dev.swarmsim.kubernetes.object.Conditions;
 import dev.swarmsim.kubernetes.object.Nodes;
@@ -31,7 +32,9 @@ class ControllersTest {
 
   private final LoneServer server =
       new LoneServer(
-          Stream.concat(ControllerTable.create(false).stream(), Stream.of(new PodScheduler()))
+          Stream.concat(
+                  ControllerTable.create(false, new RuleSet()).stream(),
+                  Stream.of(new PodScheduler()))
               .toList());
 
   private static Tree workload(ApiKind kind, int replicas) {
@@ -75,7 +78,7 @@ class ControllersTest {
   void endlessReplicasStopAtALimitAndSaySo() {
     server.create(workload(ApiKind.REPLICA_SET, Integer.MAX_VALUE));
     server.pass(10);
-    assertTrue(pods().size() < 7500);
+    assertEquals(5000, pods().size());
     Tree set = server.must(ApiRequest.get(ApiKind.REPLICA_SET, "default", "web"));
     assertTrue(
         Conditions.find(set, "ReplicaFailure")

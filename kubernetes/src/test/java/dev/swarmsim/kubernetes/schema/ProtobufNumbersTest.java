@@ -10,18 +10,26 @@ import io.kubernetes.client.proto.Meta;
 import io.kubernetes.client.proto.Runtime.TypeMeta;
 import io.kubernetes.client.proto.Runtime.Unknown;
 import io.kubernetes.client.proto.V1;
+import io.kubernetes.client.proto.V1Admissionregistration;
 import io.kubernetes.client.proto.V1Apiextensions;
 import io.kubernetes.client.proto.V1Apps;
 import io.kubernetes.client.proto.V1Authentication;
 import io.kubernetes.client.proto.V1Authorization;
 import io.kubernetes.client.proto.V1Autoscaling;
 import io.kubernetes.client.proto.V1Batch;
+import io.kubernetes.client.proto.V1Certificates;
 import io.kubernetes.client.proto.V1Coordination;
 import io.kubernetes.client.proto.V1Discovery;
+import io.kubernetes.client.proto.V1Events;
+import io.kubernetes.client.proto.V1Flowcontrol;
 import io.kubernetes.client.proto.V1Networking;
+import io.kubernetes.client.proto.V1Node;
 import io.kubernetes.client.proto.V1Policy;
+import io.kubernetes.client.proto.V1Rbac;
+import io.kubernetes.client.proto.V1Resource;
 import io.kubernetes.client.proto.V1Scheduling;
 import io.kubernetes.client.proto.V1Storage;
+import io.kubernetes.client.proto.V2Autoscaling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +44,15 @@ class ProtobufNumbersTest {
       Stream.of(
               Meta.getDescriptor(),
               V1.getDescriptor(),
+              V1Admissionregistration.getDescriptor(),
               V1Apiextensions.getDescriptor(),
+              V1Certificates.getDescriptor(),
+              V1Events.getDescriptor(),
+              V1Flowcontrol.getDescriptor(),
+              V1Node.getDescriptor(),
+              V1Rbac.getDescriptor(),
+              V1Resource.getDescriptor(),
+              V2Autoscaling.getDescriptor(),
               V1Apps.getDescriptor(),
               V1Authentication.getDescriptor(),
               V1Authorization.getDescriptor(),
@@ -57,6 +73,10 @@ class ProtobufNumbersTest {
     for (SchemaType type : SchemaTable.types()) {
       Descriptor message =
           MESSAGES.get(type.fullName().replace("io.k8s.", "k8s.io.").replace('-', '_'));
+      if (type.fullName().contains("kube-aggregator")) {
+        // The client has no descriptors of APIService.
+        continue;
+      }
       for (SchemaField field : type.fields()) {
         FieldDescriptor real = find(message, field.number());
         if (real == null || !agrees(field, real)) {
@@ -86,11 +106,10 @@ class ProtobufNumbersTest {
         real.isMapField()
             ? SchemaField.Arity.MAP
             : real.isRepeated() ? SchemaField.Arity.LIST : SchemaField.Arity.ONE;
-    // The first two are kept as plain JSON, the third occurs only in responses, and the table has
-    // another name for the EndpointPort of a slice.
+    // The first two are kept as plain JSON, and the third is a list in JSON.
     boolean sameType =
         List.of("JSONSchemaProps", "WebhookConversion", "ExtraValue").contains(type)
-            || type.equalsIgnoreCase(field.element().replace("SliceEndpointPort", "EndpointPort"));
+            || type.equalsIgnoreCase(field.type() == null ? field.element() : field.type().name());
     return real.getName().equalsIgnoreCase(field.name()) && arity == field.arity() && sameType;
   }
 

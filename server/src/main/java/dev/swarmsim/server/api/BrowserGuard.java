@@ -28,11 +28,22 @@ public final class BrowserGuard implements HttpHandler {
 
   private final HttpHandler engine;
   private final boolean tls;
+  private final boolean bothSchemes;
 
   /**
    * @param tls whether the port has a certificate, which a browser rejects under another name
    */
   public BrowserGuard(HttpHandler engine, boolean tls) {
+    this(engine, tls, false);
+  }
+
+  /** Returns the guard of a port that speaks HTTP with and without TLS. */
+  public static BrowserGuard forBothSchemes(HttpHandler engine) {
+    return new BrowserGuard(engine, false, true);
+  }
+
+  private BrowserGuard(HttpHandler engine, boolean tls, boolean bothSchemes) {
+    this.bothSchemes = bothSchemes;
     this.engine = engine;
     this.tls = tls;
   }
@@ -48,7 +59,10 @@ public final class BrowserGuard implements HttpHandler {
     boolean vouched =
         request.header("sec-fetch-site").isPresent()
             || PROXY_HEADERS.stream().anyMatch(request.headers()::containsKey);
-    if (isFromOtherSite(request) || (!vouched && hasOtherOrigin(request, tls))) {
+    if (isFromOtherSite(request)
+        || (!vouched
+            && hasOtherOrigin(request, tls)
+            && (!bothSchemes || hasOtherOrigin(request, true)))) {
       return reject(crossOrigin(request));
     }
     return engine.handle(request);

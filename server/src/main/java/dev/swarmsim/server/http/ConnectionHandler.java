@@ -110,6 +110,9 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
     var decoder = new QueryStringDecoder(request.uri(), StandardCharsets.UTF_8);
     var headers = new TreeMap<String, String>();
     request.headers().forEach(h -> headers.put(h.getKey().toLowerCase(Locale.ROOT), h.getValue()));
+    // Kubernetes repeats this header for each group.
+    headers.computeIfPresent(
+        "impersonate-group", (name, last) -> String.join("\n", request.headers().getAll(name)));
     return new HttpRequest(
         request.method().name(),
         decoder.path(),

@@ -11,7 +11,8 @@ import java.util.TreeMap;
  * @param method in upper case
  * @param path decoded, with a leading slash and without the query
  * @param query parameters, each with its values in request order
- * @param headers by lower-case name; the last of several with the same name wins
+ * @param headers by lower-case name; the last of several with the same name wins, except that
+ *     {@code impersonate-group} has one line for each
  * @param body decoded as UTF-8, or for protobuf one character for each byte; empty if there is none
  */
 public record HttpRequest(

@@ -4,6 +4,7 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -11,7 +12,6 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.flow.FlowControlHandler;
-import io.netty.handler.ssl.SslContext;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.handler.timeout.WriteTimeoutHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
@@ -20,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** HTTP server for any number of addresses, each with a handler. All share two threads. */
 public final class HttpServer implements AutoCloseable {
@@ -84,11 +85,27 @@ public final class HttpServer implements AutoCloseable {
   public HttpListener open(
       InetSocketAddress address, Certificates certificates, HttpHandler handler)
       throws IOException {
-    return open(address, Optional.of(certificates.context()), handler);
+    return open(
+        address,
+        Optional.of(channel -> certificates.context().newHandler(channel.alloc())),
+        handler);
+  }
+
+  /**
+   * Listens on a TCP address for plain HTTP, and for TLS with a self-signed certificate.
+   *
+   * @throws IOException if the address is in use or not local
+   */
+  public HttpListener openWithOptionalTls(InetSocketAddress address, HttpHandler handler)
+      throws IOException {
+    return open(address, Optional.of(channel -> new OptionalTls()), handler);
   }
 
   private HttpListener open(
-      InetSocketAddress address, Optional<SslContext> tls, HttpHandler handler) throws IOException {
+      InetSocketAddress address,
+      Optional<Function<Channel, ChannelHandler>> tls,
+      HttpHandler handler)
+      throws IOException {
     var channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     ChannelFuture bound =
         bootstrap(channels, tls, handler)
@@ -135,7 +152,9 @@ public final class HttpServer implements AutoCloseable {
   }
 
   private ServerBootstrap bootstrap(
-      DefaultChannelGroup channels, Optional<SslContext> tls, HttpHandler handler) {
+      DefaultChannelGroup channels,
+      Optional<Function<Channel, ChannelHandler>> tls,
+      HttpHandler handler) {
     return new ServerBootstrap()
         .group(loops)
         .option(ChannelOption.SO_BACKLOG, BACKLOG)
@@ -150,8 +169,7 @@ public final class HttpServer implements AutoCloseable {
                   return;
                 }
                 channels.add(channel);
-                tls.ifPresent(
-                    context -> channel.pipeline().addLast(context.newHandler(channel.alloc())));
+                tls.ifPresent(first -> channel.pipeline().addLast(first.apply(channel)));
                 install(
                     channel,
                     channel.remoteAddress() instanceof InetSocketAddress client

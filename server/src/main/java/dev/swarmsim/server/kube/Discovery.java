@@ -1,9 +1,11 @@
 package dev.swarmsim.server.kube;
 
 import dev.swarmsim.kubernetes.api.ObjectCache;
+import dev.swarmsim.kubernetes.api.RuleSet;
 import dev.swarmsim.kubernetes.custom.CustomType;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.kubernetes.schema.ApiView;
 import dev.swarmsim.kubernetes.schema.OpenApi;
 import dev.swarmsim.kubernetes.schema.ResourceName;
 import dev.swarmsim.server.http.HttpRequest;
@@ -20,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The responses that describe the API itself, and so need no etcd. */
@@ -27,10 +30,16 @@ final class Discovery {
   private static final List<ResourceName> BUILT_IN =
       Stream.of(
               ApiKind.BUILT_IN.stream().map(ApiKind::resource),
+              Stream.of(ApiView.values()).map(ApiView::resource),
               ResourceName.REVIEWS.stream(),
+              ResourceName.METRICS.stream(),
               ResourceName.UNSIMULATED.stream())
           .flatMap(Function.identity())
           .toList();
+
+  /** The kinds that the first rules do not list. */
+  private static final Pattern LATER =
+      Pattern.compile("(Token|(Local)?SubjectAccess)Review\\..*|.*\\.(events|metrics)\\.k8s\\.io");
 
   private static final String AGGREGATED =
       "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
@@ -52,9 +61,12 @@ final class Discovery {
   private final List<ResourceName> served;
 
   /** Describes the API with the definitions that a cache has. */
-  Discovery(ObjectCache objects) {
+  Discovery(ObjectCache objects, RuleSet rules) {
     CustomType.served(objects).forEach(type -> custom.put(type.resource(), type));
-    served = Stream.concat(BUILT_IN.stream(), custom.keySet().stream().sorted(PREFERENCE)).toList();
+    Stream<ResourceName> builtIn =
+        BUILT_IN.stream()
+            .filter(one -> !rules.isFirst() || !LATER.matcher(one.qualified(one.kind())).matches());
+    served = Stream.concat(builtIn, custom.keySet().stream().sorted(PREFERENCE)).toList();
   }
 
   List<ResourceName> resources() {
@@ -102,12 +114,15 @@ final class Discovery {
                       groups)
                   + "\n"));
     } else if (path.equals("/openapi/v2")) {
-      // kubectl asks for this when version 3 lacks a kind. With no definitions, it leaves the
-      // checks to the server.
+      // kubectl and Helm ask for protobuf, and without definitions leave the checks to the server.
       return Optional.of(
           http.header("accept").orElse("").contains("protobuf")
               ? new HttpResponse.Complete(200, "application/octet-stream", Map.of(), "\n\0032.0")
-              : HttpResponse.json(200, Tree.of("swagger", "2.0", "paths", Tree.EMPTY).toString()));
+              : HttpResponse.json(
+                  200,
+                  DOCUMENTS.computeIfAbsent(
+                      path,
+                      known -> OpenApi.version2(BUILT_IN, KubeletProcess.VERSION).toString())));
     } else if (path.startsWith(OPEN_API + "/")
         && !at(path.substring(OPEN_API.length())).isEmpty()) {
       return Optional.of(HttpResponse.json(200, openApi(path.substring(OPEN_API.length()))));
@@ -222,15 +237,17 @@ final class Discovery {
   }
 
   private static List<String> verbs(ResourceName resource) {
-    return ResourceName.REVIEWS.contains(resource) ? List.of("create") : VERBS;
+    return ResourceName.REVIEWS.contains(resource)
+        ? List.of("create")
+        : ResourceName.METRICS.contains(resource) ? List.of("get", "list") : VERBS;
   }
 
   private static List<String> verbs(String subresource) {
     return switch (subresource) {
-      case "status", "scale" -> List.of("get", "patch", "update");
+      case "status", "scale", "approval" -> List.of("get", "patch", "update");
       case "log" -> List.of("get");
       case "finalize" -> List.of("update");
-      case "eviction", "binding" -> List.of("create");
+      case "eviction", "binding", "token" -> List.of("create");
       default -> List.of("create", "get");
     };
   }
@@ -243,6 +260,8 @@ final class Discovery {
     return switch (subresource) {
       case "scale" -> Tree.of("group", "autoscaling", "version", "v1", "kind", "Scale");
       case "eviction" -> Tree.of("group", "policy", "version", "v1", "kind", "Eviction");
+      case "token" ->
+          Tree.of("group", "authentication.k8s.io", "version", "v1", "kind", "TokenRequest");
       case "binding" -> Tree.of("kind", "Binding");
       default -> Tree.of("kind", resource.kind());
     };

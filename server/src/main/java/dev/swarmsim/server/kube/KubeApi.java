@@ -1,11 +1,19 @@
 package dev.swarmsim.server.kube;
 
+import dev.swarmsim.kubernetes.access.Access;
+import dev.swarmsim.kubernetes.access.Authorizer;
+import dev.swarmsim.kubernetes.access.Identity;
+import dev.swarmsim.kubernetes.access.Reviews;
 import dev.swarmsim.kubernetes.api.ApiError;
 import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.api.ApiResult;
+import dev.swarmsim.kubernetes.api.ObjectCache;
+import dev.swarmsim.kubernetes.api.RuleSet;
 import dev.swarmsim.kubernetes.apiserver.ApiServer;
 import dev.swarmsim.kubernetes.object.Times;
+import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.kubernetes.schema.ResourceName;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
@@ -17,6 +25,7 @@ import dev.swarmsim.simulator.kube.plugin.KubeCluster;
 import dev.swarmsim.simulator.net.PacketFilters;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.TextException;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -27,6 +36,10 @@ import java.util.regex.Pattern;
  * errors to a Status.
  */
 public final class KubeApi implements HttpHandler {
+  /** The path by which a restored session leaves the {@linkplain RuleSet first rules}. */
+  public static final String UPGRADE = "/swarmsim/upgrade";
+
+  private static final Pattern RESOURCE = Pattern.compile("/(api|apis/[^/]+)/[^/]+/.+");
   private static final Pattern HEALTH = Pattern.compile("/(healthz|livez|readyz)(/ping|/etcd)?");
   private static final long HEALTH_TIMEOUT_NANOS = 2 * Times.SECOND;
 
@@ -39,6 +52,11 @@ public final class KubeApi implements HttpHandler {
     this.node = node;
   }
 
+  /** Returns the rules of a stage that runs Kubernetes. */
+  public static RuleSet rules(SimStage stage) {
+    return KubeCluster.of(stage.cluster()).software().rules();
+  }
+
   /** Returns whether a node's API server runs. */
   public static boolean runs(SimStage stage, String node) {
     return stage.cluster().acceptsCommands(node);
@@ -49,6 +67,10 @@ public final class KubeApi implements HttpHandler {
     return world
         .enterAsync(
             stage -> {
+              if (http.path().equals(UPGRADE) && http.method().equals("POST")) {
+                rules(stage).upgrade();
+                return CompletableFuture.completedFuture(HttpResponse.empty(204));
+              }
               var response = new CompletableFuture<HttpResponse>();
               Runnable hangUp = () -> response.complete(HttpResponse.hangUp());
               KubeSoftware cluster = KubeCluster.of(stage.cluster()).software();
@@ -99,13 +121,96 @@ public final class KubeApi implements HttpHandler {
       // A client would take the missing definitions for deleted ones.
       throw new ApiError(503, "ServiceUnavailable", "the API server has not yet read etcd");
     }
-    var discovery = new Discovery(server.cache().objects());
+    if (server.rules().isFirst() || !KubeCredentials.namesUser(http)) {
+      routeAs(Identity.ADMIN, process, server, http, response);
+    } else {
+      withRoles(
+          server,
+          response,
+          () ->
+              routeAs(
+                  KubeCredentials.identity(
+                      http, server.cache().objects(), process.timers().dateNanos()),
+                  process,
+                  server,
+                  http,
+                  response));
+    }
+  }
+
+  private static void withRoles(
+      ApiServer server, CompletableFuture<HttpResponse> response, Runnable part) {
+    server.withRoles(
+        failed -> response.complete(ResponseFormat.json(failed)), () -> guarded(response, part));
+  }
+
+  /** Returns the permission that a request for a resource needs. */
+  private static Access access(HttpRequest http, ResourcePath path) {
+    // A WebSocket begins with GET, but kubectl falls back to POST, and later versions always ask
+    // for create.
+    ApiRequest.Verb verb =
+        path.subresource().matches("exec|attach|portforward")
+            ? ApiRequest.Verb.CREATE
+            : path.verb(http.method());
+    Tree options =
+        Tree.of(
+            "fieldSelector",
+            http.parameter("fieldSelector")
+                .filter(text -> text.matches("metadata\\.name==?[^,]*"))
+                .orElse(null));
+    return Access.of(
+        new ApiRequest(
+            verb,
+            ApiKind.CONFIG_MAP,
+            path.namespace(),
+            path.name(),
+            path.subresource(),
+            Tree.EMPTY,
+            options),
+        path.resource(),
+        http.flag("watch") && http.method().equals("GET"));
+  }
+
+  private static void routeAs(
+      Identity user,
+      ApiServerProcess process,
+      ApiServer server,
+      HttpRequest http,
+      CompletableFuture<HttpResponse> response) {
+    ObjectCache objects = server.cache().objects();
+    var authorizer = new Authorizer(objects);
+    if (!user.isAdmin() && !RESOURCE.matcher(http.path()).matches()) {
+      authorizer.require(user, Access.toPath(http.method().toLowerCase(Locale.ROOT), http.path()));
+    }
+    var discovery = new Discovery(objects, server.rules());
     if (http.method().equals("GET")
         && discovery.respond(http).map(response::complete).isPresent()) {
       return;
     }
     ResourcePath path = ResourcePath.of(http.path(), discovery);
-    if (path.kind().isEmpty()) {
+    if (!user.isAdmin()) {
+      authorizer.require(user, access(http, path));
+    }
+    boolean first = server.rules().isFirst();
+    if (ResourceName.REVIEWS.contains(path.resource())) {
+      Runnable review =
+          () ->
+              response.complete(
+                  UnstoredKinds.review(
+                      http,
+                      path,
+                      user,
+                      new Reviews(server.cache().objects(), process.timers().dateNanos())));
+      if (path.resource().kind().startsWith("Self")) {
+        review.run();
+      } else {
+        withRoles(server, response, review);
+      }
+    } else if (ResourceName.METRICS.contains(path.resource())) {
+      response.complete(new LoadMetrics(objects, process.timers().dateNanos()).respond(http, path));
+    } else if (first && path.subresource().equals("token")) {
+      throw ApiError.noSuchResource();
+    } else if (path.kind().isEmpty() || (first && path.kind().get().isRare())) {
       response.complete(UnstoredKinds.respond(http, path));
     } else if (path.subresource().matches("log|exec|attach|portforward")) {
       server.handle(
@@ -123,7 +228,7 @@ public final class KubeApi implements HttpHandler {
                     }
                   }));
     } else {
-      ApiRequest request = RequestBodies.read(http, path, path.kind().get());
+      ApiRequest request = user.sending(RequestBodies.read(http, path, path.kind().get()));
       Consumer<ApiResult> respond =
           result ->
               guarded(

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /**
  * The file that leads kubectl to a served cluster. It has a context for each control-plane node,
- * and no credentials.
+ * and a token that is no secret, without which kubectl would ask for a password.
  */
 public final class Kubeconfig {
   private static final String USER = "swarmsim-admin";
@@ -19,7 +19,9 @@ public final class Kubeconfig {
   /**
    * Writes the file. An existing one is replaced only if all its users are ours.
    *
-   * @param servers the URL of each API server, by node; the first is the current context
+   * @param servers the URL of each API server, by node; the first is the current context. One with
+   *     {@code http} is written with {@code https}, which its port also speaks, since clients send
+   *     tokens only over that
    * @throws IOException if it cannot be written, or is another's
    */
   public static void write(Path file, SequencedMap<String, String> servers) throws IOException {
@@ -31,13 +33,16 @@ public final class Kubeconfig {
     var contexts = new StringBuilder();
     servers.forEach(
         (node, url) -> {
-          clusters.append("- name: %s\n  cluster:\n    server: %s\n".formatted(node, url));
+          clusters.append(
+              "- name: %s\n  cluster:\n    server: %s\n"
+                  .formatted(node, url.replaceFirst("^http:", "https:")));
+          clusters.append(url.startsWith("http:") ? "    insecure-skip-tls-verify: true\n" : "");
           contexts.append(
               "- name: %s\n  context:\n    cluster: %1$s\n    user: %s\n".formatted(node, USER));
         });
     Files.writeString(
         file,
-        "apiVersion: v1\nkind: Config\ncurrent-context: %s\nclusters:\n%scontexts:\n%susers:\n- name: %s\n  user: {}\n"
+        "apiVersion: v1\nkind: Config\ncurrent-context: %s\nclusters:\n%scontexts:\n%susers:\n- name: %s\n  user:\n    token: %4$s\n"
             .formatted(servers.firstEntry().getKey(), clusters, contexts, USER));
   }
 

@@ -74,6 +74,13 @@ final class RequestBodies {
       }
     }
     options = path.custom().isPresent() ? path.custom().get().typed(options) : options;
+    if (path.view().isPresent()) {
+      options =
+          options
+              .put("apiVersion", path.resource().apiVersion())
+              .put(
+                  "fieldSelector", path.view().get().storedSelector(options.text("fieldSelector")));
+    }
     String agent = http.header("user-agent").orElse("").split("/", 2)[0];
     Object body =
         verb == ApiRequest.Verb.GET || verb == ApiRequest.Verb.LIST ? Tree.EMPTY : body(http, verb);

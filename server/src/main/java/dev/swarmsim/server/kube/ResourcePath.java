@@ -4,12 +4,14 @@ import dev.swarmsim.kubernetes.api.ApiError;
 import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.custom.CustomType;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.kubernetes.schema.ApiView;
 import dev.swarmsim.kubernetes.schema.ResourceName;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The parts of a path such as {@code /apis/apps/v1/namespaces/default/deployments/web/scale}. A
@@ -62,12 +64,20 @@ record ResourcePath(
   Optional<ApiKind> kind() {
     return custom.isPresent()
         ? Optional.of(ApiKind.CUSTOM)
-        : ApiKind.BUILT_IN.stream().filter(kind -> kind.resource().equals(resource)).findFirst();
+        : ApiKind.BUILT_IN.stream()
+            .filter(kind -> kind.resource().equals(resource))
+            .findFirst()
+            .or(() -> view().map(ApiView::kind));
+  }
+
+  /** Returns the view, if the path has another version than the stored one. */
+  Optional<ApiView> view() {
+    return Stream.of(ApiView.values()).filter(view -> view.resource().equals(resource)).findFirst();
   }
 
   /** Returns the verb of a method, or throws the error for one that this path does not have. */
   ApiRequest.Verb verb(String method) {
-    boolean action = subresource.matches("eviction|binding");
+    boolean action = subresource.matches("eviction|binding|token");
     boolean inNamespace = !resource.namespaced() || !namespace.isEmpty();
     ApiRequest.Verb verb =
         switch (method) {

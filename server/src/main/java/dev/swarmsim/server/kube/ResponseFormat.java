@@ -5,6 +5,7 @@ import dev.swarmsim.kubernetes.custom.CustomType;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.object.TreeJson;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.kubernetes.schema.ApiView;
 import dev.swarmsim.kubernetes.schema.ResourceName;
 import dev.swarmsim.kubernetes.schema.SchemaTable;
 import dev.swarmsim.kubernetes.schema.TreeEncoder;
@@ -27,6 +28,7 @@ final class ResponseFormat {
   private final ApiKind kind;
   private final ResourceName resource;
   private final Optional<CustomType> custom;
+  private final Optional<ApiView> view;
   private final boolean table;
   private final boolean metadataOnly;
   private final String rowObject;
@@ -35,6 +37,7 @@ final class ResponseFormat {
     this.kind = path.kind().orElseThrow();
     this.resource = path.resource();
     this.custom = path.custom();
+    this.view = path.view();
     this.table = wantsTable(http);
     this.metadataOnly = http.header("accept").orElse("").contains("as=PartialObjectMetadata");
     this.rowObject = http.parameter("includeObject").orElse("Metadata");
@@ -119,6 +122,8 @@ final class ResponseFormat {
       text.append('}');
     } else if (custom.isPresent()) {
       TreeJson.write(custom.get().typed(object), text);
+    } else if (view.isPresent()) {
+      TreeEncoder.write(view.get().type(), view.get().shown(object), withKind, text);
     } else {
       TreeEncoder.write(kind.type(), object, withKind, text);
     }

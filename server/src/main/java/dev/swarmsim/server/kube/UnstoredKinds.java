@@ -1,10 +1,14 @@
 package dev.swarmsim.server.kube;
 
+import dev.swarmsim.kubernetes.access.Identity;
+import dev.swarmsim.kubernetes.access.Reviews;
 import dev.swarmsim.kubernetes.api.ApiError;
 import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.api.ApiResult;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ResourceName;
+import dev.swarmsim.kubernetes.schema.SchemaTable;
+import dev.swarmsim.kubernetes.schema.TreeDecoder;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import java.util.List;
@@ -16,12 +20,6 @@ final class UnstoredKinds {
   static HttpResponse respond(HttpRequest http, ResourcePath path) {
     ResourceName resource = path.resource();
     ApiRequest.Verb verb = path.verb(http.method());
-    if (ResourceName.REVIEWS.contains(resource)) {
-      if (verb != ApiRequest.Verb.CREATE) {
-        throw ApiError.methodNotAllowed();
-      }
-      return review(resource, RequestBodies.parse(http) instanceof Tree body ? body : Tree.EMPTY);
-    }
     ApiError unsimulated =
         ApiError.notSimulated(
             "the kind %s; its guide to Kubernetes lists the kinds that it has"
@@ -51,30 +49,29 @@ final class UnstoredKinds {
         : unsimulated;
   }
 
-  /** Every client is an administrator. */
-  private static HttpResponse review(ResourceName resource, Tree request) {
-    List<String> all = List.of("*");
+  /** Answers a review. One about another user needs the default roles to exist. */
+  static HttpResponse review(
+      HttpRequest http, ResourcePath path, Identity caller, Reviews reviews) {
+    ResourceName resource = path.resource();
+    if (path.verb(http.method()) != ApiRequest.Verb.CREATE) {
+      throw ApiError.methodNotAllowed();
+    }
+    Tree request;
+    try {
+      request =
+          new TreeDecoder(false)
+              .decode(
+                  SchemaTable.type(resource.kind()),
+                  RequestBodies.parse(http) instanceof Tree body ? body : Tree.EMPTY);
+    } catch (IllegalArgumentException malformed) {
+      throw ApiError.badRequest(malformed.getMessage());
+    }
     Tree status =
-        switch (resource.kind()) {
-          case "SelfSubjectAccessReview" ->
-              Tree.of("allowed", true, "reason", "every client of swarmsim is an administrator");
-          case "SelfSubjectRulesReview" ->
-              Tree.of(
-                  "incomplete",
-                  false,
-                  "resourceRules",
-                  List.of(Tree.of("verbs", all, "apiGroups", all, "resources", all)),
-                  "nonResourceRules",
-                  List.of(Tree.of("verbs", all, "nonResourceURLs", all)));
-          default ->
-              Tree.of(
-                  "userInfo",
-                  Tree.of(
-                      "username",
-                      "kubernetes-admin",
-                      "groups",
-                      List.of("system:masters", "system:authenticated")));
-        };
+        reviews.status(
+            resource.kind(),
+            request.tree("spec").put("claims", KubeCredentials.reviewedClaims(http)),
+            caller,
+            path.namespace());
     return ResponseFormat.json(
         new ApiResult(
             201,

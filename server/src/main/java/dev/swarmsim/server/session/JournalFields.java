@@ -29,7 +29,8 @@ record JournalFields(long number, Map<?, ?> values) {
 
   SessionHeader header() throws SessionException {
     Object format = values.get("format");
-    boolean kubernetes = SessionHeader.KUBERNETES_FORMAT.equals(format);
+    boolean firstRules = SessionHeader.FIRST_KUBERNETES_FORMAT.equals(format);
+    boolean kubernetes = firstRules || SessionHeader.KUBERNETES_FORMAT.equals(format);
     if (!kubernetes
         && !SessionHeader.FORMAT.equals(format)
         && !SessionHeader.FIRST_FORMAT.equals(format)) {
@@ -47,7 +48,8 @@ record JournalFields(long number, Map<?, ?> values) {
             text("java")),
         text("scenario"),
         kubernetes
-            ? Optional.of(new SessionHeader.Kubernetes(Boolean.TRUE.equals(values.get("cloud"))))
+            ? Optional.of(
+                new SessionHeader.Kubernetes(Boolean.TRUE.equals(values.get("cloud")), firstRules))
             : Optional.empty());
   }
 

@@ -25,7 +25,10 @@ public record SessionHeader(
     String scenario,
     Optional<Kubernetes> kubernetes) {
   /** The format for Kubernetes, which older releases must not take for a swarm's. */
-  static final String KUBERNETES_FORMAT = "swarmsim kubernetes session 1";
+  static final String KUBERNETES_FORMAT = "swarmsim kubernetes session 2";
+
+  /** The format of a session of Kubernetes that begins under the first rules. */
+  static final String FIRST_KUBERNETES_FORMAT = "swarmsim kubernetes session 1";
 
   static final String FORMAT = "swarmsim session 2";
 
@@ -36,8 +39,14 @@ public record SessionHeader(
    * The settings of a session that serves Kubernetes.
    *
    * @param cloud whether a service of the type LoadBalancer gets an address
+   * @param firstRules whether it begins under the first rules; see {@code RuleSet}
    */
-  public record Kubernetes(boolean cloud) {}
+  public record Kubernetes(boolean cloud, boolean firstRules) {
+    /** Creates the settings of a new session. */
+    public Kubernetes(boolean cloud) {
+      this(cloud, false);
+    }
+  }
 
   /** Creates the header of a swarm. */
   public SessionHeader(
@@ -52,7 +61,11 @@ public record SessionHeader(
 
   Map<String, Object> json() {
     return new JsonObject()
-        .put("format", kubernetes.isPresent() ? KUBERNETES_FORMAT : FORMAT)
+        .put(
+            "format",
+            kubernetes
+                .map(known -> known.firstRules() ? FIRST_KUBERNETES_FORMAT : KUBERNETES_FORMAT)
+                .orElse(FORMAT))
         .putIfAny("cloud", kubernetes.filter(Kubernetes::cloud).isPresent())
         .put("seed", seed)
         .put("begins", beginsNanos)

@@ -81,7 +81,7 @@ class KubeApiTest {
 
   @Test
   void kindThatIsNotSimulatedSaysSo() {
-    String path = "/apis/rbac.authorization.k8s.io/v1/clusterroles";
+    String path = "/api/v1/componentstatuses";
 
     assertTrue(send("POST", path, JSON, "{}").body().contains("swarmsim does not simulate"));
   }

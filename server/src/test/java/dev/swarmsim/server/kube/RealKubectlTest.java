@@ -78,7 +78,8 @@ class RealKubectlTest {
           node,
           "http://127.0.0.1:"
               + server
-                  .open(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), stepped)
+                  .openWithOptionalTls(
+                      new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), stepped)
                   .address()
                   .getPort());
     }

@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.shell.NetworkAccess;
 import dev.swarmsim.simulator.container.shell.Printed;
 import dev.swarmsim.simulator.container.shell.ProcessContext;
+import dev.swarmsim.simulator.container.shell.ProgramRule;
 import dev.swarmsim.simulator.container.shell.Script;
 import dev.swarmsim.simulator.container.shell.Shell;
 import dev.swarmsim.simulator.container.shell.ShellReader;
@@ -34,13 +35,16 @@ public final class CommandModel {
   private final NetworkAccess network;
   private final boolean init;
   private final long sigtermNanos;
+  private final Optional<ProgramRule> programRule;
 
   private CommandModel(
       Optional<Script> script,
       ProcessContext context,
       NetworkAccess network,
       boolean init,
-      long sigtermNanos) {
+      long sigtermNanos,
+      Optional<ProgramRule> programRule) {
+    this.programRule = programRule;
     this.script = script;
     this.context = context;
     this.network = network;
@@ -63,7 +67,25 @@ public final class CommandModel {
         context,
         NetworkAccess.NONE,
         spec.getInit(),
-        FOREVER);
+        FOREVER,
+        Optional.empty());
+  }
+
+  /** Models the command of a pod's container. */
+  static CommandModel of(ContainerSpec spec, ProcessContext context, ProgramRule programRule) {
+    List<String> words =
+        words(spec).isEmpty() && programRule.role() == ProgramRule.Role.TASK
+            ? List.of(PodPrograms.DEFAULT_COMMAND)
+            : words(spec);
+    // The command sh reads more options, takes arguments, and reports the syntax that it lacks.
+    Optional<Script> script =
+        words.isEmpty()
+            ? Optional.empty()
+            : script(words, true)
+                .filter(plain -> words.size() == 3)
+                .or(() -> Optional.of(Script.ofWords(words)));
+    return new CommandModel(
+        script, context, NetworkAccess.NONE, spec.getInit(), FOREVER, Optional.of(programRule));
   }
 
   /** Models an argument list in an empty context. */
@@ -73,7 +95,8 @@ public final class CommandModel {
 
   /** Models an argument list in the given context. */
   static CommandModel of(List<String> words, ProcessContext context) {
-    return new CommandModel(script(words), context, NetworkAccess.NONE, false, FOREVER);
+    return new CommandModel(
+        script(words), context, NetworkAccess.NONE, false, FOREVER, Optional.empty());
   }
 
   /** Returns a container's command and arguments; empty if it uses the image's default. */
@@ -142,7 +165,7 @@ public final class CommandModel {
    * @param afterNanos time of the signal since the start
    */
   CommandModel withSigterm(long afterNanos) {
-    return new CommandModel(script, context, network, init, afterNanos);
+    return new CommandModel(script, context, network, init, afterNanos, programRule);
   }
 
   /** Returns the exit that follows a SIGTERM {@code trap}; empty if there is none. */
@@ -162,12 +185,12 @@ public final class CommandModel {
 
   /** Returns a copy whose network tools work. */
   CommandModel with(NetworkAccess access) {
-    return new CommandModel(script, context, access, init, sigtermNanos);
+    return new CommandModel(script, context, access, init, sigtermNanos, programRule);
   }
 
   /** Returns a copy that runs without an init process. */
   CommandModel withoutInit() {
-    return new CommandModel(script, context, network, false, sigtermNanos);
+    return new CommandModel(script, context, network, false, sigtermNanos, programRule);
   }
 
   /** Returns the lines printed up to a time since the start. */
@@ -189,6 +212,7 @@ public final class CommandModel {
 
   /** Evaluates the command up to a time since the start; empty if it cannot be parsed. */
   Optional<Shell> evaluate(long untilNanos) {
-    return script.map(read -> Shell.evaluate(read, context, network, untilNanos, sigtermNanos));
+    return script.map(
+        read -> Shell.evaluate(read, context, network, untilNanos, sigtermNanos, programRule));
   }
 }

@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.agent.ContainerEvent;
 import dev.swarmsim.scheduler.model.HealthCheck;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.container.settings.StartChecks;
+import dev.swarmsim.simulator.container.shell.ProgramRule;
 import dev.swarmsim.simulator.engine.ChangedFile;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerPlan;
@@ -12,6 +13,7 @@ import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
 import dev.swarmsim.simulator.engine.LogEntry;
 import dev.swarmsim.simulator.engine.LogLine;
+import dev.swarmsim.simulator.engine.PodLabels;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import java.util.List;
@@ -51,6 +53,7 @@ public final class ContainerLifecycle {
   private final ContainerHealth health;
   private final ContainerExit exit;
   private Optional<EngineException> startError = Optional.empty();
+  private Optional<ScriptedProbes> scripted = Optional.empty();
 
   /**
    * Creates the lifecycle of a task's container. The container exists after {@link #prepare}.
@@ -81,7 +84,10 @@ public final class ContainerLifecycle {
             .host()
             .platform()
             .runsOneOf(host.platformsOf(task.getSpec().getContainer().getImage()));
-    this.behaviour = foreign ? withoutProcess(given) : given;
+    this.behaviour =
+        foreign
+            ? withoutProcess(given)
+            : PodPrograms.withLabelledExit(given, task.getSpec().getContainer());
     this.random = purpose -> host.randomStream(purpose, streamNames);
     this.timer = new OneShotTimer(host);
     this.startup =
@@ -276,7 +282,31 @@ public final class ContainerLifecycle {
    * @param directory the working directory; empty for that of the container
    */
   public ExecProcess exec(ExecPlan plan, String directory, ExecReader reader) {
-    return processes.exec(plan, directory, reader);
+    return processes.exec(plan, directory, reader, ProgramRule.Role.USER);
+  }
+
+  /** Runs the command of a kubelet's probe or hook. Internal: not a supported API. */
+  public ExecProcess probe(ExecPlan plan, ExecReader reader) {
+    return processes.exec(plan, "", reader, ProgramRule.Role.PROBE);
+  }
+
+  /**
+   * Returns the result of a kubelet's probe now, if the scenario gives it. Internal: not a
+   * supported API.
+   */
+  public Optional<ScriptedProbes.Result> scriptedProbe() {
+    if (scripted.isEmpty() && PodLabels.hasRole(task.getSpec().getContainer())) {
+      scripted = behaviour.health().map(model -> new ScriptedProbes(model, random.apply("health")));
+    }
+    return scripted.map(probes -> probes.probe(processes.ageNanos()));
+  }
+
+  /**
+   * Returns what the command of a pod's container needs and the simulation lacks, such as "the
+   * program perl". Internal: not a supported API.
+   */
+  public Optional<String> assumption() {
+    return processes.assumption();
   }
 
   /** Attaches a client to the main process's future output and returns its standard input. */

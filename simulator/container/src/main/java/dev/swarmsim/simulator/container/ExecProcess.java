@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.shell.Printed;
+import dev.swarmsim.simulator.container.shell.ProgramRule;
 import dev.swarmsim.simulator.container.shell.Script;
 import dev.swarmsim.simulator.container.shell.Shell;
 import dev.swarmsim.simulator.container.shell.StandardInput;
@@ -34,6 +35,7 @@ public final class ExecProcess implements ProcessStdin {
   private final Map<String, String> initialFiles;
   private final List<StandardInput.Piece> input = new ArrayList<>();
   private final int pid;
+  private final Optional<ProgramRule> programRule;
 
   /** Number of the main process's changes that {@link #initialFiles} includes. */
   private final int initialMainChanges;
@@ -56,7 +58,8 @@ public final class ExecProcess implements ProcessStdin {
       ExecPlan plan,
       String directory,
       ExecReader reader,
-      int pid) {
+      int pid,
+      ProgramRule.Role role) {
     this.directory = directory;
     this.pid = pid;
     this.initialMainChanges = processes.mainChanges().size();
@@ -69,6 +72,9 @@ public final class ExecProcess implements ProcessStdin {
     this.script = Script.ofWords(plan.command());
     this.startedAtNanos = host.nowNanos();
     this.initialFiles = processes.files();
+    this.programRule =
+        PodPrograms.ofExec(
+            role, processes, path -> !UnknownInputs.isUnknownFile(path, processes, initialFiles));
     // With a terminal, reads block even if standard input is not attached.
     if (!plan.input() && !plan.terminal()) {
       input.add(new StandardInput.End(0));
@@ -168,8 +174,14 @@ public final class ExecProcess implements ProcessStdin {
             startedAtNanos,
             changes,
             new StandardInput(plan.terminal(), input),
-            pid);
-    return Shell.evaluate(script, context, network.live(), ageNanos(), Long.MAX_VALUE);
+            pid,
+            programRule.filter(rule -> rule.role() == ProgramRule.Role.PROBE).isEmpty());
+    return Shell.evaluate(script, context, network.live(), ageNanos(), Long.MAX_VALUE, programRule);
+  }
+
+  /** Returns what a probe or a hook needed and the model lacks. */
+  public Optional<String> assumption() {
+    return suspended.flatMap(Shell::assumption);
   }
 
   private void wakeAt(long afterNanos) {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -137,6 +138,16 @@ public final class ImageProgram {
   /** Returns whether the container runs what a well-known image runs by default. */
   boolean runsWellKnownDefault() {
     return origin().isPresent() && words().isEmpty();
+  }
+
+  /** Returns whether the container runs the server of a well-known image. */
+  boolean runsWellKnownServer() {
+    return runsServerOf(originConfig());
+  }
+
+  /** Returns whether a program is missing, if the image has only those of BusyBox. */
+  Optional<Predicate<String>> missingInBusyBox() {
+    return StartChecks.missingInBusyBox(created, image);
   }
 
   private ImageConfig originConfig() {

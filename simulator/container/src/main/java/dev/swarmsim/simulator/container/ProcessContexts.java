@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.container.shell.ProcessContext;
 import dev.swarmsim.simulator.container.shell.StandardInput;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ExecPlan;
+import dev.swarmsim.simulator.engine.PodLabels;
 import dev.swarmsim.simulator.text.json.JsonView;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,19 @@ final class ProcessContexts {
 
   private static final int SHORT_ID = 12;
   private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+  private static final String BUSYBOX_USERS =
+"""
+root:x:0:0:root:/root:/bin/sh
+daemon:x:1:1:daemon:/usr/sbin:/bin/false
+bin:x:2:2:bin:/bin:/bin/false
+sys:x:3:3:sys:/dev:/bin/false
+sync:x:4:100:sync:/bin:/bin/sync
+mail:x:8:8:mail:/var/spool/mail:/bin/false
+www-data:x:33:33:www-data:/var/www:/bin/false
+operator:x:37:37:Operator:/var:/bin/false
+nobody:x:65534:65534:nobody:/home:/bin/false
+""";
 
   private ProcessContexts() {}
 
@@ -60,6 +74,11 @@ final class ProcessContexts {
   /** Returns the standard files of a container merged with {@code more}. */
   static Map<String, String> files(Container container, Map<String, String> more) {
     var all = new TreeMap<>(standardFiles(container));
+    ContainerSpec spec = container.task().getSpec().getContainer();
+    if (PodLabels.hasRole(spec)
+        && spec.getImage().matches("(docker.io/)?(library/)?busybox([:@].*)?")) {
+      all.put("/etc/passwd", BUSYBOX_USERS);
+    }
     all.putAll(more);
     return all;
   }
@@ -73,7 +92,8 @@ final class ProcessContexts {
       long startedAtNanos,
       List<FileChange> changes,
       StandardInput input,
-      int pid) {
+      int pid,
+      boolean fullySimulated) {
     ContainerSpec spec = container.task().getSpec().getContainer();
     var all = new ArrayList<>(spec.getEnvList());
     all.addAll(plan.environment());
@@ -84,7 +104,7 @@ final class ProcessContexts {
         startedAtNanos,
         changes,
         input,
-        true,
+        fullySimulated,
         mounts(container),
         UnixPaths.resolve("/", directory.isEmpty() ? spec.getDir() : directory),
         pid,

@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.archive.FileContent;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.MountTable;
 import dev.swarmsim.simulator.container.shell.NetworkAccess;
+import dev.swarmsim.simulator.container.shell.ProgramRule;
 import dev.swarmsim.simulator.container.shell.Shell;
 import dev.swarmsim.simulator.container.shell.StandardInput;
 import dev.swarmsim.simulator.container.tool.NetworkTools;
@@ -14,6 +15,7 @@ import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
 import dev.swarmsim.simulator.engine.ImageDefaults;
+import dev.swarmsim.simulator.engine.PodLabels;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +48,9 @@ final class Processes {
 
   private final NetworkLog network;
   private int execCount;
+
+  /** See {@link #assumption()}; for a process that is not stepped, or has ended. */
+  private Optional<String> assumption = Optional.empty();
 
   /** Set when the container is created. */
   private ImageProgram program;
@@ -174,12 +179,27 @@ final class Processes {
         spec.getOpenStdin() || spec.getTty()
             ? new StandardInput(spec.getTty(), sent).since(now.startedAtNanos())
             : StandardInput.NONE;
+    Optional<ProgramRule> programRule = PodPrograms.ofMain(now, program, behaviour);
+    if (programRule.isPresent()) {
+      return CommandModel.of(
+              spec, ProcessContexts.of(now, files, foreignChanges, input, false), programRule.get())
+          .with(access)
+          .withSigterm(sigtermNanos);
+    }
     boolean fullySimulated =
         CommandModel.isInteractive(spec) || UnsupportedCommands.fail(now, behaviour);
     return CommandModel.of(
             spec, ProcessContexts.of(now, files, foreignChanges, input, fullySimulated))
         .with(access)
         .withSigterm(sigtermNanos);
+  }
+
+  /** Returns what the main process of a pod's container needs and the model lacks. */
+  Optional<String> assumption() {
+    if (!behaviour.exits().isEmpty()) {
+      return Optional.empty();
+    }
+    return stepped.isPresent() ? stepped.get().assumption() : assumption;
   }
 
   /** Sends SIGTERM to the main process. */
@@ -283,13 +303,13 @@ final class Processes {
   }
 
   /** Starts an exec process. */
-  ExecProcess exec(ExecPlan plan, String directory, ExecReader reader) {
+  ExecProcess exec(ExecPlan plan, String directory, ExecReader reader, ProgramRule.Role role) {
     execs.removeIf(ExecProcess::exited);
     stepped.ifPresent(SteppedProcess::step);
     execCount++;
     var process =
         new ExecProcess(
-            this, host, plan, directory, reader, ProcessContexts.FIRST_CHILD_PID + execCount);
+            this, host, plan, directory, reader, ProcessContexts.FIRST_CHILD_PID + execCount, role);
     execs.add(process);
     process.step();
     return process;
@@ -388,6 +408,8 @@ final class Processes {
     if (mounts.sharesFiles() || mayUseNetwork()) {
       stepped = Optional.of(new SteppedProcess(this, host, mounts, onInputChanged));
       stepped.get().step();
+    } else if (PodLabels.hasRole(container().task().getSpec().getContainer())) {
+      assumption = commandModel().evaluate(Long.MAX_VALUE).flatMap(Shell::assumption);
     }
   }
 
@@ -411,6 +433,7 @@ final class Processes {
    */
   void end(int code) {
     stepped.ifPresent(SteppedProcess::close);
+    assumption = assumption();
     stepped = Optional.empty();
     if (container().isOwn()) {
       // Only standalone containers can restart.

@@ -65,6 +65,10 @@ final class SteppedProcess {
     return !stepping && main.map(Shell::unknown).orElse(true);
   }
 
+  Optional<String> assumption() {
+    return main.flatMap(Shell::assumption);
+  }
+
   private void stepped(Shell shell) {
     List<FileChange> changes = shell.changesAfter(written);
     written += changes.size();

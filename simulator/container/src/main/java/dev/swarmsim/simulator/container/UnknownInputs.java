@@ -14,19 +14,21 @@ import java.util.stream.Stream;
  * Finds the variables and files that a real container may have and a simulated one lacks: those of
  * its image, those that its program writes, and the values that an import left out.
  */
-record UnknownInputs(Processes processes, ProcessContext context, Map<String, String> files) {
+record UnknownInputs(Processes processes, ProcessContext context) {
   private static final Pattern KERNEL = Pattern.compile("/(dev|proc|sys)(/.*)?");
   private static final Pattern SYSTEM = Pattern.compile("/(s?bin|etc|lib|opt|run|usr|var)(/.*)?");
 
   /** Names the first unknown input that a script has looked up. */
   static Optional<String> among(
       Lookups lookups, Processes processes, ProcessContext context, Map<String, String> files) {
-    var inputs = new UnknownInputs(processes, context, files);
+    var inputs = new UnknownInputs(processes, context);
     return Stream.concat(
             lookups.variables().stream()
                 .filter(inputs::isUnknownVariable)
                 .map(name -> "the variable " + name),
-            lookups.paths().stream().filter(inputs::isUnknownFile).map(path -> "the file " + path))
+            lookups.paths().stream()
+                .filter(path -> isUnknownFile(path, processes, files))
+                .map(path -> "the file " + path))
         .findFirst();
   }
 
@@ -42,7 +44,7 @@ record UnknownInputs(Processes processes, ProcessContext context, Map<String, St
     return value == null ? processes.program().hasUnknownBase() : HiddenValues.isHidden(value);
   }
 
-  private boolean isUnknownFile(String path) {
+  static boolean isUnknownFile(String path, Processes processes, Map<String, String> files) {
     String text = files.get(path);
     if (text != null) {
       // Docker has no empty secrets or configs: these were imported without their data.

@@ -138,13 +138,8 @@ public final class ContainerServers {
 
   private static HttpReply identity(Route.Open route) {
     Container container = route.container().container().orElseThrow();
-    return HttpReply.text(
-        200,
-        "%s on %s, from image %s\n"
-            .formatted(
-                name(container),
-                route.node(),
-                container.task().getSpec().getContainer().getImage()));
+    return HttpReply.placeholder(
+        name(container), route.node(), container.task().getSpec().getContainer().getImage());
   }
 
   /** Returns the name of a standalone container, or else that of its task. */

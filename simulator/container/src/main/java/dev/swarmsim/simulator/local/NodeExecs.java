@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.engine.Exec;
 import dev.swarmsim.simulator.engine.ExecOptions;
 import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
+import dev.swarmsim.simulator.engine.PodLabels;
 import dev.swarmsim.simulator.host.HostContainer;
 import dev.swarmsim.simulator.host.Terminal;
 import java.util.List;
@@ -191,7 +192,12 @@ public final class NodeExecs implements EngineExecs {
           entry.plan,
           entry.options.directory());
       String program = entry.plan.command().getFirst();
-      if (!Shell.isProgram(program) && !files.hasScript(program, entry.options.directory())) {
+      boolean ofPods =
+          program.matches("tar|mount")
+              && PodLabels.hasRole(container.container().task().getSpec().getContainer());
+      if (!Shell.isProgram(program)
+          && !ofPods
+          && !files.hasScript(program, entry.options.directory())) {
         throw ExecChecks.notFound(program);
       }
     } catch (EngineException error) {

@@ -15,4 +15,20 @@ public final class PodLabels {
   public static boolean isInPod(ContainerSpec spec) {
     return spec.containsLabels(UID);
   }
+
+  /** The label that says what a container is for: {@link #SERVER} or {@link #TASK}. */
+  public static final String ROLE = "dev.swarmsim.role";
+
+  public static final String SERVER = "server";
+
+  /** The role of an init container, and of a container of a job. */
+  public static final String TASK = "task";
+
+  /** The label with an exit that overrules the command: its code, a space, and its nanoseconds. */
+  public static final String EXIT = "dev.swarmsim.exit";
+
+  /** Returns whether a container has a role. Those that began under the first rules have none. */
+  public static boolean hasRole(ContainerSpec spec) {
+    return spec.containsLabels(ROLE);
+  }
 }

@@ -172,7 +172,11 @@ record KubeFacts(KubeSoftware cluster, Infrastructure infrastructure) implements
   @Override
   public int replicas(String service) {
     return Stream.of(
-            ApiKind.DEPLOYMENT, ApiKind.REPLICA_SET, ApiKind.STATEFUL_SET, ApiKind.DAEMON_SET)
+            ApiKind.DEPLOYMENT,
+            ApiKind.REPLICA_SET,
+            ApiKind.REPLICATION_CONTROLLER,
+            ApiKind.STATEFUL_SET,
+            ApiKind.DAEMON_SET)
         .flatMap(kind -> cluster.objects().all(kind).stream())
         .filter(one -> one.name().equals(service))
         .mapToInt(one -> one.count("spec.replicas") + one.count("status.desiredNumberScheduled"))

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.kube;
 
+import dev.swarmsim.kubernetes.api.RuleSet;
 import dev.swarmsim.kubernetes.control.Controller;
 import dev.swarmsim.kubernetes.controller.ControllerTable;
 import dev.swarmsim.kubernetes.scheduling.PodScheduler;
@@ -45,7 +46,8 @@ public final class KubeNode implements NodeSoftware {
       EtcdGroup etcd,
       PlaneEvents events,
       List<String> controlPlanes,
-      boolean cloud) {
+      boolean cloud,
+      RuleSet rules) {
 
     List<Controller> watched(List<Controller> controllers) {
       return controllers.stream().map(events::watched).toList();
@@ -136,7 +138,9 @@ public final class KubeNode implements NodeSoftware {
       case ETCD -> startEtcd(process);
       case API_SERVER ->
           apiServer =
-              Optional.of(new ApiServerProcess(infrastructure, shared.events(), name, process));
+              Optional.of(
+                  new ApiServerProcess(
+                      infrastructure, shared.events(), name, process, shared.rules()));
       case CONTROLLER_MANAGER ->
           elected.put(
               CONTROLLER_MANAGER,
@@ -146,7 +150,7 @@ public final class KubeNode implements NodeSoftware {
                   process,
                   MessagePort.CONTROLLER_MANAGER,
                   ControllerTable.KINDS,
-                  () -> shared.watched(ControllerTable.create(shared.cloud()))));
+                  () -> shared.watched(ControllerTable.create(shared.cloud(), shared.rules()))));
       case SCHEDULER ->
           elected.put(
               SCHEDULER,
@@ -165,7 +169,9 @@ public final class KubeNode implements NodeSoftware {
                     .toList());
         Collections.rotate(servers, -infrastructure.names().indexOf(name));
         kubelet =
-            Optional.of(new KubeletProcess(infrastructure, host, process, servers, this::engine));
+            Optional.of(
+                new KubeletProcess(
+                    infrastructure, host, process, servers, this::engine, shared.rules()));
       }
     }
   }

@@ -1,5 +1,8 @@
 package dev.swarmsim.simulator.kubectl;
 
+import dev.swarmsim.kubernetes.access.Access;
+import dev.swarmsim.kubernetes.access.Authorizer;
+import dev.swarmsim.kubernetes.access.Identity;
 import dev.swarmsim.kubernetes.api.ApiError;
 import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.api.ApiResult;
@@ -45,6 +48,7 @@ final class ApiConnection {
   private final long timeoutNanos;
   private final Set<Runnable> cancellations = new LinkedHashSet<>();
   private boolean closed;
+  private Identity identity = Identity.ADMIN;
 
   /** Creates a connection whose requests have a timeout, or none for 0. */
   ApiConnection(
@@ -105,8 +109,42 @@ final class ApiConnection {
     CompletableFuture<?> unused = future.whenComplete((result, failure) -> action.run());
   }
 
+  /**
+   * Returns whether the cluster replays a session from before it had roles and the other rare
+   * kinds.
+   */
+  boolean hasFirstRules() {
+    return servers.get().filter(server -> server.rules().isFirst()).isPresent();
+  }
+
+  /** Impersonates a user in all later requests. */
+  void actAs(Identity user) {
+    identity = user;
+  }
+
+  Identity identity() {
+    return identity;
+  }
+
+  /** Throws an {@link ApiError} unless the user has a permission. */
+  void require(ApiServer server, Access access) {
+    new Authorizer(server.cache().objects()).require(identity, access);
+  }
+
   CompletableFuture<ApiResult> send(ApiRequest request) {
-    return call((process, server, response) -> server.handle(request, response::complete));
+    return call(
+        (process, server, response) -> {
+          if (identity.isAdmin()) {
+            server.handle(request, response::complete);
+          } else {
+            server.withRoles(
+                response::complete,
+                () -> {
+                  require(server, Access.of(request, request.kind().resource(), false));
+                  server.handle(identity.sending(request), response::complete);
+                });
+          }
+        });
   }
 
   /** Runs an exchange on the server, and delivers its result as an event of its own. */
@@ -209,11 +247,13 @@ final class ApiConnection {
   private void watch(ApiRequest request, Predicate<Tree> test, CompletableFuture<Void> passed) {
     CompletableFuture<Boolean> attempt =
         call(
-            (process, server, response) ->
-                server.whenRecent(
-                    request,
-                    failed -> response.complete(false),
-                    () -> subscribe(server.cache(), request, test, response)));
+            (process, server, response) -> {
+              require(server, Access.of(request, request.kind().resource(), true));
+              server.whenRecent(
+                  request,
+                  failed -> response.complete(false),
+                  () -> subscribe(server.cache(), request, test, response));
+            });
     atEnd(passed, () -> attempt.cancel(false));
     CompletableFuture<?> unused =
         attempt.whenComplete(

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 
 /** A command line, split into its command, flags, arguments and standard input. */
 final class KubectlLine {
-  private static final String GLOBAL_FLAGS = "namespace,n= context= request-timeout= help,h";
+  private static final String GLOBAL_FLAGS =
+      "namespace,n= context= request-timeout= as= as-group= help,h";
 
   private final Map<String, List<String>> flags = new TreeMap<>();
   private final List<String> arguments = new ArrayList<>();

@@ -41,6 +41,7 @@ final class KubectlRun {
             .thenCompose(
                 none -> {
                   ObjectPrinter.validate(line);
+                  KubectlAuth.impersonate(this);
                   return line.flag("help")
                       ? KubectlTable.help(this)
                       : line.command().action().apply(this);

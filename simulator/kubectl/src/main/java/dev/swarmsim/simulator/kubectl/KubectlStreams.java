@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.kubectl;
 
+import dev.swarmsim.kubernetes.access.Access;
 import dev.swarmsim.kubernetes.api.ApiError;
 import dev.swarmsim.kubernetes.apiserver.StreamTargets;
 import dev.swarmsim.kubernetes.object.Conditions;
@@ -125,7 +126,7 @@ final class KubectlStreams {
               Selector selector =
                   kind == ApiKind.SERVICE
                       ? Selector.ofLabels(object.tree("spec.selector"))
-                      : Selector.at(object, "spec.selector");
+                      : Selector.ofWorkload(object);
               return run.list(ApiKind.POD, object.namespace(), selector.toString(), "")
                   .thenApply(
                       pods -> {
@@ -182,6 +183,15 @@ final class KubectlStreams {
     return run.connection()
         .<Void>call(
             (process, server, response) -> {
+              run.connection()
+                  .require(
+                      server,
+                      Access.to(
+                          log ? "get" : "create",
+                          ApiKind.POD.resource(),
+                          kind,
+                          pod.namespace(),
+                          pod.name()));
               ApiEndpoint.OpenStream stream =
                   process.openStream(
                       Pods.node(pod),

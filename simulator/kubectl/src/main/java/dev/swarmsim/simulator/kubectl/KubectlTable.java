@@ -105,6 +105,8 @@ final class KubectlTable {
               "logs",
               "container,c= selector,l= tail= since= timestamps previous,p",
               KubectlStreams::logs),
+          group("auth"),
+          new Entry("auth can-i", "subresource= all-namespaces,A", KubectlAuth::canI),
           new Entry("exec", "container,c= stdin,i tty,t --", KubectlStreams::exec));
 
   private static final Map<String, String> ALIASES =
@@ -176,7 +178,7 @@ final class KubectlTable {
           .filter(entry -> !entry.flags().isEmpty())
           .forEach(entry -> run.print("  " + entry.name()));
     }
-    run.print("All commands take --namespace, --context, --request-timeout and --help.");
+    run.print("All commands take --namespace, --context, --request-timeout, --as and --help.");
     return KubectlRun.done();
   }
 }

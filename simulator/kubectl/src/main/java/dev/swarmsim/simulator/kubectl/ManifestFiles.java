@@ -2,11 +2,13 @@ package dev.swarmsim.simulator.kubectl;
 
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.kubernetes.schema.ApiView;
 import dev.swarmsim.kubernetes.schema.ResourceName;
 import dev.swarmsim.simulator.kubectl.text.ManifestYaml;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -46,12 +48,53 @@ final class ManifestFiles {
     }
   }
 
+  /**
+   * Reads a manifest as kubectl does: as UTF-16 after a byte-order mark, and else as UTF-8, with
+   * the replacement character for what is none.
+   */
+  private Optional<String> readManifest(String path) {
+    return read(path)
+        .or(
+            () ->
+                files
+                    .directory()
+                    .flatMap(
+                        directory -> {
+                          try {
+                            Path file = directory.resolve(path);
+                            if (!Files.isRegularFile(file)) {
+                              return Optional.empty();
+                            }
+                            byte[] bytes = Files.readAllBytes(file);
+                            boolean wide =
+                                bytes.length > 1
+                                    && (bytes[0] ^ bytes[1]) == 1
+                                    && (bytes[0] | 1) == -1;
+                            String text =
+                                new String(
+                                    bytes, wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+                            onRead.accept(path, text);
+                            return Optional.of(text);
+                          } catch (InvalidPathException malformed) {
+                            return Optional.empty();
+                          } catch (IOException unreadable) {
+                            throw new KubectlException(
+                                "open "
+                                    + path
+                                    + ": "
+                                    + "cannot be read ("
+                                    + unreadable.getClass().getSimpleName()
+                                    + ")");
+                          }
+                        }));
+  }
+
   /** Reads all files that a line names. */
   void readAll(KubectlLine line) {
     line.items("from-file").forEach(source -> read(source.substring(source.indexOf('=') + 1)));
     line.items("filename").stream()
-        .filter(path -> !path.equals("-") && read(path).isEmpty())
-        .forEach(path -> list(path, line.flag("recursive")).forEach(this::read));
+        .filter(path -> !path.equals("-") && readManifest(path).isEmpty())
+        .forEach(path -> list(path, line.flag("recursive")).forEach(this::readManifest));
   }
 
   /** Returns the objects of all files. Each document that cannot be used is an error of the run. */
@@ -62,12 +105,13 @@ final class ManifestFiles {
         throw new KubectlException(
             "the simulation has no internet; download " + path + " and name the file");
       }
-      Optional<String> content = path.equals("-") ? Optional.of(run.line().stdin()) : read(path);
+      Optional<String> content =
+          path.equals("-") ? Optional.of(run.line().stdin()) : readManifest(path);
       if (content.isPresent()) {
         parse(run, path.equals("-") ? "STDIN" : path, content.get(), found);
       } else {
         list(path, run.line().flag("recursive"))
-            .forEach(file -> parse(run, file, read(file).orElse(""), found));
+            .forEach(file -> parse(run, file, readManifest(file).orElse(""), found));
       }
     }
     return found;
@@ -175,8 +219,14 @@ final class ManifestFiles {
             resource.apiVersion().equals(object.text("apiVersion"))
                 && List.of(resource.kind(), resource.kind().toLowerCase(Locale.ROOT))
                     .contains(object.text("kind"));
+    // The autoscaler of the first version is sent in the second, whose fields the server has.
+    Optional<ApiView> view =
+        Stream.of(ApiView.AUTOSCALER_V1).filter(one -> matches.test(one.resource())).findFirst();
     ApiKind kind =
-        ObjectSelection.kind(matches)
+        ObjectSelection.kind(
+                run,
+                view.<Predicate<ResourceName>>map(one -> one.kind().resource()::equals)
+                    .orElse(matches))
             .orElseThrow(
                 () ->
                     new KubectlException(
@@ -194,6 +244,10 @@ final class ManifestFiles {
               .formatted(namespace, run.namespace(), namespace));
     }
     return new KubeManifest(
-        source, kind, object.with("metadata.namespace", kind.isNamespaced() ? namespace : null));
+        source,
+        kind,
+        view.map(one -> kind.typed(one.stored(object, Tree.EMPTY)))
+            .orElse(object)
+            .with("metadata.namespace", kind.isNamespaced() ? namespace : null));
   }
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The objects that a line names: by {@code TYPE NAME}, {@code TYPE/NAME}, a selector, or files. */
 final class ObjectSelection {
@@ -71,8 +72,10 @@ final class ObjectSelection {
       for (String type : words.getFirst().split(",", -1)) {
         for (ApiKind kind :
             type.equals("all")
-                ? ApiKind.BUILT_IN.stream().filter(one -> one.resource().inAll()).toList()
-                : List.of(kind(type))) {
+                ? ApiKind.BUILT_IN.stream()
+                    .filter(one -> one.resource().inAll() && !isMissing(run, one))
+                    .toList()
+                : List.of(kind(run, type))) {
           (words.size() == 1 ? List.of("") : words.subList(1, words.size()))
               .forEach(name -> add(kind, name));
         }
@@ -97,7 +100,7 @@ final class ObjectSelection {
               ? "arguments in resource/name form may not have more than one slash"
               : "arguments in resource/name form must have a single resource and name");
     }
-    add(kind(pair[0]), pair[1]);
+    add(kind(run, pair[0]), pair[1]);
   }
 
   private void add(ApiKind kind, String name) {
@@ -111,15 +114,17 @@ final class ObjectSelection {
   }
 
   /** Returns the kind that a word such as {@code po} or {@code deployments.apps} names. */
-  static ApiKind kind(String word) {
+  static ApiKind kind(KubectlRun run, String word) {
     String[] typed = word.toLowerCase(Locale.ROOT).split("\\.", 2);
-    return kind(resource ->
-            (typed[0].equals(resource.plural())
-                    || typed[0].equalsIgnoreCase(resource.kind())
-                    || resource.shortNames().contains(typed[0]))
-                && (typed.length == 1
-                    || typed[1].equals(resource.group())
-                    || typed[1].equals(resource.version() + "." + resource.group())))
+    return kind(
+            run,
+            resource ->
+                (typed[0].equals(resource.plural())
+                        || typed[0].equalsIgnoreCase(resource.kind())
+                        || resource.shortNames().contains(typed[0]))
+                    && (typed.length == 1
+                        || typed[1].equals(resource.group())
+                        || typed[1].equals(resource.version() + "." + resource.group())))
         .orElseThrow(
             () ->
                 new KubectlException(
@@ -127,8 +132,10 @@ final class ObjectSelection {
   }
 
   /** Returns the kind that passes a test, or throws if it is one that is not simulated. */
-  static Optional<ApiKind> kind(Predicate<ResourceName> test) {
-    ResourceName.UNSIMULATED.stream()
+  static Optional<ApiKind> kind(KubectlRun run, Predicate<ResourceName> test) {
+    Stream.concat(
+            ResourceName.UNSIMULATED.stream(),
+            ApiKind.BUILT_IN.stream().filter(kind -> isMissing(run, kind)).map(ApiKind::resource))
         .filter(test)
         .findFirst()
         .ifPresent(
@@ -141,6 +148,10 @@ final class ObjectSelection {
                       .result());
             });
     return ApiKind.BUILT_IN.stream().filter(kind -> test.test(kind.resource())).findFirst();
+  }
+
+  private static boolean isMissing(KubectlRun run, ApiKind kind) {
+    return kind.isRare() && run.connection().hasFirstRules();
   }
 
   List<Part> parts() {

@@ -196,4 +196,77 @@ class KubeScenarioTest {
         """
             .formatted(pod.apply("a"), pod.apply("b")));
   }
+
+  @Test
+  void initContainerWaitsForANameAndAPortAfterAnAssumedCommand() throws ScenarioException {
+    run(
+        """
+        files:
+          app.yaml: |
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: app}
+            spec:
+              initContainers: [{name: wait, image: shop/tools, command: [sh, -c, "prepare; until nc -z db 5432; do sleep 2; done"]}]
+              containers: [{name: app, image: shop/app, readinessProbe: {exec: {command: [ping-app]}}}]
+        steps:
+          - {at: 5s, kubectl: apply -f app.yaml}
+          - {at: 30s, kubectl: get pod app, shows: "Init:0/1"}
+          - {at: 30s, explain: app, shows: wait for the init container wait}
+          - {at: 31s, kubectl: run db --image postgres}
+          - {at: 32s, kubectl: expose pod db --port 5432}
+          - {at: 50s, kubectl: get pod app, shows: 1/1}
+          - {at: 50s, explain: app, shows: [the program prepare, the program ping-app]}
+        """);
+  }
+
+  @Test
+  void healthOfTheScenarioAndOfAnAnnotationOverruleProbes() throws ScenarioException {
+    run(
+        """
+        images:
+          slow: {health: {healthy-after: 30s}}
+        files:
+          app.yaml: |
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: app}
+            spec: {containers: [{name: app, image: slow, readinessProbe: {periodSeconds: 1, httpGet: {path: /up, port: 80}}}]}
+        steps:
+          - {at: 5s, kubectl: apply -f app.yaml}
+          - {at: 30s, kubectl: get pod app, shows: 0/1}
+          - {at: 40s, kubectl: get pod app, shows: 1/1}
+          - {at: 41s, kubectl: annotate pod app swarmsim.dev/health=fails}
+          - {at: 50s, kubectl: get pod app, shows: 0/1}
+        """);
+  }
+
+  @Test
+  void newImageRestartsAContainerThatIsNeverRestartedOtherwise() throws ScenarioException {
+    run(
+        """
+        steps:
+          - {at: 5s, kubectl: run web --image nginx --restart Never}
+          - {at: 10s, kubectl: "set image pod/web web=nginx:1.27"}
+          - {at: 20s, kubectl: get pod web, shows: [Running, "1 ("]}
+        """);
+  }
+
+  @Test
+  void missingSecretIsNamedWithTheJobThatWasOnlyAssumed() throws ScenarioException {
+    run(
+        """
+        files:
+          app.yaml: |
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: app}
+            spec: {containers: [{name: app, image: shop/app}], volumes: [{name: v, secret: {secretName: keys}}]}
+        steps:
+          - {at: 5s, kubectl: create job keygen --image shop/keygen}
+          - {at: 5s, kubectl: apply -f app.yaml}
+          - {at: 20s, kubectl: get job keygen, shows: Complete}
+          - {at: 20s, explain: app, shows: ['secret "keys" not found', A program of keygen]}
+        """);
+  }
 }

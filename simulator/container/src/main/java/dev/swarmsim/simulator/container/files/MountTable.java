@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Maps the paths of a container to those of its machine. The deepest mount point of a path applies.
@@ -133,5 +134,15 @@ public final class MountTable {
       }
     }
     return files;
+  }
+
+  /** Returns the lines of {@code mount} for these mounts, with a made-up device. */
+  public String describe() {
+    return entries.reversed().stream()
+        .map(
+            entry ->
+                "/dev/sda1 on %s type ext4 (%s,relatime)\n"
+                    .formatted(entry.target(), entry.readOnly() ? "ro" : "rw"))
+        .collect(Collectors.joining());
   }
 }

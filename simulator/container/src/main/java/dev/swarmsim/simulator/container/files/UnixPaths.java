@@ -17,7 +17,7 @@ public final class UnixPaths {
   }
 
   /** Returns whether a path is {@code root} or below it. */
-  static boolean isIn(String path, String root) {
+  public static boolean isIn(String path, String root) {
     return path.startsWith(root)
         && (path.length() == root.length()
             || root.endsWith("/")

@@ -140,8 +140,13 @@ final class ImageChecks {
     return mayBeFile(path) ? Optional.empty() : Optional.of(notFound(program));
   }
 
+  /** Returns whether the image has only the programs of BusyBox. */
+  boolean isBusyBox() {
+    return busyBox;
+  }
+
   /** A volume may supply a program: at its path, or in a directory of the container's own PATH. */
-  private boolean isMissingInBusyBox(String program) {
+  boolean isMissingInBusyBox(String program) {
     String path = FileTrees.resolve(spec.getDir(), program);
     boolean mayBeMounted =
         program.contains("/")

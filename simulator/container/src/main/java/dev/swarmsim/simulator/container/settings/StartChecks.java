@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -94,6 +95,12 @@ public final class StartChecks {
   public static Optional<List<String>> initFailure(
       Container container, Image image, Supplier<SortedMap<String, String>> files) {
     return new ImageChecks(container.task().getSpec().getContainer(), image, files).initFailure();
+  }
+
+  /** Returns whether a program is missing, if a pod's image has only those of BusyBox. */
+  public static Optional<Predicate<String>> missingInBusyBox(Container container, Image image) {
+    var checks = new ImageChecks(container.task().getSpec().getContainer(), image, image::files);
+    return checks.isBusyBox() ? Optional.of(checks::isMissingInBusyBox) : Optional.empty();
   }
 
   /** Returns the exit code of a container whose start failed with this error. */

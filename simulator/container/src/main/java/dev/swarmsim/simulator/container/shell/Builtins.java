@@ -93,6 +93,13 @@ final class Builtins {
     if (name.equals("wait") && shell.clock().lastJob() > 0) {
       return shell.clock().awaitJobs(rest);
     }
+    if (shell.assuming().isPresent() && shell.context().fullySimulated()) {
+      if (name.equals("tar")) {
+        return new TarCommand(shell).run(rest);
+      } else if (name.equals("mount") && rest.isEmpty()) {
+        return print(shell.context().mounts().describe());
+      }
+    }
     return switch (name) {
       case "true", ":" -> shell.ended(0);
       case "false" -> shell.ended(1);
@@ -232,7 +239,7 @@ final class Builtins {
   }
 
   private ControlFlow set(List<String> rest) {
-    for (String word : rest) {
+    for (String word : shell.assuming().isPresent() ? ScriptFiles.withShortOptions(rest) : rest) {
       if (!word.matches("-[eux]+")) {
         return ControlFlow.UNKNOWN;
       }

@@ -29,6 +29,9 @@ final class ConditionalExpression {
   }
 
   private static boolean one(String operator, String operand, FileTree files) {
+    if (operator.matches("-[defrs]")) {
+      files.requireKnown(operand);
+    }
     return switch (operator) {
       case "-n" -> !operand.isEmpty();
       case "-z" -> operand.isEmpty();

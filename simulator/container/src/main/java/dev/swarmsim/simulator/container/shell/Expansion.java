@@ -61,7 +61,11 @@ final class Expansion {
     return shell
         .continuation()
         .ifNext(
-            shell.outputs().capture(text, () -> shell.scope().subshell(() -> shell.run(script))),
+            shell
+                .outputs()
+                .capture(
+                    text,
+                    () -> shell.observed(() -> shell.scope().subshell(() -> shell.run(script)))),
             () -> {
               value.accept(text.toString().stripTrailing());
               return ControlFlow.NEXT;
@@ -139,6 +143,10 @@ final class Expansion {
                   .orElse("");
           default -> {
             shell.lookups().ifPresent(all -> all.variables().add(variable.name()));
+            if (variable.fallback().isEmpty()
+                && !shell.scope().variables().containsKey(variable.name())) {
+              shell.assuming().ifPresent(rule -> rule.unset(variable.name()));
+            }
             yield shell.scope().variables().getOrDefault(variable.name(), "");
           }
         };

@@ -168,10 +168,21 @@ final class FileTree {
    * Returns whether the model decides if a path exists, rather than the image, which is unknown.
    */
   boolean isKnown(String path) {
+    if (shell.assumesSuccess()) {
+      return exists(path) || shell.assuming().orElseThrow().knowsMissing(resolve(path));
+    }
     return context.fullySimulated()
         || shell.lookups().isPresent()
         || exists(path)
         || context.mounts().isMounted(resolve(path));
+  }
+
+  /** Stops a script of a pod that tests a file which its image or an assumed program may have. */
+  void requireKnown(String path) {
+    if (shell.assumesSuccess() && !isKnown(path)) {
+      shell.assuming().orElseThrow().note("the file " + path);
+      throw new IllegalArgumentException(path);
+    }
   }
 
   /** Returns whether a path has an entry of its own or content. */

@@ -90,7 +90,7 @@ final class Interpreter {
                       .outputs()
                       .redirect(
                           redirected.redirections(), expansion, () -> run(redirected.command())));
-      case ShellCommand.Pipe pipe -> pipe(pipe);
+      case ShellCommand.Pipe pipe -> shell.observed(() -> pipe(pipe));
       case ShellCommand.Background(var job) ->
           job instanceof ShellCommand.Simple simple
               ? shell.guarded(() -> expanded(simple.words(), builtins::runInBackground))
@@ -157,6 +157,11 @@ final class Interpreter {
 
   private ControlFlow execute(List<String> words) {
     ControlFlow flow = builtins.run(words);
+    if (shell.assuming().isPresent() && !shell.context().fullySimulated()) {
+      // Also after a suspension, so that a resumed script decides as one that is evaluated again.
+      return continuation.then(
+          flow, end -> end == ControlFlow.UNKNOWN ? shell.assuming().get().unknown(words) : end);
+    }
     return flow == ControlFlow.UNKNOWN ? unknown(words) : flow;
   }
 
@@ -179,7 +184,7 @@ final class Interpreter {
     boolean before = shell.scope().isStrict();
     shell.scope().strict(false);
     return continuation.then(
-        run(condition),
+        shell.observed(() -> run(condition)),
         flow -> {
           shell.scope().strict(before);
           return flow;

@@ -19,7 +19,8 @@ final class ScriptFiles {
   }
 
   /** Runs {@code sh}: interactively, with {@code -c}, or on a file. */
-  ControlFlow sh(List<String> words) {
+  ControlFlow sh(List<String> given) {
+    List<String> words = shell.assuming().isPresent() ? withShortOptions(given) : given;
     if (words.stream().allMatch(word -> word.matches("-[il]"))) {
       return shell.stdin().commands();
     }
@@ -31,6 +32,29 @@ final class ScriptFiles {
         .flatMap(first -> inline ? Optional.of(first) : shell.tree().text(first))
         .map(text -> run(text, flags, rest.stream().skip(inline ? 2 : 1).toList()))
         .orElse(ControlFlow.UNKNOWN);
+  }
+
+  /**
+   * Joins the leading options of {@code sh} or {@code set} into one word that has only those with
+   * an effect here. Without {@code pipefail}, a pipe fails less often than it really would.
+   */
+  static List<String> withShortOptions(List<String> words) {
+    int count = 0;
+    String all = "";
+    while (count < words.size()
+        && words
+            .get(count)
+            .matches(all.endsWith("o") ? "errexit|nounset|pipefail|xtrace" : "-[celux]*[celuxo]")) {
+      String word = words.get(count++);
+      all += word.startsWith("-") ? word : word.equals("errexit") ? "e" : "x";
+    }
+    if (count == 0 || all.equals("-l")) {
+      return words;
+    }
+    return Stream.concat(
+            Stream.of("-x" + (all.contains("e") ? "e" : "") + (all.contains("c") ? "c" : "")),
+            words.stream().skip(count))
+        .toList();
   }
 
   /** Runs a command if it names a shell script, by its path or through {@code PATH}. */
@@ -48,7 +72,7 @@ final class ScriptFiles {
   }
 
   private ControlFlow run(String text, String flags, List<String> arguments) {
-    Script script = ShellReader.read(text);
+    Script script = ShellReader.read(text, shell.assuming().isPresent());
     return shell
         .scope()
         .subshell(

@@ -47,6 +47,9 @@ public final class Shell {
   /** Present if the caller judges what the script has looked up. */
   private Optional<Lookups> lookups = Optional.empty();
 
+  /** Present in a pod. */
+  private Optional<Assuming> assuming = Optional.empty();
+
   private int status;
   private ControlFlow end = ControlFlow.NEXT;
 
@@ -80,9 +83,7 @@ public final class Shell {
       NetworkAccess network,
       long untilNanos,
       long sigtermNanos) {
-    var shell = new Shell(context, network, untilNanos, sigtermNanos);
-    shell.start(script);
-    return shell;
+    return evaluate(script, context, network, untilNanos, sigtermNanos, Optional.empty());
   }
 
   /**
@@ -101,6 +102,39 @@ public final class Shell {
     return shell;
   }
 
+  /** Evaluates a script by the rule for programs that it cannot run, if it is one of a pod. */
+  public static Shell evaluate(
+      Script script,
+      ProcessContext context,
+      NetworkAccess network,
+      long untilNanos,
+      long sigtermNanos,
+      Optional<ProgramRule> programRule) {
+    var shell = new Shell(context, network, untilNanos, sigtermNanos);
+    shell.assuming = programRule.map(rule -> new Assuming(shell, rule));
+    shell.start(script);
+    return shell;
+  }
+
+  Optional<Assuming> assuming() {
+    return assuming;
+  }
+
+  /** Returns whether the script ends with success where it cannot be followed. */
+  boolean assumesSuccess() {
+    return assuming.isPresent() && assuming.get().succeeds();
+  }
+
+  /** Runs a command whose status or output the script examines. */
+  ControlFlow observed(Supplier<ControlFlow> command) {
+    return assuming.isPresent() ? assuming.get().observed(command) : command.get();
+  }
+
+  /** Returns the first thing that a script of a pod needed and the model lacks. */
+  public Optional<String> assumption() {
+    return assuming.flatMap(Assuming::assumption);
+  }
+
   Optional<Lookups> lookups() {
     return lookups;
   }
@@ -115,7 +149,10 @@ public final class Shell {
 
   private void start(Script script) {
     tree.advanceTo(context.startedAtNanos());
-    end = run(script);
+    end =
+        assuming.isPresent()
+            ? continuation.then(run(script), assuming.get()::conclude)
+            : run(script);
     tree.advanceTo(Long.MAX_VALUE);
   }
 
@@ -132,7 +169,7 @@ public final class Shell {
 
   /** Returns whether a command must not guess about files that only the real image has. */
   boolean needsExactOutput() {
-    return assumed.isPresent() || interpreter.writesToPipe();
+    return assumed.isPresent() || interpreter.writesToPipe() || assumesSuccess();
   }
 
   /**
@@ -313,6 +350,12 @@ public final class Shell {
    */
   ControlFlow reject(String why, int code) {
     if (!context.fullySimulated() || assumed.isPresent()) {
+      assuming.ifPresent(
+          rule ->
+              rule.note(
+                  "this script ("
+                      + why.lines().findFirst().orElse("").replaceFirst("(?<=.{100}).+", "...")
+                      + ")"));
       return ControlFlow.UNKNOWN;
     }
     printError("sh: " + why + "\n");

@@ -17,6 +17,7 @@ final class ShellOutput {
   private final Deque<Printed> pieces = new ArrayDeque<>();
   private long printed;
   private long keptCharacters;
+  private int captures;
   private Consumer<String> stdout = text -> show(text, false);
   private Consumer<String> stderr = text -> show(text, true);
 
@@ -66,7 +67,20 @@ final class ShellOutput {
 
   /** Runs a command with its standard output appended to {@code text}. */
   ControlFlow capture(StringBuilder text, Supplier<ControlFlow> command) {
-    return with(text::append, stderr, command);
+    captures++;
+    return shell
+        .continuation()
+        .then(
+            with(text::append, stderr, command),
+            flow -> {
+              captures--;
+              return flow;
+            });
+  }
+
+  /** Returns whether a pipe or a substitution receives the output. */
+  boolean isCaptured() {
+    return captures > 0;
   }
 
   /** Runs a command with redirections. Files are created before it starts. */

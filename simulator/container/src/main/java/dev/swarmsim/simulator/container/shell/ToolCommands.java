@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.container.shell;
 
 import dev.swarmsim.simulator.container.files.FileChange;
+import dev.swarmsim.simulator.container.tool.HttpReply;
 import dev.swarmsim.simulator.container.tool.NetworkTool;
 import dev.swarmsim.simulator.container.tool.NetworkTools;
 import dev.swarmsim.simulator.container.tool.TextFilter;
@@ -101,6 +102,11 @@ final class ToolCommands {
     }
 
     private ControlFlow finish(ToolStep step) {
+      if (HttpReply.hasPlaceholder(step.stdout())
+          && shell.assuming().filter(Assuming::dependsOnResponse).isPresent()) {
+        shell.assuming().get().note("the response of " + tool.host());
+        return ControlFlow.UNKNOWN;
+      }
       shell.printError(step.stderr());
       shell.ended(step.status());
       try {

@@ -7,6 +7,8 @@ import java.util.TreeMap;
 
 /** The HTTP response of a container. */
 public record HttpReply(int status, Map<String, String> headers, ByteString body) {
+  private static final String FROM_IMAGE = ", from image ";
+
   public HttpReply {
     headers = Collections.unmodifiableMap(new TreeMap<>(headers));
   }
@@ -25,6 +27,16 @@ public record HttpReply(int status, Map<String, String> headers, ByteString body
   public static HttpReply text(int status, String text) {
     return new HttpReply(
         status, Map.of("Content-Type", "text/plain; charset=utf-8"), ByteString.copyFromUtf8(text));
+  }
+
+  /** Creates the response of a server that is not modelled: a line that names its container. */
+  public static HttpReply placeholder(String container, String node, String image) {
+    return text(200, container + " on " + node + FROM_IMAGE + image + "\n");
+  }
+
+  /** Returns whether the output of a tool has the body of a {@link #placeholder}. */
+  public static boolean hasPlaceholder(String output) {
+    return output.contains(FROM_IMAGE);
   }
 
   boolean isError() {

@@ -24,6 +24,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -40,8 +44,14 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
           ApiKind.DAEMON_SET,
           ApiKind.JOB,
           ApiKind.REPLICA_SET,
+          ApiKind.REPLICATION_CONTROLLER,
           ApiKind.POD,
-          ApiKind.NODE);
+          ApiKind.NODE,
+          ApiKind.SERVICE,
+          ApiKind.AUTOSCALER,
+          ApiKind.SERVICE_ACCOUNT,
+          ApiKind.MUTATING_WEBHOOKS,
+          ApiKind.VALIDATING_WEBHOOKS);
   private static final int MAX_PODS = 50;
 
   /**
@@ -76,7 +86,27 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
             object ->
                 switch (object.text("kind")) {
                   case "Pod" ->
-                      explained(object, List.of(status(object)), diagnosis.ofPod(object).stream());
+                      explained(object, List.of(status(object)), causes(object, diagnosis));
+                  case "Service" ->
+                      explained(
+                          object,
+                          statuses(policies().backends(object)),
+                          policies().ofService(object));
+                  case "ServiceAccount" ->
+                      explained(
+                          object, policies().permissions(object), policies().ofAccount(object));
+                  case "HorizontalPodAutoscaler" ->
+                      explained(
+                          object,
+                          List.of(PolicyReasons.status(object)),
+                          PolicyReasons.ofAutoscaler(object));
+                  case "MutatingWebhookConfiguration", "ValidatingWebhookConfiguration" ->
+                      explained(
+                          object,
+                          List.of(
+                              "swarmsim calls no webhook: one that can be reached allows every"
+                                  + " request unchanged"),
+                          policies().ofWebhooks(object));
                   case "Node" -> node(object, diagnosis);
                   default -> workload(object, diagnosis);
                 })
@@ -92,6 +122,31 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
                                     Stream.concat(PLANE.stream(), all().map(Tree::name)).toList())
                                 .map(word -> "; did you mean \"" + word + "\"? Name")
                                 .orElse("; name"))));
+  }
+
+  private PolicyReasons policies() {
+    return new PolicyReasons(cluster.objects());
+  }
+
+  private Stream<Conclusion> causes(Tree pod, PodDiagnosis diagnosis) {
+    return Stream.concat(diagnosis.ofPod(pod).stream(), policies().ofNames(pod).stream());
+  }
+
+  /** Returns what the kubelets have assumed of the programs of some pods. */
+  private Stream<String> assumptions(List<Tree> pods) {
+    Set<String> uids = pods.stream().map(Tree::uid).collect(Collectors.toCollection(TreeSet::new));
+    return cluster.objects().all(ApiKind.EVENT).stream()
+        .filter(
+            event ->
+                event.text("reason").equals("NotSimulated")
+                    && uids.contains(event.text("involvedObject.uid")))
+        .map(
+            event ->
+                "assumed for container %s: %s"
+                    .formatted(
+                        event.text("involvedObject.fieldPath").replaceAll(".*\\{|}", ""),
+                        event.text("message")))
+        .distinct();
   }
 
   private Stream<Tree> all() {
@@ -164,8 +219,10 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
         "control plane",
         List.of(),
         plane.describe(),
-        Stream.of(KubeNode.CONTROLLER_MANAGER, KubeNode.SCHEDULER)
-            .flatMap(program -> plane.obstacle(program).stream())
+        Stream.concat(
+                Stream.of(KubeNode.CONTROLLER_MANAGER, KubeNode.SCHEDULER)
+                    .flatMap(program -> plane.obstacle(program).stream()),
+                policies().ofAllWebhooks())
             .distinct()
             .toList());
   }
@@ -196,19 +253,25 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
     List<Tree> pods = pods(workload);
     var causes = new LinkedHashMap<Conclusion, List<String>>();
     for (Tree pod : pods) {
-      diagnosis
-          .ofPod(pod)
-          .ifPresent(
+      causes(pod, diagnosis)
+          .forEach(
               cause -> causes.computeIfAbsent(cause, first -> new ArrayList<>()).add(pod.name()));
     }
     Optional<Conclusion> obstacle = new PlaneOutlook(cluster).obstacle(KubeNode.CONTROLLER_MANAGER);
     obstacle.ifPresent(causes::remove);
     return explained(
         workload,
-        statuses(pods),
-        Stream.concat(
-            obstacle.or(() -> rollout(workload, diagnosis)).stream(),
-            causes.entrySet().stream().map(cause -> cause.getKey().about(cause.getValue()))));
+        Stream.of(
+                statuses(pods).stream(),
+                assumptions(pods),
+                policies().autoscalers(workload).map(PolicyReasons::status))
+            .flatMap(Function.identity())
+            .toList(),
+        Stream.of(
+                obstacle.or(() -> rollout(workload, diagnosis)).stream(),
+                causes.entrySet().stream().map(cause -> cause.getKey().about(cause.getValue())),
+                policies().autoscalers(workload).flatMap(PolicyReasons::ofAutoscaler))
+            .flatMap(Function.identity()));
   }
 
   private static Optional<Conclusion> rollout(Tree workload, PodDiagnosis diagnosis) {
@@ -219,7 +282,7 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
           new Conclusion(
               "pods cannot be created",
               Conditions.find(workload, "ReplicaFailure").text("message"),
-              "remove that cause; the controller tries again by itself"));
+              remedy(Conditions.find(workload, "ReplicaFailure").text("message"))));
     } else if (workload.flag("spec.paused")) {
       return Optional.of(
           new Conclusion("changes are not rolled out", "paused: true", "kubectl rollout resume"));
@@ -244,6 +307,15 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
                 : "maxSurge: %s, maxUnavailable: %s"
                     .formatted(limits.get("maxSurge"), limits.get("maxUnavailable")),
             "fix the new pods, or kubectl rollout undo deployment/" + workload.name()));
+  }
+
+  private static String remedy(String rejection) {
+    if (rejection.contains("failed calling webhook")) {
+      return "bring back the webhook's pods, or delete its configuration; explain kubectl names it";
+    }
+    return rejection.matches("(?s).*(usage|ratio) per (Container|Pod) is .*")
+        ? "change the pods' resources, or the namespace's LimitRange"
+        : "remove that cause; the controller tries again by itself";
   }
 
   private Explanation explained(Tree object, List<String> state, Stream<Conclusion> conclusions) {

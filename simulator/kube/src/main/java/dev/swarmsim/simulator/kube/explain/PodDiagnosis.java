@@ -8,11 +8,14 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.explain.Conclusion;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.text.VirtualTimes;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds why a committed pod or node of Kubernetes is not ready, and what happens next. */
@@ -164,18 +167,80 @@ record PodDiagnosis(KubeSoftware cluster, long originNanos) {
             "let the program exit on SIGTERM, or shorten the period");
   }
 
-  private static Optional<Conclusion> ofContainers(Tree pod) {
+  private Optional<Conclusion> ofContainers(Tree pod) {
     if (Pods.isReady(pod)) {
       return Optional.empty();
+    }
+    Optional<Conclusion> waits = unmounted(pod).or(() -> initializing(pod));
+    if (waits.isPresent()) {
+      return waits;
     }
     return Stream.of("status.initContainerStatuses", "status.containerStatuses")
         .flatMap(path -> pod.trees(path).stream())
         .filter(status -> !status.flag("ready"))
-        .flatMap(status -> ofContainer(status).stream())
+        .flatMap(status -> ofContainer(pod, status).stream())
         .findFirst();
   }
 
-  private static Optional<Conclusion> ofContainer(Tree status) {
+  private Stream<Tree> events(Tree pod, String reason) {
+    return cluster.objects().in(ApiKind.EVENT, pod.namespace()).stream()
+        .filter(event -> event.text("reason").equals(reason));
+  }
+
+  private Optional<Conclusion> unmounted(Tree pod) {
+    return events(pod, "FailedMount")
+        .filter(
+            event ->
+                event.text("involvedObject.uid").equals(pod.uid())
+                    && !Conditions.holds(pod, "PodReadyToStartContainers"))
+        .max(Comparator.comparingLong(Tree::revision))
+        .map(
+            event ->
+                new Conclusion(
+                    "no container starts, because a volume cannot be mounted",
+                    event.text("message"),
+                    supply(pod)));
+  }
+
+  /** Says how to get a missing object, which may be the work of a program that did not run. */
+  private String supply(Tree pod) {
+    List<String> assumed =
+        events(pod, "NotSimulated")
+            .filter(event -> event.text("message").contains("assumes that it succeeds"))
+            .flatMap(
+                event ->
+                    cluster
+                        .objects()
+                        .find(ApiKind.POD, pod.namespace(), event.text("involvedObject.name"))
+                        .map(PodHost::workload)
+                        .or(() -> Optional.of(event.text("involvedObject.name")))
+                        .stream())
+            .distinct()
+            .limit(3)
+            .toList();
+    return "create what is missing; the kubelet tries again by itself"
+        + (assumed.isEmpty()
+            ? ". No program runs in swarmsim, so none will create it"
+            : ". A program of %s may be meant to create it, but swarmsim only assumed that it ran"
+                .formatted(String.join(" or ", assumed)));
+  }
+
+  private static Optional<Conclusion> initializing(Tree pod) {
+    List<Tree> specs = pod.trees("spec.initContainers");
+    List<Tree> statuses = pod.trees("status.initContainerStatuses");
+    return IntStream.range(0, Math.min(specs.size(), statuses.size()))
+        .filter(i -> statuses.get(i).has("state.running") && !Pods.isSidecar(specs.get(i)))
+        .mapToObj(i -> specs.get(i).text("name"))
+        .findFirst()
+        .map(
+            name ->
+                new Conclusion(
+                    "its containers wait for the init container " + name + " to end",
+                    "initContainers",
+                    "read kubectl logs -c " + name + ", and supply what it waits for"));
+  }
+
+  private Optional<Conclusion> ofContainer(Tree pod, Tree status) {
     String container = "container " + status.text("name");
     String reason = status.text("state.waiting.reason");
     Tree ended =
@@ -201,9 +266,7 @@ record PodDiagnosis(KubeSoftware cluster, long originNanos) {
     } else if (reason.contains("Error")) {
       return Optional.of(
           new Conclusion(
-              container + " cannot be created",
-              status.text("state.waiting.message"),
-              "create what is missing; the kubelet tries again by itself"));
+              container + " cannot be created", status.text("state.waiting.message"), supply(pod)));
     }
     return Optional.of(
             new Conclusion(

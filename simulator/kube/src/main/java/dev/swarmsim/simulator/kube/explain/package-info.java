@@ -3,6 +3,7 @@
  * KubeReasons}. The outlooks say what will happen next, also for the drawing and for {@code
  * compare}.
  *
- * <p>Internal: not a supported API.
+ * <p>{@link PolicyReasons} covers roles, services, network policies, webhooks and autoscalers.
+ * Internal: not a supported API.
  */
 package dev.swarmsim.simulator.kube.explain;

@@ -2,12 +2,14 @@ package dev.swarmsim.simulator.kube.node;
 
 import dev.swarmsim.kubernetes.kubelet.PodRuntime;
 import dev.swarmsim.kubernetes.object.Quantity;
+import dev.swarmsim.kubernetes.object.SimAnnotations;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.engine.ContainerPlan;
 import dev.swarmsim.simulator.engine.FrozenFields;
+import dev.swarmsim.simulator.engine.PodLabels;
 import dev.swarmsim.simulator.json.ContainerCreateJson;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,6 +62,19 @@ final class ContainerLaunches {
             .putLabels(PodHost.POD_UID, pod.uid())
             .putLabels(CONTAINER_NAME, container.text("name"))
             .putLabels(RESTART_COUNT, Integer.toString(launch.attempt()));
+    if (launch.role() != PodRuntime.Role.NONE) {
+      spec.putLabels(
+          PodLabels.ROLE,
+          launch.role() == PodRuntime.Role.TASK ? PodLabels.TASK : PodLabels.SERVER);
+      SimAnnotations.exit(pod, container.text("name"))
+          .ifPresent(
+              exit ->
+                  spec.putLabels(
+                      PodLabels.EXIT,
+                      exit.code()
+                          + " "
+                          + (exit.afterNanos() == Long.MAX_VALUE ? "never" : exit.afterNanos())));
+    }
     launch.environment().forEach((name, value) -> spec.addEnv(name + "=" + value));
     var binds = new ArrayList<Map<String, Object>>();
     Stream<PodRuntime.VolumeMount> names =

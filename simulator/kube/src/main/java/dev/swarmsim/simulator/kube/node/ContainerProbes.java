@@ -5,13 +5,16 @@ import dev.swarmsim.kubernetes.api.Timers;
 import dev.swarmsim.kubernetes.kubelet.PodRuntime;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.simulator.container.ExecProcess;
 import dev.swarmsim.simulator.container.Route;
+import dev.swarmsim.simulator.container.ScriptedProbes;
 import dev.swarmsim.simulator.container.tool.HttpCall;
 import dev.swarmsim.simulator.container.tool.HttpReply;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
+import dev.swarmsim.simulator.engine.PodLabels;
 import dev.swarmsim.simulator.host.StandaloneContainer;
 import dev.swarmsim.simulator.local.ContainerServers;
 import java.util.List;
@@ -39,6 +42,25 @@ record ContainerProbes(PodHost host, Timers timers) {
             .filter(one -> one.container().state() == Container.State.RUNNING);
     if (container.isEmpty() || host.unhealthy().contains(id)) {
       done.accept(PodRuntime.Health.FAILED, "the container does not respond");
+      return;
+    }
+    // Only a probe has a period; a scenario's health says nothing of hooks.
+    Optional<ScriptedProbes.Result> scripted =
+        handler.has("periodSeconds")
+            ? container.get().lifecycle().scriptedProbe()
+            : Optional.empty();
+    if (scripted.isPresent()) {
+      boolean late = scripted.get().takesNanos() > timeoutNanos;
+      timers.after(
+          Math.min(scripted.get().takesNanos(), timeoutNanos),
+          () ->
+              receiver.accept(
+                  scripted.get().passes() && !late
+                      ? PodRuntime.Health.PASSED
+                      : PodRuntime.Health.FAILED,
+                  late
+                      ? "timed out after " + Times.duration(timeoutNanos)
+                      : "the scenario's health says so"));
     } else if (handler.has("exec")) {
       exec(container.get(), handler.texts("exec.command"), timeoutNanos, done);
     } else {
@@ -74,7 +96,7 @@ record ContainerProbes(PodHost host, Timers timers) {
           ContainerServers.respond(open, new HttpCall("GET", path, Map.of(), ByteString.EMPTY))
               .map(HttpReply::status)
               .orElse(0);
-      if (handler.has("httpGet") && (status == 0 || status >= 400)) {
+      if (handler.has("httpGet") && (status == 0 || (status >= 400 && !isConfigured(container)))) {
         done.accept(
             PodRuntime.Health.FAILED,
             status == 0 ? url + "EOF" : "HTTP probe failed with statuscode: " + status);
@@ -86,15 +108,27 @@ record ContainerProbes(PodHost host, Timers timers) {
     }
   }
 
+  /** Returns whether a web server has a configuration, which may answer paths that have no file. */
+  private static boolean isConfigured(StandaloneContainer container) {
+    ContainerSpec spec = container.container().task().getSpec().getContainer();
+    return PodLabels.hasRole(spec)
+        && spec.getMountsList().stream()
+            .anyMatch(
+                mount ->
+                    mount.getTarget().matches("/etc/nginx(/.*)?|/usr/local/apache2/conf(/.*)?"));
+  }
+
   private void exec(
       StandaloneContainer container,
       List<String> command,
       long timeoutNanos,
       BiConsumer<PodRuntime.Health, String> done) {
+    boolean hasRole = PodLabels.hasRole(container.container().task().getSpec().getContainer());
     var reader =
         new ExecReader() {
           private final StringBuilder output = new StringBuilder();
           private boolean over;
+          private ExecProcess process;
 
           @Override
           public void printed(String text, boolean error) {
@@ -103,12 +137,23 @@ record ContainerProbes(PodHost host, Timers timers) {
 
           @Override
           public void ended(int exitCode) {
-            boolean unsimulated = output.indexOf("swarmsim") >= 0;
+            // A command that ends during its start is reported below, once its process is known.
+            if (process == null) {
+              return;
+            }
+            Optional<String> assumed =
+                hasRole
+                    ? process
+                        .assumption()
+                        .filter(unknown -> exitCode == 0)
+                        .map(unknown -> "swarmsim cannot run " + unknown)
+                    : Optional.of(output.toString())
+                        .filter(text -> exitCode != 0 && text.contains("swarmsim"));
             finish(
-                exitCode == 0
-                    ? PodRuntime.Health.PASSED
-                    : unsimulated ? PodRuntime.Health.ASSUMED : PodRuntime.Health.FAILED,
-                output.toString());
+                assumed.isPresent()
+                    ? PodRuntime.Health.ASSUMED
+                    : exitCode == 0 ? PodRuntime.Health.PASSED : PodRuntime.Health.FAILED,
+                assumed.orElseGet(output::toString));
           }
 
           void finish(PodRuntime.Health health, String text) {
@@ -121,7 +166,9 @@ record ContainerProbes(PodHost host, Timers timers) {
     ExecProcess process =
         container
             .lifecycle()
-            .exec(new ExecPlan(command, List.of(), false, false, true, true, "", false), reader);
+            .probe(new ExecPlan(command, List.of(), false, false, true, true, "", false), reader);
+    reader.process = process;
+    process.exitCode().ifPresent(reader::ended);
     if (!process.exited()) {
       timers.after(
           timeoutNanos,

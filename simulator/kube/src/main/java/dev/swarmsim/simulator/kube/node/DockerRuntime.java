@@ -297,6 +297,11 @@ final class DockerRuntime implements PodRuntime {
   }
 
   @Override
+  public Optional<String> assumption(String id) {
+    return host.containers().standalone().of(id).flatMap(one -> one.lifecycle().assumption());
+  }
+
+  @Override
   public void probe(String id, Tree handler, long timeoutNanos, BiConsumer<Health, String> done) {
     new ContainerProbes(host, timers).run(id, handler, timeoutNanos, done);
   }

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.kube.node;
 
+import dev.swarmsim.kubernetes.api.RuleSet;
 import dev.swarmsim.kubernetes.kubelet.Kubelet;
 import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Quantity;
@@ -39,7 +40,8 @@ public final class KubeletProcess implements MessagePort.Receiver {
       PodHost host,
       SimProcess process,
       List<String> servers,
-      Supplier<Optional<Engine>> engine) {
+      Supplier<Optional<Engine>> engine,
+      RuleSet rules) {
     this.host = host;
     var timers = new ProcessTimers(process);
     var port = new MessagePort(infrastructure, process, MessagePort.KUBELET, this);
@@ -52,7 +54,8 @@ public final class KubeletProcess implements MessagePort.Receiver {
             timers,
             infrastructure.randomNow("kubelet", host.name()),
             new DockerRuntime(infrastructure, host, process, timers, engine),
-            host.routes());
+            host.routes(),
+            rules);
   }
 
   /** Reports the machine's new size or address. Call it on the process. */

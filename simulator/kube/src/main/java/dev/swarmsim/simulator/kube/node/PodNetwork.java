@@ -2,6 +2,8 @@ package dev.swarmsim.simulator.kube.node;
 
 import dev.swarmsim.kubernetes.object.PodHostPort;
 import dev.swarmsim.kubernetes.object.Pods;
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.proxy.NetworkPolicies;
 import dev.swarmsim.simulator.container.MachineNetwork;
 import dev.swarmsim.simulator.container.RegistryDirectory;
 import dev.swarmsim.simulator.container.Route;
@@ -29,7 +31,7 @@ import java.util.stream.Stream;
 
 /**
  * The flat network of all pods. A connection is computed and not sent: it works if both machines
- * have power, and no partition or firewall lies between them.
+ * have power, and no partition, firewall or network policy lies between them.
  *
  * <p>As with Flannel, a packet to a pod of another node is wrapped in VXLAN and sent to that node's
  * {@link #VXLAN_PORT}; the reply goes to the same port of the first.
@@ -37,6 +39,9 @@ import java.util.stream.Stream;
 public final class PodNetwork {
   /** The UDP port of VXLAN in Linux, which Flannel uses. */
   public static final int VXLAN_PORT = 8472;
+
+  /** The address from which visitors come, as network policies see it (RFC 5737). */
+  private static final String VISITOR = "203.0.113.1";
 
   private static final long LOCAL_NANOS = 100_000;
 
@@ -198,7 +203,7 @@ public final class PodNetwork {
         .filter(node -> machines.containsKey(address))
         .filter(node -> filters.firewall(from.name(), node.name(), port).isEmpty())
         .flatMap(node -> forward(node, client, "", port))
-        .orElseGet(() -> direct(from, address, port, true));
+        .orElseGet(() -> direct(from, client, address, port, true));
   }
 
   /**
@@ -228,7 +233,7 @@ public final class PodNetwork {
     List<Supplier<Route>> ways =
         host.routes().published(port).stream()
             .<Supplier<Route>>map(
-                backend -> () -> direct(host, backend.address(), backend.port(), real))
+                backend -> () -> direct(host, VISITOR, backend.address(), backend.port(), real))
             .toList();
     return ways.isEmpty() ? List.of(() -> toNode(host, port)) : ways;
   }
@@ -261,10 +266,10 @@ public final class PodNetwork {
     return proxy
         .routes()
         .forward(address, port, client, infrastructure.nowNanos(), random)
-        .map(backend -> direct(proxy, backend.address(), backend.port(), true));
+        .map(backend -> direct(proxy, client, backend.address(), backend.port(), true));
   }
 
-  private Route direct(PodHost from, String address, int port, boolean real) {
+  private Route direct(PodHost from, String client, String address, int port, boolean real) {
     Optional<PodHost> to = reachable(from, address);
     if (to.isEmpty()) {
       return new Route.Silent(from.name() + " cannot reach " + address);
@@ -277,7 +282,23 @@ public final class PodNetwork {
     if (!PacketFilters.passes(firewall, real)) {
       return dropped(firewall.orElseThrow());
     }
+    if (!policiesAllow(client.isEmpty() ? from.address() : client, address, port)) {
+      return new Route.Silent("a network policy drops the packets to port " + port);
+    }
     return pod == null ? toNode(to.get(), port) : toPod(pod, port);
+  }
+
+  /** Each end is filtered on its own node. A pod is always open to itself and to that node. */
+  private boolean policiesAllow(String client, String address, int port) {
+    PodHost.Sandbox source = pods.get(client);
+    PodHost.Sandbox target = pods.get(address);
+    var from = new NetworkPolicies.End(source == null ? Tree.EMPTY : source.pod(), client);
+    var to = new NetworkPolicies.End(target == null ? Tree.EMPTY : target.pod(), address);
+    return client.equals(address)
+        || ((source == null || source.host().routes().policies().allowsOut(from, to, "TCP", port))
+            && (target == null
+                || client.equals(target.host().address())
+                || target.host().routes().policies().allowsIn(from, to, "TCP", port)));
   }
 
   private static Route dropped(PacketRule firewall) {

@@ -34,6 +34,12 @@ record PodTraffic(PodHost host, Container container, String hostsFile) implement
 
   @Override
   public List<String> lookUp(String name) {
+    if (sandbox()
+        .filter(PodHost.Sandbox::hasOwnAddress)
+        .filter(own -> !host.routes().policies().allowsNames(own.pod()))
+        .isPresent()) {
+      return List.of();
+    }
     List<String> inCluster =
         sandbox()
             .map(PodHost.Sandbox::pod)

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.kube.plane;
 import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.api.ObjectFilter;
+import dev.swarmsim.kubernetes.api.RuleSet;
 import dev.swarmsim.kubernetes.api.Timers;
 import dev.swarmsim.kubernetes.api.WatchEvent;
 import dev.swarmsim.kubernetes.apiserver.ApiServer;
@@ -59,7 +60,11 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
 
   /** Starts the server. Call it on the process. */
   public ApiServerProcess(
-      Infrastructure infrastructure, PlaneEvents events, String name, SimProcess process) {
+      Infrastructure infrastructure,
+      PlaneEvents events,
+      String name,
+      SimProcess process,
+      RuleSet rules) {
     this.infrastructure = infrastructure;
     this.events = events;
     this.name = name;
@@ -72,7 +77,8 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
             this,
             timers,
             infrastructure.randomNow("kube-apiserver", name),
-            ApiServerProcess::pattern);
+            ApiServerProcess::pattern,
+            rules);
     this.streams = new StreamProxy(port, infrastructure, name);
     this.timeout = new DeadlineTimer(process, this::expire);
     server.auditWith(
@@ -103,6 +109,10 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
   /** Returns the revision of etcd that the cache has. */
   public long revision() {
     return server.cache().revision();
+  }
+
+  public RuleSet rules() {
+    return server.rules();
   }
 
   public Timers timers() {
@@ -194,7 +204,13 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
                         .trace()
                         .record(infrastructure.nowNanos(), name, change.key(), change.revision());
                     events.publish(listener -> listener.caching(name, revision(), change));
+                    int used = server.cache().rareKindsInUse().size();
                     server.changed(change);
+                    if (server.cache().rareKindsInUse().size() > used) {
+                      watches.entrySet().stream()
+                          .filter(client -> !client.getValue().isEmpty())
+                          .forEach(client -> reportKindsInUse(client.getKey()));
+                    }
                   });
       case KubeMessage.StoreReply(long id, var ending, long revision) ->
           Optional.ofNullable(pending.remove(id))
@@ -243,8 +259,15 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
         () -> open.computeIfPresent(id, (same, placeholder) -> follow(client, id, filter, end)));
   }
 
+  private void reportKindsInUse(String client) {
+    if (!server.cache().rareKindsInUse().isEmpty()) {
+      port.send(client, new KubeMessage.KindsInUse(List.copyOf(server.cache().rareKindsInUse())));
+    }
+  }
+
   /** Sends the selected objects, and then their changes. Returns the action that ends this. */
   private Runnable follow(String client, long id, ObjectFilter filter, Runnable expired) {
+    reportKindsInUse(client);
     port.send(client, new KubeMessage.Listed(id, objects().matching(filter).toList()));
     var served =
         new ServedWatch(

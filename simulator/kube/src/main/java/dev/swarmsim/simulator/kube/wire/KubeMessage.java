@@ -9,6 +9,7 @@ import dev.swarmsim.kubernetes.apiserver.EtcdClient;
 import dev.swarmsim.kubernetes.etcd.StoreChange;
 import dev.swarmsim.kubernetes.etcd.StoreTransaction;
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.raft.transport.RaftEnvelope;
 import java.util.List;
 import java.util.Optional;
@@ -78,6 +79,9 @@ public sealed interface KubeMessage {
   record WatchEnded(long watch) implements FromServer {}
 
   record Pong() implements FromServer {}
+
+  /** Names the rare kinds that have objects, so that the client can start to watch them. */
+  record KindsInUse(List<ApiKind> kinds) implements FromServer {}
 
   /** From an API server to a kubelet. */
   sealed interface ToKubelet extends KubeMessage {}

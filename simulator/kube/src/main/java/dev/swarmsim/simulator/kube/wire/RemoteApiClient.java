@@ -8,10 +8,13 @@ import dev.swarmsim.kubernetes.api.ObjectFilter;
 import dev.swarmsim.kubernetes.api.Timers;
 import dev.swarmsim.kubernetes.apiserver.ApiServer;
 import dev.swarmsim.kubernetes.object.Times;
+import dev.swarmsim.kubernetes.schema.ApiKind;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
@@ -41,6 +44,9 @@ public final class RemoteApiClient implements ApiClient {
 
   /** The requests that wait for the next server. */
   private final List<KubeMessage> held = new ArrayList<>();
+
+  /** The tasks that wait for the first object of a kind. */
+  private final Map<ApiKind, List<Runnable>> untilUsed = new EnumMap<>(ApiKind.class);
 
   private int server;
   private boolean reconnecting;
@@ -111,6 +117,14 @@ public final class RemoteApiClient implements ApiClient {
     }
   }
 
+  /**
+   * A server reports the kinds in use before each list, so call this before the first list arrives.
+   */
+  @Override
+  public void whenUsed(ApiKind kind, Runnable task) {
+    untilUsed.computeIfAbsent(kind, unused -> new ArrayList<>()).add(task);
+  }
+
   /** Handles a message from a server. */
   public void received(KubeMessage.FromServer message) {
     switch (message) {
@@ -134,6 +148,12 @@ public final class RemoteApiClient implements ApiClient {
           disconnect();
         }
       }
+      case KubeMessage.KindsInUse(var kinds) ->
+          kinds.stream()
+              .map(untilUsed::remove)
+              .filter(Objects::nonNull)
+              .flatMap(List::stream)
+              .forEach(Runnable::run);
       case KubeMessage.Pong() -> {
         // Its arrival has shown that the connection works.
       }

@@ -1,0 +1,93 @@
+package dev.swarmsim.kubernetes.rules;
+
+import dev.swarmsim.kubernetes.api.FieldErrors;
+import dev.swarmsim.kubernetes.object.Addresses;
+import dev.swarmsim.kubernetes.object.Tree;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** The rules of a network policy. */
+final class NetworkPolicyRules implements KindRules {
+  @Override
+  public Tree defaults(Tree policy) {
+    UnaryOperator<Tree> tcp =
+        rule -> rule.edit("ports", port -> port.withDefault("protocol", "TCP"));
+    return policy
+        .edit("spec.ingress", tcp)
+        .edit("spec.egress", tcp)
+        .withDefault(
+            "spec.policyTypes",
+            policy.trees("spec.egress").isEmpty()
+                ? List.of("Ingress")
+                : List.of("Ingress", "Egress"));
+  }
+
+  @Override
+  public void validate(Tree policy, FieldErrors errors) {
+    NameRules.checkSelector("spec.podSelector", policy.tree("spec.podSelector"), errors);
+    for (String way : List.of("ingress", "egress")) {
+      NameRules.each(
+          "spec",
+          policy.tree("spec"),
+          way,
+          (path, rule) -> {
+            NameRules.each(path, rule, "ports", (at, port) -> checkPort(at, port, errors));
+            NameRules.each(
+                path,
+                rule,
+                way.equals("ingress") ? "from" : "to",
+                (at, peer) -> checkPeer(at, peer, errors));
+          });
+    }
+  }
+
+  private static void checkPort(String path, Tree port, FieldErrors errors) {
+    if (port.has("port")) {
+      NameRules.checkPort(path + ".port", port.get("port"), errors);
+    }
+    if (port.has("endPort") && !(port.get("port") instanceof Long)) {
+      errors.invalid(
+          path + ".endPort",
+          port.get("endPort"),
+          "may not be specified when `port` is "
+              + (port.has("port") ? "non-numeric" : "not specified"));
+    } else if (port.has("endPort") && port.number("endPort") < port.number("port")) {
+      errors.invalid(
+          path + ".endPort", port.get("port"), "must be greater than or equal to `port`");
+    }
+  }
+
+  private static void checkPeer(String path, Tree peer, FieldErrors errors) {
+    Stream.of("podSelector", "namespaceSelector")
+        .forEach(field -> NameRules.checkSelector(path + "." + field, peer.tree(field), errors));
+    String range = peer.text("ipBlock.cidr");
+    if (Addresses.isRange(range)) {
+      List<String> holes = peer.texts("ipBlock.except");
+      for (int i = 0; i < holes.size(); i++) {
+        String hole = holes.get(i);
+        if (!Addresses.isRange(hole)
+            || !Addresses.contains(range, hole.substring(0, hole.indexOf('/')))
+            || Addresses.prefixLength(hole) <= Addresses.prefixLength(range)) {
+          errors.invalid(
+              path + ".ipBlock.except[" + i + "]", hole, "must be a strict subset of `cidr`");
+        }
+      }
+    } else if (!range.isEmpty() && !range.matches("[0-9a-fA-F.]*:[0-9a-fA-F:.]*/[0-9]{1,3}")) {
+      errors.invalid(
+          path + ".ipBlock.cidr",
+          range,
+          "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)");
+    }
+    if (peer.isEmpty()) {
+      errors.required(path, "must specify a peer");
+    } else if (peer.has("ipBlock") && peer.size() > 1) {
+      errors.forbidden(path, "may not specify both ipBlock and another peer");
+    }
+  }
+
+  @Override
+  public List<String> generationFields() {
+    return List.of("spec");
+  }
+}

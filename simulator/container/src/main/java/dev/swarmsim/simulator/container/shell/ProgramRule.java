@@ -1,0 +1,45 @@
+package dev.swarmsim.simulator.container.shell;
+
+import java.util.function.Predicate;
+
+/**
+ * The one rule for what a process of a pod cannot run: assume by its role.
+ *
+ * <p>A server runs from the first unknown command on. Any other process is meant to end. There, an
+ * unknown command succeeds and the script continues, unless the script uses its output or tests it
+ * with {@code if} or a loop; then the whole script succeeds. What the model knows still fails.
+ *
+ * @param lacksProgram whether the image is known not to have a program
+ * @param knowsFile whether a path that the model lacks is known not to exist
+ * @param knowsVariables whether all variables of the image are known
+ */
+public record ProgramRule(
+    Role role,
+    Predicate<String> lacksProgram,
+    Predicate<String> knowsFile,
+    boolean knowsVariables) {
+  /** How long an assumed command takes, except in a probe. */
+  private static final long TAKES_NANOS = 1_000_000_000L;
+
+  /** What a process is for. */
+  public enum Role {
+    SERVER,
+    /** An init container, or a container of a job. */
+    TASK,
+    /** Another container whose script has only short-lived utilities. */
+    UTILITY,
+    /** A probe or a hook. */
+    PROBE,
+    /** A command of {@code kubectl exec}. Nothing is assumed, since its user reads the output. */
+    USER
+  }
+
+  /** Returns whether the process ends with success where it cannot be followed. */
+  boolean succeeds() {
+    return role != Role.SERVER && role != Role.USER;
+  }
+
+  long takesNanos() {
+    return role == Role.PROBE ? 0 : TAKES_NANOS;
+  }
+}
