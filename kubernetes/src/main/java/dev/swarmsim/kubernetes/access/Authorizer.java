@@ -41,7 +41,7 @@ public record Authorizer(ObjectCache objects) {
   /**
    * Returns the bindings of the cluster and of a namespace, which may be empty, that name a user.
    */
-  public List<Grant> grants(Identity identity, String namespace) {
+  public List<Grant> grants(ApiUser identity, String namespace) {
     return Stream.concat(
             objects.all(ApiKind.CLUSTER_ROLE_BINDING).stream(),
             objects.in(ApiKind.ROLE_BINDING, namespace).stream())
@@ -64,19 +64,19 @@ public record Authorizer(ObjectCache objects) {
   }
 
   /** Returns all rules that a user has in a namespace. */
-  List<Tree> rules(Identity identity, String namespace) {
+  List<Tree> rules(ApiUser identity, String namespace) {
     return grants(identity, namespace).stream()
         .flatMap(grant -> grant.role().trees("rules").stream())
         .toList();
   }
 
-  public boolean allows(Identity identity, Access access) {
+  public boolean allows(ApiUser identity, Access access) {
     return identity.isAdmin()
         || rules(identity, access.namespace()).stream().anyMatch(access::isGrantedBy);
   }
 
   /** Returns the errors of a user's bindings whose roles do not exist; empty if there are none. */
-  String missingRoles(Identity identity, String namespace) {
+  String missingRoles(ApiUser identity, String namespace) {
     List<String> missing =
         grants(identity, namespace).stream()
             .filter(grant -> grant.role().isEmpty())
@@ -87,7 +87,7 @@ public record Authorizer(ObjectCache objects) {
   }
 
   /** Throws an {@link ApiError} unless a user has a permission. */
-  public void require(Identity identity, Access access) {
+  public void require(ApiUser identity, Access access) {
     if (!allows(identity, access)) {
       String missing = missingRoles(identity, access.namespace());
       throw access.forbidden(
@@ -104,7 +104,7 @@ public record Authorizer(ObjectCache objects) {
    *
    * @param user empty for the caller itself
    */
-  public Identity actingAs(Identity caller, String user, List<String> groups) {
+  public ApiUser actingAs(ApiUser caller, String user, List<String> groups) {
     if (user.isEmpty()) {
       if (!groups.isEmpty()) {
         throw ApiError.badRequest(
@@ -112,7 +112,7 @@ public record Authorizer(ObjectCache objects) {
       }
       return caller;
     }
-    Identity other = Identity.named(user, groups);
+    ApiUser other = ApiUser.named(user, groups);
     require(caller, other.impersonation());
     groups.forEach(
         group -> require(caller, new Access("impersonate", "", "groups", "", group, "")));
@@ -123,7 +123,7 @@ public record Authorizer(ObjectCache objects) {
    * Rejects a role or a binding that grants more than its author has, unless the author may {@code
    * escalate} or {@code bind} that role.
    */
-  public void requireHeld(Identity author, ApiKind kind, Tree object) {
+  public void requireHeld(ApiUser author, ApiKind kind, Tree object) {
     boolean binds = object.has("roleRef");
     ApiKind ofRole =
         !binds

@@ -13,7 +13,7 @@ public record Reviews(ObjectCache objects, long nowNanos) {
    * @param spec that of a TokenReview has the token's claims in {@code claims}
    * @param namespace that of the request's path
    */
-  public Tree status(String kind, Tree spec, Identity caller, String namespace) {
+  public Tree status(String kind, Tree spec, ApiUser caller, String namespace) {
     var authorizer = new Authorizer(objects);
     return switch (kind) {
       case "SelfSubjectReview" -> Tree.of("userInfo", info(caller));
@@ -47,10 +47,8 @@ public record Reviews(ObjectCache objects, long nowNanos) {
             rules.stream().filter(rule -> rule.has("nonResourceURLs")).toList());
       }
       default -> {
-        Identity user =
-            kind.startsWith("Self")
-                ? caller
-                : new Identity(spec.text("user"), spec.texts("groups"));
+        ApiUser user =
+            kind.startsWith("Self") ? caller : new ApiUser(spec.text("user"), spec.texts("groups"));
         Access access = access(spec, namespace);
         boolean allowed = authorizer.allows(user, access);
         String reason = allowed ? "" : authorizer.missingRoles(user, access.namespace());
@@ -59,7 +57,7 @@ public record Reviews(ObjectCache objects, long nowNanos) {
     };
   }
 
-  private static Tree info(Identity identity) {
+  private static Tree info(ApiUser identity) {
     return Tree.of("username", identity.user(), "groups", identity.groups());
   }
 

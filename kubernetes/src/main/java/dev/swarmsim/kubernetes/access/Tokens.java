@@ -136,7 +136,7 @@ public final class Tokens {
    *
    * @param audiences of which it needs one; empty for the API server
    */
-  public static Optional<Identity> verify(
+  public static Optional<ApiUser> verify(
       Tree claims, List<String> audiences, ObjectCache objects, long nowNanos) {
     Tree own = claims.get(OWN_CLAIMS) instanceof Tree given ? given : Tree.EMPTY;
     String namespace = own.text("namespace");
@@ -155,7 +155,7 @@ public final class Tokens {
                   .isPresent();
     }
     return valid
-        ? Optional.of(Identity.ofAccount(namespace, own.text("serviceaccount.name")))
+        ? Optional.of(ApiUser.ofAccount(namespace, own.text("serviceaccount.name")))
         : Optional.empty();
   }
 }

@@ -1,8 +1,8 @@
 package dev.swarmsim.kubernetes.apiserver;
 
 import dev.swarmsim.kubernetes.access.Access;
+import dev.swarmsim.kubernetes.access.ApiUser;
 import dev.swarmsim.kubernetes.access.Authorizer;
-import dev.swarmsim.kubernetes.access.Identity;
 import dev.swarmsim.kubernetes.access.Tokens;
 import dev.swarmsim.kubernetes.api.ApiError;
 import dev.swarmsim.kubernetes.api.ApiRequest;
@@ -192,7 +192,7 @@ final class WriteAttempt {
   private void requireHeld(Tree object, Tree old) {
     if (resource.group().equals(ApiKind.ROLE.resource().group())
         && !object.without("metadata").equals(old.without("metadata"))) {
-      new Authorizer(context.objects()).requireHeld(Identity.of(request), kind, object);
+      new Authorizer(context.objects()).requireHeld(ApiUser.of(request), kind, object);
     }
   }
 
@@ -425,7 +425,7 @@ final class WriteAttempt {
     if (old.isEmpty()) {
       new Authorizer(context.objects())
           .require(
-              Identity.of(request),
+              ApiUser.of(request),
               Access.to("create", resource, "", request.namespace(), request.name()));
       // A version is a condition only for an object that exists.
       return result(

@@ -12,6 +12,9 @@
  *   <li>Nodes: {@link NodeSetup}, {@link NodeMonitor}, {@link TaintEviction}, {@link PodCollector}.
  *   <li>Services: {@link EndpointsController}, {@link EndpointSliceController}, {@link
  *       CloudBalancers}.
+ *   <li>Load: {@link AutoscalerController} with {@link MetricReading} and {@link ScalingHistory},
+ *       and {@link PodUsage}.
+ *   <li>Access: {@link RoleAggregation}, {@link TokenController}.
  *   <li>The rest: {@link GarbageCollector}, {@link NamespaceController}, {@link QuotaController},
  *       {@link BudgetController}, {@link VolumeController}.
  * </ul>

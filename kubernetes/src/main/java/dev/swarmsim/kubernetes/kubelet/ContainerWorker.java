@@ -23,6 +23,7 @@ final class ContainerWorker implements Prober.Listener {
   private static final long FIRST_BACKOFF_NANOS = 10 * Times.SECOND;
   private static final long MAX_BACKOFF_NANOS = 5 * Times.MINUTE;
   private static final long MIN_GRACE_NANOS = 2 * Times.SECOND;
+  private static final long ASSUMPTION_POLL_NANOS = 10 * Times.SECOND;
   private static final long HOOK_TIMEOUT_NANOS = 60 * Times.MINUTE;
 
   /** What a container needs of its pod's worker. */
@@ -55,6 +56,7 @@ final class ContainerWorker implements Prober.Listener {
   private boolean failed;
 
   private boolean assumed;
+  private boolean awaitsAssumption;
   private String stoppingId = "";
 
   /** The run that was stopped for a new image. It is replaced under any restart policy. */
@@ -330,24 +332,25 @@ final class ContainerWorker implements Prober.Listener {
         : ends ? PodRuntime.Role.TASK : PodRuntime.Role.SERVER;
   }
 
-  /** Reports once what is assumed of the container's command. */
+  /**
+   * Reports once what is assumed of the container's command. A script may get there at any time.
+   */
   private void reportAssumption() {
-    if (!assumed && !runs.isEmpty() && !busy) {
+    if (assumed || runs.isEmpty() || busy) {
+      return;
+    }
+    Optional<String> assumption = context.runtime().assumption(runs.getLast().id());
+    assumed = assumption.isPresent();
+    assumption.ifPresent(text -> report("Normal", Prober.NOT_SIMULATED, text));
+    if (!assumed && !awaitsAssumption && isRunning() && (spec.has("command") || spec.has("args"))) {
+      awaitsAssumption = true;
       context
-          .runtime()
-          .assumption(runs.getLast().id())
-          .ifPresent(
-              unknown -> {
-                assumed = true;
-                report(
-                    "Normal",
-                    Prober.NOT_SIMULATED,
-                    "swarmsim cannot run %s, and assumes that it %s"
-                        .formatted(
-                            unknown,
-                            role() == PodRuntime.Role.SERVER && isRunning()
-                                ? "keeps running"
-                                : "succeeds after 1s"));
+          .timers()
+          .after(
+              ASSUMPTION_POLL_NANOS,
+              () -> {
+                awaitsAssumption = false;
+                reportAssumption();
               });
     }
   }

@@ -125,9 +125,7 @@ public interface PodRuntime {
 
   void remove(String id);
 
-  /**
-   * Returns what the command of a container needs and the simulation lacks, as far as it has run.
-   */
+  /** Returns a sentence on what is assumed of the command of a container, as far as it has run. */
   Optional<String> assumption(String id);
 
   /**

@@ -1,6 +1,7 @@
 /**
  * What kube-proxy and the cluster's DNS do with services, as one node knows them.
  *
- * <p>{@link ServiceRoutes} has both. It sends no traffic itself. Internal: not a supported API.
+ * <p>{@link ServiceRoutes} has both. It sends no traffic itself. {@link NetworkPolicies} is the
+ * filter of a network plugin. Internal: not a supported API.
  */
 package dev.swarmsim.kubernetes.proxy;

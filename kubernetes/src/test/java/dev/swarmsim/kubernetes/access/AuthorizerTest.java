@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks roles, bindings and tokens on one API server. */
 class AuthorizerTest {
-  private static final Identity ADA = Identity.named("ada", List.of());
+  private static final ApiUser ADA = ApiUser.named("ada", List.of());
 
   private final LoneServer server = new LoneServer(ControllerTable.create(false, new RuleSet()));
 
@@ -123,7 +123,7 @@ class AuthorizerTest {
     List<String> vault = List.of("vault");
 
     assertEquals(
-        Optional.of(Identity.ofAccount("default", "bot")),
+        Optional.of(ApiUser.ofAccount("default", "bot")),
         Tokens.verify(claims, vault, server.objects(), 99 * Times.SECOND));
     assertEquals(
         Optional.empty(), Tokens.verify(claims, vault, server.objects(), 100 * Times.SECOND));

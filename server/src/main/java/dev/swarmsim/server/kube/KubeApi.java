@@ -1,8 +1,8 @@
 package dev.swarmsim.server.kube;
 
 import dev.swarmsim.kubernetes.access.Access;
+import dev.swarmsim.kubernetes.access.ApiUser;
 import dev.swarmsim.kubernetes.access.Authorizer;
-import dev.swarmsim.kubernetes.access.Identity;
 import dev.swarmsim.kubernetes.access.Reviews;
 import dev.swarmsim.kubernetes.api.ApiError;
 import dev.swarmsim.kubernetes.api.ApiRequest;
@@ -122,7 +122,7 @@ public final class KubeApi implements HttpHandler {
       throw new ApiError(503, "ServiceUnavailable", "the API server has not yet read etcd");
     }
     if (server.rules().isFirst() || !KubeCredentials.namesUser(http)) {
-      routeAs(Identity.ADMIN, process, server, http, response);
+      routeAs(ApiUser.ADMIN, process, server, http, response);
     } else {
       withRoles(
           server,
@@ -172,7 +172,7 @@ public final class KubeApi implements HttpHandler {
   }
 
   private static void routeAs(
-      Identity user,
+      ApiUser user,
       ApiServerProcess process,
       ApiServer server,
       HttpRequest http,

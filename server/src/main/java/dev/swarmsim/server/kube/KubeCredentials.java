@@ -1,7 +1,7 @@
 package dev.swarmsim.server.kube;
 
+import dev.swarmsim.kubernetes.access.ApiUser;
 import dev.swarmsim.kubernetes.access.Authorizer;
-import dev.swarmsim.kubernetes.access.Identity;
 import dev.swarmsim.kubernetes.access.Tokens;
 import dev.swarmsim.kubernetes.api.ApiError;
 import dev.swarmsim.kubernetes.api.ObjectCache;
@@ -101,10 +101,10 @@ public record KubeCredentials(HttpHandler next) implements HttpHandler {
   }
 
   /** Returns the user as whom a request acts, or throws an {@link ApiError}. */
-  static Identity identity(HttpRequest http, ObjectCache objects, long nowNanos) {
-    Identity caller =
+  static ApiUser identity(HttpRequest http, ObjectCache objects, long nowNanos) {
+    ApiUser caller =
         http.header(CLAIMS).isEmpty()
-            ? Identity.ADMIN
+            ? ApiUser.ADMIN
             : Tokens.verify(parsed(http, CLAIMS), List.of(), objects, nowNanos)
                 .orElseThrow(ApiError::unauthorized);
     return new Authorizer(objects)

@@ -1,6 +1,6 @@
 package dev.swarmsim.server.kube;
 
-import dev.swarmsim.kubernetes.access.Identity;
+import dev.swarmsim.kubernetes.access.ApiUser;
 import dev.swarmsim.kubernetes.access.Reviews;
 import dev.swarmsim.kubernetes.api.ApiError;
 import dev.swarmsim.kubernetes.api.ApiRequest;
@@ -50,8 +50,7 @@ final class UnstoredKinds {
   }
 
   /** Answers a review. One about another user needs the default roles to exist. */
-  static HttpResponse review(
-      HttpRequest http, ResourcePath path, Identity caller, Reviews reviews) {
+  static HttpResponse review(HttpRequest http, ResourcePath path, ApiUser caller, Reviews reviews) {
     ResourceName resource = path.resource();
     if (path.verb(http.method()) != ApiRequest.Verb.CREATE) {
       throw ApiError.methodNotAllowed();

@@ -309,6 +309,14 @@ public final class ContainerLifecycle {
     return processes.assumption();
   }
 
+  /**
+   * Returns whether that is assumed to keep running, and not to succeed. Internal: not a supported
+   * API.
+   */
+  public boolean assumesServer() {
+    return processes.assumesServer();
+  }
+
   /** Attaches a client to the main process's future output and returns its standard input. */
   public ProcessStdin attach(ExecReader reader) {
     return processes.attach(reader);

@@ -202,6 +202,13 @@ final class Processes {
     return stepped.isPresent() ? stepped.get().assumption() : assumption;
   }
 
+  /** Returns whether the main process counts as a server from its first unknown command on. */
+  boolean assumesServer() {
+    return PodPrograms.ofMain(container(), program, behaviour)
+        .filter(rule -> rule.role() == ProgramRule.Role.SERVER)
+        .isPresent();
+  }
+
   /** Sends SIGTERM to the main process. */
   void sendSigterm() {
     sigtermNanos = ageNanos();

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.kubectl;
 
 import dev.swarmsim.kubernetes.access.Access;
+import dev.swarmsim.kubernetes.access.ApiUser;
 import dev.swarmsim.kubernetes.access.Authorizer;
-import dev.swarmsim.kubernetes.access.Identity;
 import dev.swarmsim.kubernetes.api.ApiError;
 import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.api.ApiResult;
@@ -48,7 +48,7 @@ final class ApiConnection {
   private final long timeoutNanos;
   private final Set<Runnable> cancellations = new LinkedHashSet<>();
   private boolean closed;
-  private Identity identity = Identity.ADMIN;
+  private ApiUser identity = ApiUser.ADMIN;
 
   /** Creates a connection whose requests have a timeout, or none for 0. */
   ApiConnection(
@@ -118,11 +118,11 @@ final class ApiConnection {
   }
 
   /** Impersonates a user in all later requests. */
-  void actAs(Identity user) {
+  void actAs(ApiUser user) {
     identity = user;
   }
 
-  Identity identity() {
+  ApiUser identity() {
     return identity;
   }
 

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.kubectl;
 
 import dev.swarmsim.kubernetes.access.Access;
+import dev.swarmsim.kubernetes.access.ApiUser;
 import dev.swarmsim.kubernetes.access.Authorizer;
-import dev.swarmsim.kubernetes.access.Identity;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -18,7 +18,7 @@ final class KubectlAuth {
         && (line.has("as") || line.command().name().startsWith("auth"))) {
       throw KubectlException.needsServe("users");
     } else if (line.has("as")) {
-      run.connection().actAs(Identity.named(line.text("as"), line.all("as-group")));
+      run.connection().actAs(ApiUser.named(line.text("as"), line.all("as-group")));
     } else if (line.has("as-group")) {
       throw new KubectlException(
           "requesting uid, groups or user-extra without impersonating a user");

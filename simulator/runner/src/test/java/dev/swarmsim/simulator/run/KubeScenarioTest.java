@@ -269,4 +269,16 @@ class KubeScenarioTest {
           - {at: 20s, explain: app, shows: ['secret "keys" not found', A program of keygen]}
         """);
   }
+
+  @Test
+  void eventSaysWhetherAProgramIsAssumedToRunOrToEnd() throws ScenarioException {
+    run(
+        """
+        steps:
+          - {at: 5s, kubectl: "run late --image shop/app --command -- sh -c 'sleep 15; serve'"}
+          - {at: 5s, kubectl: run short --image busybox --restart Never -- ps}
+          - {at: 40s, explain: late, shows: "the program serve, and assumes that it keeps running"}
+          - {at: 40s, explain: short, shows: "the program ps, and assumes that it succeeds"}
+        """);
+  }
 }

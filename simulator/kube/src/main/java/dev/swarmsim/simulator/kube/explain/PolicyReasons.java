@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.kube.explain;
 
+import dev.swarmsim.kubernetes.access.ApiUser;
 import dev.swarmsim.kubernetes.access.Authorizer;
-import dev.swarmsim.kubernetes.access.Identity;
 import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.apiserver.Webhooks;
 import dev.swarmsim.kubernetes.object.Pods;
@@ -28,7 +28,7 @@ record PolicyReasons(ObjectCache objects) {
   // ---- Roles
 
   private List<Authorizer.Grant> grants(Tree account) {
-    Identity identity = Identity.ofAccount(account.namespace(), account.name());
+    ApiUser identity = ApiUser.ofAccount(account.namespace(), account.name());
     return objects.all(ApiKind.NAMESPACE).stream()
         .flatMap(namespace -> new Authorizer(objects).grants(identity, namespace.name()).stream())
         .filter(grant -> grant.binding().labels().get("kubernetes.io/bootstrapping") == null)

@@ -298,7 +298,19 @@ final class DockerRuntime implements PodRuntime {
 
   @Override
   public Optional<String> assumption(String id) {
-    return host.containers().standalone().of(id).flatMap(one -> one.lifecycle().assumption());
+    return host.containers()
+        .standalone()
+        .of(id)
+        .map(StandaloneContainer::lifecycle)
+        .flatMap(
+            one ->
+                one.assumption()
+                    .map(
+                        unknown ->
+                            "swarmsim cannot run %s, and assumes that it %s"
+                                .formatted(
+                                    unknown,
+                                    one.assumesServer() ? "keeps running" : "succeeds after 1s")));
   }
 
   @Override

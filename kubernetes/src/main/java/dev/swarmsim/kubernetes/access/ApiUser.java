@@ -8,25 +8,25 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The user of a request, with its groups. */
-public record Identity(String user, List<String> groups) {
+public record ApiUser(String user, List<String> groups) {
   private static final String MASTERS = "system:masters";
   private static final String AUTHENTICATED = "system:authenticated";
   private static final Pattern ACCOUNT = Pattern.compile("system:serviceaccount:([^:]+):([^:]+)");
 
   /** The user of every request that names no other. */
-  public static final Identity ADMIN =
-      new Identity("kubernetes-admin", List.of(MASTERS, AUTHENTICATED));
+  public static final ApiUser ADMIN =
+      new ApiUser("kubernetes-admin", List.of(MASTERS, AUTHENTICATED));
 
-  public Identity {
+  public ApiUser {
     groups = List.copyOf(groups);
   }
 
-  public static Identity ofAccount(String namespace, String name) {
+  public static ApiUser ofAccount(String namespace, String name) {
     return named("system:serviceaccount:" + namespace + ":" + name, List.of());
   }
 
   /** Returns a user with the groups that impersonation adds to the given ones. */
-  public static Identity named(String user, List<String> given) {
+  public static ApiUser named(String user, List<String> given) {
     Matcher account = ACCOUNT.matcher(user);
     var groups = new LinkedHashSet<>(given);
     if (given.isEmpty() && account.matches()) {
@@ -36,13 +36,13 @@ public record Identity(String user, List<String> groups) {
     if (!groups.contains("system:unauthenticated")) {
       groups.add(user.equals("system:anonymous") ? "system:unauthenticated" : AUTHENTICATED);
     }
-    return new Identity(user, List.copyOf(groups));
+    return new ApiUser(user, List.copyOf(groups));
   }
 
   /** Returns the user of a request; see {@link #sending}. */
-  public static Identity of(ApiRequest request) {
+  public static ApiUser of(ApiRequest request) {
     return request.options().has("user")
-        ? new Identity(request.option("user"), request.options().texts("groups"))
+        ? new ApiUser(request.option("user"), request.options().texts("groups"))
         : ADMIN;
   }
 
