@@ -89,6 +89,16 @@ class DependencyRulesTest {
   }
 
   @Test
+  void sharedCodeNeverAsksWhichOrchestratorRuns() {
+    PlugInRules.NO_CODE_ASKS.check(classes);
+  }
+
+  @Test
+  void ourOwnCodeUsesNoReleasedAdapter() {
+    PlugInRules.NO_CODE_USES_ADAPTERS.check(classes);
+  }
+
+  @Test
   void kubernetesImportsNoOtherModule() {
     noClasses()
         .that()
@@ -107,7 +117,7 @@ class DependencyRulesTest {
         .resideInAPackage("dev.swarmsim.simulator.kube..")
         .should()
         .dependOnClassesThat()
-        .resideInAPackage("dev.swarmsim.simulator.world..")
+        .resideInAnyPackage("dev.swarmsim.simulator.world..", "dev.swarmsim.simulator.swarm..")
         .check(classes);
   }
 

@@ -21,8 +21,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Uses the swarmsim command on an orchestrator that no main code knows. */
+/**
+ * Uses the swarmsim command on an orchestrator that no main code knows. {@code -Dkv.seeds=1000}
+ * tries more seeds.
+ */
 class KeyValuePluginTest {
+  private static final int SEEDS = Integer.getInteger("kv.seeds", 4);
+
   private static final String QUORUM_LOSS =
       """
       cluster: {orchestrator: kv, managers: 3}
@@ -37,8 +42,8 @@ class KeyValuePluginTest {
 
   private static final String RANDOM =
       """
-      random: {pick: 2..5, from: [crash, pause, isolate, partition], during: 2s..12s, for: 1s..4s,
-        operations: 3, commands: [put, get]}
+      random: {pick: 2..5, from: [crash, pause, isolate, partition, disk-error, clock],
+        during: 2s..12s, for: 1s..4s, operations: 3, commands: [put, get]}
       """;
 
   @TempDir Path directory;
@@ -84,8 +89,7 @@ class KeyValuePluginTest {
                 + RANDOM
                 + "liveness: {heal: 15s, converge-within: 10s}");
 
-    assertShows(
-        swarmsim("fuzz", file, "--seeds", "1..4", "--jobs", "1"), ExitCode.SUCCESS, "4 runs");
+    assertShows(swarmsim("fuzz", file, "--seeds", "1.." + SEEDS, "--jobs", "1"), ExitCode.SUCCESS);
   }
 
   @Test

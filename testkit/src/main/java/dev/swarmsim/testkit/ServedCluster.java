@@ -89,7 +89,7 @@ public final class ServedCluster implements AutoCloseable {
       this.live = world.live();
       this.server = EngineServer.open(world, names(), ListenOptions.free(), clientFaults::before);
       opened.push(server);
-      if (header.kubernetes().isPresent()) {
+      if (scenario.orchestrator().has(Capability.KUBERNETES_API)) {
         server
             .serveKubernetes(
                 world,

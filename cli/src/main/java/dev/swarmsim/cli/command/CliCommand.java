@@ -2,7 +2,9 @@ package dev.swarmsim.cli.command;
 
 import dev.swarmsim.cli.text.InertText;
 import dev.swarmsim.cli.text.Paint;
+import dev.swarmsim.simulator.scenario.Capability;
 import java.io.PrintWriter;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.ParentCommand;
@@ -26,6 +28,11 @@ public abstract class CliCommand implements Callable<Integer> {
 
   /** Adjusts parser settings that annotations cannot express; does nothing by default. */
   public void configure(CommandLine parser) {}
+
+  /** Returns what an orchestrator must have for this command; empty if every one will do. */
+  public Optional<Capability> needs() {
+    return Optional.empty();
+  }
 
   /** Sets the standard streams; called before {@link #call}. */
   public final void printTo(PrintWriter out, PrintWriter err) {

@@ -67,6 +67,11 @@ public final class CompareCommand extends CliCommand {
   }
 
   @Override
+  public Optional<Capability> needs() {
+    return Optional.of(Capability.TWIN);
+  }
+
+  @Override
   public Integer call() throws ScenarioException {
     Optional<Session> session = selection.session(simulator, at);
     KubernetesComparison comparison = session.isPresent() ? replay(session.get()) : run();
@@ -79,7 +84,7 @@ public final class CompareCommand extends CliCommand {
 
   private KubernetesComparison run() throws ScenarioException {
     ScenarioSpec scenario = selection.scenario(simulator, this::printError);
-    scenario.orchestrator().require(Capability.TWIN, "compare");
+    scenario.orchestrator().require(needs().orElseThrow(), "compare");
     RerunNotice notice = selection.notice();
     notice.printOrigin(this::printError);
     var recorder = new DiagramRecorder(0);

@@ -9,6 +9,7 @@ import dev.swarmsim.cli.learn.quorum.QuorumNumbers;
 import dev.swarmsim.cli.learn.quorum.QuorumReport;
 import dev.swarmsim.cli.learn.quorum.SubsetResults;
 import dev.swarmsim.cli.text.ShellQuoting;
+import dev.swarmsim.simulator.scenario.Capability;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -48,6 +49,12 @@ public final class QuorumCommand extends CliCommand {
   public QuorumCommand(Simulator simulator, CliContext context) {
     this.simulator = simulator;
     this.context = context;
+  }
+
+  /** Its experiment creates a service. */
+  @Override
+  public Optional<Capability> needs() {
+    return Optional.of(Capability.SWARM_API);
   }
 
   @Override

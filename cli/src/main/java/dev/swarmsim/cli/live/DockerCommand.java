@@ -6,6 +6,7 @@ import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.text.ShellQuoting;
 import dev.swarmsim.simulator.docker.StackVariables;
+import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.FileLimit;
 import dev.swarmsim.simulator.text.json.Json;
 import java.io.IOException;
@@ -73,6 +74,11 @@ public final class DockerCommand extends CliCommand {
   public void configure(CommandLine parser) {
     // Everything from the first positional argument on belongs to docker, including options.
     parser.setStopAtPositional(true);
+  }
+
+  @Override
+  public Optional<Capability> needs() {
+    return Optional.of(Capability.CONTAINERS);
   }
 
   @Override

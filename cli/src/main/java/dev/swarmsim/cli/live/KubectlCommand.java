@@ -4,11 +4,13 @@ import dev.swarmsim.cli.command.CliCommand;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.text.ShellQuoting;
 import dev.swarmsim.simulator.kubectl.KubectlCli;
+import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import picocli.CommandLine;
@@ -60,6 +62,11 @@ public final class KubectlCommand extends CliCommand {
         .setUnmatchedOptionsArePositionalParams(true)
         .setStopAtPositional(true)
         .setEndOfOptionsDelimiter("\0");
+  }
+
+  @Override
+  public Optional<Capability> needs() {
+    return Optional.of(Capability.KUBERNETES_API);
   }
 
   @Override

@@ -184,7 +184,7 @@ final class WorldOptions {
       throw error("the lesson defines its orchestrator; omit --orchestrator");
     }
     for (Step step : scenario.steps()) {
-      if (steps || step.action() instanceof Action.Command) {
+      if (step.action() instanceof Action.Command) {
         ScenarioCatalogue.needs(step.action())
             .ifPresent(needed -> chosen.require(needed, "the step \"" + step.action() + "\""));
       }

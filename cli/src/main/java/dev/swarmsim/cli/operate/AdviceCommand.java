@@ -90,6 +90,11 @@ abstract class AdviceCommand extends CliCommand {
   }
 
   @Override
+  public Optional<Capability> needs() {
+    return Optional.of(Capability.IMPORT);
+  }
+
+  @Override
   public final Integer call() throws ScenarioException {
     require(
         !showRun || output.isText(),
@@ -130,7 +135,7 @@ abstract class AdviceCommand extends CliCommand {
     }
     protect(file);
     ScenarioSpec scenario = new ScenarioLoader(simulator.reader(), this::printError).read(file);
-    scenario.orchestrator().require(Capability.IMPORT, parsed.name());
+    scenario.orchestrator().require(needs().orElseThrow(), parsed.name());
     SwarmFile.of(scenario).ifPresent(this::noteOrigin);
     return scenario.but().seed(seed.orElse(scenario.seed())).build();
   }

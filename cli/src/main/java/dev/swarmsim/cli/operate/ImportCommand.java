@@ -18,6 +18,7 @@ import dev.swarmsim.simulator.imported.SwarmCapture;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.imported.source.LiveSwarmReader;
 import dev.swarmsim.simulator.run.BrokenInvariantException;
+import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.FileLimit;
 import dev.swarmsim.simulator.scenario.read.EmbeddedSwarm;
 import dev.swarmsim.simulator.swarm.AssumedTasks;
@@ -105,6 +106,11 @@ public final class ImportCommand extends CliCommand {
 
   public ImportCommand(CliContext context) {
     this.context = context;
+  }
+
+  @Override
+  public Optional<Capability> needs() {
+    return Optional.of(Capability.IMPORT);
   }
 
   @Override

@@ -12,12 +12,14 @@ import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.drift.SwarmDrift;
 import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.imported.SwarmFile;
+import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.FileLimit;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -48,6 +50,11 @@ public final class SwarmDiffCommand extends CliCommand {
 
   public SwarmDiffCommand(CliContext context) {
     this.context = context;
+  }
+
+  @Override
+  public Optional<Capability> needs() {
+    return Optional.of(Capability.IMPORT);
   }
 
   @Override

@@ -1,16 +1,8 @@
 package dev.swarmsim.server.classroom;
 
-import dev.swarmsim.scheduler.model.ControlRequest;
-import dev.swarmsim.scheduler.model.Service;
-import dev.swarmsim.scheduler.model.ServiceSpec;
-import dev.swarmsim.scheduler.store.ObjectKind;
-import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.server.http.HttpRequest;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
-import dev.swarmsim.simulator.swarm.SwarmCluster;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.TextException;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -18,8 +10,6 @@ import java.util.Set;
 final class SeatLimits {
   static final int MAX_MACHINES = 50;
   static final int MAX_SPEED = 100;
-  static final int MAX_REPLICAS = 200;
-  static final int MAX_SERVICES = 30;
   static final int MAX_WORLDS = 3;
   static final int MAX_RUNNING_COMMANDS = 16;
   static final int MAX_BODY_BYTES = 64 << 10;
@@ -67,48 +57,5 @@ final class SeatLimits {
 
   private static double number(HttpRequest request, String name) {
     return Double.parseDouble(request.parameter(name).orElse("0"));
-  }
-
-  /** Returns why a control request exceeds the limits for services and replicas, if it does. */
-  static Optional<String> rejection(ControlRequest request, StoreView store) {
-    if (!request.hasCreateService() && !request.hasUpdateService()) {
-      return Optional.empty();
-    }
-    List<Service> services = store.all(ObjectKind.SERVICE);
-    if (request.hasCreateService() && services.size() >= MAX_SERVICES) {
-      return Optional.of("a seat has at most " + MAX_SERVICES + " services; remove one first");
-    }
-    int nodes = store.all(ObjectKind.NODE).size();
-    long requested =
-        replicas(
-            request.hasCreateService()
-                ? request.getCreateService().getSpec()
-                : request.getUpdateService().getSpec(),
-            nodes);
-    long elsewhere =
-        services.stream()
-            .filter(service -> !service.getId().equals(request.getUpdateService().getId()))
-            .mapToLong(service -> replicas(service.getSpec(), nodes))
-            .sum();
-    return requested > Math.max(0, MAX_REPLICAS - elsewhere)
-        ? Optional.of(
-            "a seat has at most %d replicas; this service requests %d and the other services have %d"
-                .formatted(MAX_REPLICAS, requested, elsewhere))
-        : Optional.empty();
-  }
-
-  private static long replicas(ServiceSpec spec, int nodes) {
-    return switch (spec.getModeCase()) {
-      case REPLICATED -> spec.getReplicated().getReplicas();
-      // Completed tasks of a job stay in the store.
-      case REPLICATED_JOB -> spec.getReplicatedJob().getTotalCompletions();
-      case GLOBAL, GLOBAL_JOB -> nodes;
-      case MODE_NOT_SET -> 1;
-    };
-  }
-
-  /** Limits the control requests of all Engines of a swarm. A replay needs the same limit. */
-  static void applyTo(SimStage stage) {
-    SwarmCluster.of(stage.cluster()).world().limitRequests(SeatLimits::rejection);
   }
 }

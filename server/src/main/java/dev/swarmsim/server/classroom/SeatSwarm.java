@@ -15,6 +15,7 @@ import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionJournal;
 import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.server.swarm.SeatQuota;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.scenario.Capability;
@@ -167,7 +168,7 @@ final class SeatSwarm {
 
   private void confine(SessionWorld world) {
     if (world.cluster().orchestrator().has(Capability.SWARM_API)) {
-      SeatLimits.applyTo(world.cluster());
+      SeatQuota.applyTo(world.cluster());
     }
     world
         .cluster()

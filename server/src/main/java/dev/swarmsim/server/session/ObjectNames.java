@@ -7,11 +7,11 @@ import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.server.swarm.ServedStore;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.scenario.Capability;
-import dev.swarmsim.simulator.swarm.SwarmCluster;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -109,7 +109,7 @@ final class ObjectNames {
   /** Returns the leader's store, or else that of any manager. */
   private Optional<StoreView> store() {
     return stage.orchestrator().has(Capability.SWARM_API)
-        ? SwarmCluster.of(stage.cluster()).store()
+        ? ServedStore.of(stage)
         : Optional.empty();
   }
 
