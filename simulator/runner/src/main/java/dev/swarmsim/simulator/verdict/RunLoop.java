@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.verdict;
 
 import dev.swarmsim.simulator.cluster.stage.ClusterFormationException;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.cluster.steps.ExpectationWatch;
 import dev.swarmsim.simulator.cluster.steps.Ledger;
 import dev.swarmsim.simulator.cluster.steps.StepContext;
 import dev.swarmsim.simulator.cluster.steps.StepRunner;

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.run;
+package dev.swarmsim.simulator.kube;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -7,11 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.explain.NoSuchSubjectException;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
-import java.util.Optional;
+import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,21 +25,20 @@ class KubeScenarioTest {
   /** Runs steps on one control plane and two workers, and returns the log. Each step must pass. */
   private static String run(String rest) throws ScenarioException {
     ScenarioSpec scenario =
-        Orchestrators.parser()
-            .read(
-                "test",
-                "scenario: 1\n"
-                    + "name: test\n"
-                    + "cluster: {orchestrator: kubernetes, managers: 1, workers: 2}\n"
-                    + rest);
+        KubeRun.PARSER.read(
+            "test",
+            "scenario: 1\n"
+                + "name: test\n"
+                + "cluster: {orchestrator: kubernetes, managers: 1, workers: 2}\n"
+                + rest);
     var log = new StringBuilder();
-    RunResult result =
-        ScenarioRun.run(
+    KubeRun result =
+        KubeRun.of(
             scenario,
             RunSettings.DEFAULT
                 .withSeed(SEED)
                 .loggedTo(line -> log.append(line.text()).append('\n')));
-    assertEquals(Optional.empty(), result.failure());
+    assertEquals(List.of(), result.failures());
     return log.toString();
   }
 
@@ -129,11 +126,9 @@ class KubeScenarioTest {
   @Test
   void unknownSubjectGetsASuggestion() throws ScenarioException {
     ScenarioSpec scenario =
-        Orchestrators.parser()
-            .read(
-                "test",
-                "scenario: 1\nname: test\ncluster: {orchestrator: kubernetes, managers: 1}\n");
-    SimStage stage = Orchestrators.open(scenario, RunSettings.DEFAULT.withSeed(SEED), 0);
+        KubeRun.PARSER.read(
+            "test", "scenario: 1\nname: test\ncluster: {orchestrator: kubernetes, managers: 1}\n");
+    SimStage stage = KubeRun.open(scenario, RunSettings.DEFAULT.withSeed(SEED));
 
     assertHas(
         assertThrows(NoSuchSubjectException.class, () -> stage.explainer().of("kubctl"))
@@ -158,23 +153,21 @@ class KubeScenarioTest {
   @ValueSource(strings = {"refuse: managers", "delay: managers, by: 3s"})
   void obstructedMembersNeedNoLeader(String fault) throws ScenarioException {
     ScenarioSpec scenario =
-        Orchestrators.parser()
-            .read(
-                "test",
-                """
-                scenario: 1
-                name: test
-                cluster: {orchestrator: kubernetes, managers: 3}
-                steps:
-                  - {at: 5s, %s, for: 60s}
-                  - {at: 6s, kill: managers, process: etcd, for: 1s}
-                expect:
-                  at: [{time: 60s, that: not writable}, {time: 80s, that: writable}]
-                """
-                    .formatted(fault));
+        KubeRun.PARSER.read(
+            "test",
+            """
+            scenario: 1
+            name: test
+            cluster: {orchestrator: kubernetes, managers: 3}
+            steps:
+              - {at: 5s, %s, for: 60s}
+              - {at: 6s, kill: managers, process: etcd, for: 1s}
+            expect:
+              at: [{time: 60s, that: not writable}, {time: 80s, that: writable}]
+            """
+                .formatted(fault));
 
-    assertEquals(
-        Optional.empty(), ScenarioRun.run(scenario, RunSettings.DEFAULT.withSeed(SEED)).failure());
+    assertEquals(List.of(), KubeRun.of(scenario, RunSettings.DEFAULT.withSeed(SEED)).failures());
   }
 
   @Test

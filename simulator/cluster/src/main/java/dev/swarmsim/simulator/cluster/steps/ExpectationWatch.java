@@ -1,6 +1,5 @@
-package dev.swarmsim.simulator.verdict;
+package dev.swarmsim.simulator.cluster.steps;
 
-import dev.swarmsim.simulator.cluster.steps.Ledger;
 import dev.swarmsim.simulator.run.CheckResult.Outcome;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.expression.Condition;
@@ -16,7 +15,7 @@ import java.util.function.Consumer;
  * Evaluates a scenario's expectations. {@code always} and {@code never} are evaluated after every
  * instant that has events; {@code eventually} is polled every 100 ms of virtual time.
  */
-final class ExpectationWatch {
+public final class ExpectationWatch {
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final EventQueue queue;
@@ -28,14 +27,14 @@ final class ExpectationWatch {
   /** An active {@code always} or {@code never} condition. */
   private record Span(int number, Condition that, boolean required) {}
 
-  ExpectationWatch(EventQueue queue, Facts facts, Ledger ledger, long endNanos) {
+  public ExpectationWatch(EventQueue queue, Facts facts, Ledger ledger, long endNanos) {
     this.queue = queue;
     this.facts = facts;
     this.ledger = ledger;
     this.endNanos = endNanos;
   }
 
-  void watch(Expectations expectations) {
+  public void watch(Expectations expectations) {
     expectations.always().forEach(span -> watch(span, true, "always"));
     expectations.never().forEach(span -> watch(span, false, "never"));
     expectations.at().forEach(this::watch);
@@ -43,7 +42,7 @@ final class ExpectationWatch {
   }
 
   /** Polls the {@code sometimes} conditions, which at least one run of a campaign must reach. */
-  void watch(List<Expectations.Sometimes> sometimes, Consumer<String> reached) {
+  public void watch(List<Expectations.Sometimes> sometimes, Consumer<String> reached) {
     for (Expectations.Sometimes some : sometimes) {
       some.that().ifPresent(that -> lastAt(0, () -> await(that, reached)));
     }
@@ -78,7 +77,7 @@ final class ExpectationWatch {
   }
 
   /** Evaluates the active conditions. Call it after the last event of an instant. */
-  void evaluate() {
+  public void evaluate() {
     for (Span span : open) {
       if (ledger.open(span.number()) && span.that().holds(facts) != span.required()) {
         decide(span.number(), span.that(), span.required());

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.run;
+package dev.swarmsim.simulator.kube;
 
 import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.object.Times;
@@ -10,8 +10,6 @@ import dev.swarmsim.kubernetes.table.KindColumns;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
-import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
@@ -79,11 +77,11 @@ class OddObjectsTest {
   void acceptedObjectsStopNothing(long seed) throws ScenarioException {
     var random = new SplittableRandom(seed);
     ScenarioSpec scenario =
-        Orchestrators.parser()
-            .read("odd.yaml", "{scenario: 1, name: odd, cluster: {managers: 1, workers: 2}}");
-    SimStage stage =
-        Orchestrators.open(
-            scenario.runBy(OrchestratorProfile.KUBERNETES), RunSettings.DEFAULT.withSeed(seed), 0);
+        KubeRun.PARSER.read(
+            "odd.yaml",
+            "{scenario: 1, name: odd, cluster: {orchestrator: kubernetes, managers: 1, workers:"
+                + " 2}}");
+    SimStage stage = KubeRun.open(scenario, RunSettings.DEFAULT.withSeed(seed));
     // A client that writes any status can violate invariants, as in a real cluster.
     stage.violations().listen(violation -> {});
     for (int round = 0; round < 300; round++) {

@@ -1,13 +1,12 @@
-package dev.swarmsim.simulator.run;
+package dev.swarmsim.simulator.kube;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import java.util.Optional;
-import org.junit.jupiter.api.Tag;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,19 +51,18 @@ class KubeNetworkFaultsTest {
 
   private static String run(String cluster, long seed, String rest) throws ScenarioException {
     ScenarioSpec scenario =
-        Orchestrators.parser()
-            .read(
-                "test",
-                "scenario: 1\nname: test\ncluster: {orchestrator: kubernetes, %s}\n%s"
-                    .formatted(cluster, rest));
+        KubeRun.PARSER.read(
+            "test",
+            "scenario: 1\nname: test\ncluster: {orchestrator: kubernetes, %s}\n%s"
+                .formatted(cluster, rest));
     var log = new StringBuilder();
-    RunResult result =
-        ScenarioRunner.run(
+    KubeRun result =
+        KubeRun.of(
             scenario,
-            RunOptions.DEFAULT
+            RunSettings.DEFAULT
                 .withSeed(seed)
                 .loggedTo(line -> log.append(line.text()).append('\n')));
-    assertEquals(Optional.empty(), result.failure(), log::toString);
+    assertEquals(List.of(), result.failures(), log::toString);
     return log.toString();
   }
 
@@ -248,20 +246,6 @@ class KubeNetworkFaultsTest {
         steps:
           - {at: 5s, kubectl: run app --image app}
           - {at: 20s, kubectl: describe pod app, shows: no matching manifest for linux/arm/v7}
-        """);
-  }
-
-  @Tag("slow")
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void clusterConvergesAfterRandomFirewalls(long seed) throws ScenarioException {
-    run(
-        3,
-        seed,
-        """
-        steps: [{at: 5s, kubectl: create deployment web --image nginx --replicas 3}]
-        random: {pick: 4..8, from: [firewall, firewall, mtu, crash], during: 10s..90s, for: 5s..90s, budget: none}
-        liveness: {heal: 100s, core: all, converge-within: 8m}
         """);
   }
 }

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.run;
+package dev.swarmsim.simulator.kube;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -12,7 +12,6 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
@@ -153,8 +152,7 @@ class KubeStageTest {
             "kube.yaml",
             "{scenario: 1, name: kube, seed: %d, cluster: {managers: 3, workers: 3}}"
                 .formatted(seed));
-    stage =
-        Orchestrators.open(scenario.runBy(OrchestratorProfile.KUBERNETES), RunSettings.DEFAULT, 0);
+    stage = KubeRun.open(scenario.runBy(OrchestratorProfile.KUBERNETES), RunSettings.DEFAULT);
     Tree labels = Tree.of("app", "web");
     Tree deployment =
         ApiKind.DEPLOYMENT

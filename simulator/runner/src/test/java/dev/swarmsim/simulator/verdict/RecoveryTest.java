@@ -1,0 +1,36 @@
+package dev.swarmsim.simulator.verdict;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Clusters converge once their faults have been healed. */
+class RecoveryTest {
+  private static void holds(long seed, String text) throws ScenarioException {
+    ScenarioSpec scenario =
+        Orchestrators.parser().read("test.yaml", "scenario: 1\nname: test\n" + text);
+    RunResult result = ScenarioRun.run(scenario, RunSettings.DEFAULT.withSeed(seed));
+    assertTrue(result.held(), result::toString);
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  void kubernetesConvergesAfterRandomFirewalls(long seed) throws ScenarioException {
+    holds(
+        seed,
+        """
+        cluster: {orchestrator: kubernetes, managers: 3, workers: 2}
+        steps: [{at: 5s, kubectl: create deployment web --image nginx --replicas 3}]
+        random: {pick: 4..8, from: [firewall, firewall, mtu, crash], during: 10s..90s, for: 5s..90s, budget: none}
+        liveness: {heal: 100s, core: all, converge-within: 8m}
+        """);
+  }
+}
