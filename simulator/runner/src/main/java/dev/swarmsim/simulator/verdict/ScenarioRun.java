@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.verdict;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.WorkloadNames;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.cluster.steps.HistoryWatch;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.Infrastructure;

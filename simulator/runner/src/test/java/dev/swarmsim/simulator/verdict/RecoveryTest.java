@@ -33,4 +33,38 @@ class RecoveryTest {
         liveness: {heal: 100s, core: all, converge-within: 8m}
         """);
   }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  void swarmRecoversFromRandomEverydayFailures(long seed) throws ScenarioException {
+    holds(
+        seed,
+        """
+        network: {wire: direct}
+        cluster: {managers: 3, workers: 3}
+        random:
+          pick: 3..8
+          from: [firewall, mtu, nfs, log-collector, crash, partition]
+          during: 20s..3m
+          operations: 5..10
+          commands: [create, scale, update, promote, "service create -d --name s{0..4} --log-driver fluentd nginx"]
+        liveness: {heal: 150s, converge-within: 5m}
+        """);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void livenessDoesNotWaitForTheGracePeriod(long seed) throws ScenarioException {
+    holds(
+        seed,
+        """
+        network: {wire: direct}
+        cluster: {managers: 1}
+        steps:
+          - {at: 10s, on: m1, docker: service create -d --name api --stop-grace-period 1h alpine sleep 9999}
+          - {at: 30s, shutdown: m1}
+        liveness: {heal: 1m, converge-within: 2m}
+        """);
+  }
 }

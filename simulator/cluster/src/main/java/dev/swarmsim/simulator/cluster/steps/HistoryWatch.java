@@ -1,0 +1,91 @@
+package dev.swarmsim.simulator.cluster.steps;
+
+import dev.swarmsim.raft.history.Verdict;
+import dev.swarmsim.simulator.cluster.SimCluster;
+import dev.swarmsim.simulator.cluster.SimulatedClients;
+import dev.swarmsim.simulator.history.ClientOperation;
+import dev.swarmsim.simulator.history.HistoryChecker;
+import dev.swarmsim.simulator.machine.Infrastructure;
+import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.scenario.Capability;
+import dev.swarmsim.simulator.scenario.Expectations;
+import dev.swarmsim.simulator.scenario.ExpectedVerdict;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import java.util.List;
+import java.util.Optional;
+
+/** Runs a scenario's clients and checks their history for linearizability at the end. */
+public final class HistoryWatch {
+  private final Infrastructure infrastructure;
+  private final Ledger ledger;
+  private final SimulatedClients clients;
+  private final Expectations.History expected;
+  private final Optional<SimulatedClients.ApiHistory> api;
+
+  private HistoryWatch(SimCluster cluster, Ledger ledger, Expectations.History expected) {
+    this.infrastructure = cluster.infrastructure();
+    this.ledger = ledger;
+    this.clients = cluster.simulatedClients();
+    this.expected = expected;
+    this.api =
+        expected.linearizable() == Expectations.History.Linearizable.CONTROL
+            ? Optional.of(clients.recordApi())
+            : Optional.empty();
+    clients.schedule();
+  }
+
+  /**
+   * Schedules the clients; empty if the scenario has neither clients nor {@code history:}. Without
+   * that key, clients are checked against what the orchestrator guarantees.
+   */
+  public static Optional<HistoryWatch> start(SimCluster cluster, Ledger ledger) {
+    ScenarioSpec scenario = cluster.setup().scenario();
+    if (scenario.workload().isEmpty() && scenario.expect().history().isEmpty()) {
+      return Optional.empty();
+    }
+    cluster.orchestrator().require(Capability.SIMULATED_CLIENTS, "a workload or history");
+    return Optional.of(
+        new HistoryWatch(
+            cluster, ledger, scenario.expect().history().orElse(Expectations.History.STANDARD)));
+  }
+
+  /**
+   * Checks the history at the end of the run.
+   *
+   * @param whole whether the run completed; if not, the check remains undecided
+   */
+  public void check(boolean whole) {
+    int number =
+        ledger.enterNamed(
+            ExpectedVerdict.HISTORY,
+            "history linearizable: " + expected.linearizable(),
+            expected.line());
+    if (!whole) {
+      return;
+    }
+    List<ClientOperation> seen = clients.end();
+    if (seen.isEmpty() && api.isEmpty()) {
+      infrastructure.addFinding(
+          Ledger.NOT_CHECKED + "history: no client ran an operation; it needs a workload");
+    }
+    Verdict verdict =
+        switch (expected.linearizable()) {
+          case WRITES -> HistoryChecker.writes(seen, expected.budget());
+          case ALL -> HistoryChecker.all(seen, expected.budget());
+          case CONTROL -> api.orElseThrow().check(expected.budget());
+        };
+    String summary =
+        api.map(SimulatedClients.ApiHistory::summary).orElseGet(() -> HistoryChecker.summary(seen));
+    switch (verdict) {
+      case Verdict.Linearizable fine ->
+          ledger.decide(number, CheckResult.Outcome.HELD, infrastructure.nowNanos(), summary);
+      case Verdict.Broken broken ->
+          ledger.decide(
+              number,
+              CheckResult.Outcome.BROKEN,
+              infrastructure.nowNanos(),
+              broken.report() + "\n" + summary);
+      case Verdict.GaveUp gaveUp -> ledger.leaveOpen(number, gaveUp + "\n" + summary);
+    }
+  }
+}

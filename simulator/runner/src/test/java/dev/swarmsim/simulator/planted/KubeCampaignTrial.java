@@ -1,0 +1,29 @@
+package dev.swarmsim.simulator.planted;
+
+import dev.swarmsim.simulator.campaign.DefaultCampaign;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.Failure;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import java.util.function.LongFunction;
+
+/** Runs a seed of the campaign for Kubernetes, and returns the check that fails, if any. */
+public final class KubeCampaignTrial implements LongFunction<String> {
+
+  private final ScenarioSpec scenario;
+
+  public KubeCampaignTrial() throws ScenarioException {
+    scenario =
+        Orchestrators.parser().read(DefaultCampaign.KUBERNETES, DefaultCampaign.kubernetesText());
+  }
+
+  @Override
+  public String apply(long seed) {
+    return ScenarioRunner.run(scenario, RunOptions.DEFAULT.withSeed(seed))
+        .failure()
+        .map(Failure::check)
+        .orElse("");
+  }
+}

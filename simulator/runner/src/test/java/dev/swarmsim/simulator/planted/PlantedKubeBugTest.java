@@ -1,0 +1,130 @@
+package dev.swarmsim.simulator.planted;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import java.util.List;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The campaign for Kubernetes finds bugs that are planted in its store, its controllers and its
+ * kubelet.
+ */
+@Tag("slow")
+class PlantedKubeBugTest {
+
+  private static final long FIRST_SEED = Long.getLong("swarmsim.seed", 0);
+  private static final int SEEDS = 30;
+
+  static Stream<Arguments> bugs() {
+    return Stream.of(
+        bug(
+            "a snapshot loses a key",
+            "stores-agree",
+            "etcd.RevisionStore",
+            "entries.forEach(",
+            "entries.stream().skip(1).forEach("),
+        bug(
+            "etcd overwrites a newer version",
+            "linearizable",
+            "etcd.RevisionStore",
+            "!= put.expected()) {",
+            "!= put.expected() && (last == null || put.expected() != 0)) {"),
+        bug(
+            "an API server reads from its stale cache",
+            "linearizable",
+            "apiserver.ApiServer",
+            "loaded && !version.isEmpty() && Long.parseLong(version) <= cache.revision()",
+            "loaded"),
+        bug(
+            "a watch skips changes",
+            "watches-in-order",
+            "apiserver.WatchCache",
+            "if (known.watches.isEmpty()) {",
+            "if (revision % 50 == 0) {"),
+        bug(
+            "a rollout surges by one more",
+            "replicas-within-bounds",
+            "controller.RolloutSizes",
+            "return size(deployment) + surge(deployment);",
+            "return size(deployment) + surge(deployment) + 1;"),
+        bug(
+            "a rollout ignores what must stay available",
+            "replicas-within-bounds",
+            "controller.RolloutSizes",
+            "sum() - minAvailable(deployment);",
+            "sum();"),
+        bug(
+            "a replica set deletes one pod too many",
+            "replicas-within-bounds",
+            "controller.ReplicaSetController",
+            "Math.min(-missing,",
+            "Math.min(1 - missing,"),
+        bug(
+            "all nodes get one range",
+            "unique-addresses",
+            "controller.NodeSetup",
+            "key -> freeRange()",
+            "key -> \"10.244.0.0/24\""),
+        bug(
+            "a node that returns keeps its taint",
+            "liveness",
+            "controller.NodeMonitor",
+            "} else if (!changed.equals(node)) {",
+            "} else if (!anyReady && !changed.equals(node)) {"),
+        bug(
+            "a kubelet confirms a deletion before the containers stop",
+            "one-stateful-pod",
+            "kubelet.PodWorker",
+            "if (!current.equals(pod)) {",
+            "if (pod.isDeleting()) { send(ApiRequest.forceDelete(ApiKind.POD, pod)); } else if"
+                + " (!current.equals(pod)) {"),
+        bug(
+            "a kubelet overlooks that a container has ended",
+            "liveness",
+            "kubelet.Kubelet",
+            "Optional.ofNullable(workers.get(uid)).ifPresent(PodWorker::sync)",
+            "{}"));
+  }
+
+  private static Arguments bug(String what, String check, String name, String right, String wrong) {
+    return Arguments.of(
+        what, check, new SourceBug("kubernetes", "dev.swarmsim.kubernetes." + name, right, wrong));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("bugs")
+  @SuppressWarnings("unchecked") // A class object knows no type arguments.
+  void bugIsFoundByItsCheck(String what, String check, SourceBug bug) {
+    LongFunction<String> trial = bug.plant(KubeCampaignTrial.class, LongFunction.class);
+
+    String failed =
+        LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS)
+            .mapToObj(trial)
+            .filter(name -> !name.isEmpty())
+            .findFirst()
+            .orElse("none");
+
+    assertTrue(failed.contains(check), () -> what + ": the check that failed is " + failed);
+  }
+
+  @Test
+  void firstSeedsPassWithoutABug() throws ScenarioException {
+    var trial = new KubeCampaignTrial();
+
+    assertEquals(
+        List.of(),
+        LongStream.range(FIRST_SEED, FIRST_SEED + 6)
+            .mapToObj(trial)
+            .filter(name -> !name.isEmpty())
+            .toList());
+  }
+}

@@ -1,0 +1,110 @@
+package dev.swarmsim.simulator.swarm;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.swarmsim.simulator.cluster.OrchestratorPlugin;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.cluster.steps.ExpectationWatch;
+import dev.swarmsim.simulator.cluster.steps.HistoryWatch;
+import dev.swarmsim.simulator.cluster.steps.Ledger;
+import dev.swarmsim.simulator.cluster.steps.StepRunner;
+import dev.swarmsim.simulator.imported.SwarmFile;
+import dev.swarmsim.simulator.machine.Infrastructure;
+import dev.swarmsim.simulator.machine.InfrastructureListener;
+import dev.swarmsim.simulator.machine.check.CheckFailure;
+import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.scenario.Dialect;
+import dev.swarmsim.simulator.scenario.ExpectedVerdict;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.read.Dialects;
+import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The result of a scenario's steps, conditions and clients on a swarm. A violated invariant throws.
+ * Scenarios with random choices or a liveness check are tested in the runner module.
+ */
+public record SwarmRun(List<CheckResult> checks, List<String> findings, String traceHash) {
+  private static final OrchestratorPlugin PLUGIN = new SwarmPlugin();
+
+  /** Validates check names, commands and their flags. */
+  public static final ScenarioParser PARSER =
+      new ScenarioParser(
+          new Dialects() {
+            @Override
+            public List<OrchestratorProfile> profiles() {
+              return List.of(PLUGIN.profile());
+            }
+
+            @Override
+            public Dialect of(OrchestratorProfile orchestrator) {
+              return new Dialect(
+                  PLUGIN.checks().stream().map(ScenarioCatalogue.Entry::name).toList(),
+                  PLUGIN::validate);
+            }
+          },
+          SwarmFile::parse);
+
+  /** Opens a stage with a scenario's cluster, and returns once that has formed. */
+  public static SimStage open(ScenarioSpec scenario, RunSettings settings) {
+    return SimStage.open(PLUGIN, scenario, settings, 0);
+  }
+
+  /** Runs a scenario to its end, or to the time at which the settings stop it. */
+  public static SwarmRun of(ScenarioSpec scenario, RunSettings settings) {
+    assertFalse(needsTheRunner(scenario), "this scenario needs the runner module");
+    SimStage stage = SimStage.forRun(PLUGIN, scenario, settings);
+    Infrastructure infrastructure = stage.cluster().infrastructure();
+    infrastructure.listen(
+        new InfrastructureListener() {
+          @Override
+          public void checkFailed(CheckFailure failure) {
+            infrastructure.fail(new AssertionError(failure));
+          }
+        });
+    long endsNanos = Math.min(scenario.endsNanos(), settings.untilNanos().orElse(Long.MAX_VALUE));
+    var ledger = new Ledger();
+    var steps = new StepRunner(stage.commands().stepContext(), ledger);
+    var conditions = new ExpectationWatch(infrastructure.queue(), stage.facts(), ledger, endsNanos);
+    CompletableFuture<?> formed = stage.cluster().bootstrap().formed();
+    steps.schedule(scenario.steps());
+    conditions.watch(scenario.expect());
+    Optional<HistoryWatch> history = HistoryWatch.start(stage.cluster(), ledger);
+
+    while (stage.nextNanos() <= endsNanos) {
+      stage.step();
+      if (stage.nextNanos() > stage.nowNanos()) {
+        conditions.evaluate();
+      }
+    }
+    if (formed.isDone()) {
+      formed.join();
+    }
+    infrastructure.changed();
+    steps.close();
+    steps.excuseUnfinished();
+    history.ifPresent(watch -> watch.check(true));
+    return new SwarmRun(ledger.results(), infrastructure.findings(), stage.traceHash());
+  }
+
+  private static boolean needsTheRunner(ScenarioSpec scenario) {
+    return scenario.swarm().isPresent()
+        || scenario.liveness().isPresent()
+        || !scenario.expect().sometimes().isEmpty()
+        || !(scenario.verdict() instanceof ExpectedVerdict.Holds);
+  }
+
+  /** Returns the steps and conditions that failed or remained undecided. */
+  public List<CheckResult> failures() {
+    return checks.stream().filter(check -> check.outcome() != CheckResult.Outcome.HELD).toList();
+  }
+
+  public boolean held() {
+    return failures().isEmpty();
+  }
+}
