@@ -23,5 +23,10 @@
       <groupId>dev.swarmsim</groupId>
       <artifactId>swarmsim-engine</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.swarmsim</groupId>
+      <artifactId>swarmsim-docker</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

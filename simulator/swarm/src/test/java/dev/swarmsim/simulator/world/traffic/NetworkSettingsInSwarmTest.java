@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The expected texts are those of dockerd 20.10.24. */
-class NetworkSettingsTest extends SingleEngineFixture {
+class NetworkSettingsInSwarmTest extends SingleEngineFixture {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -43,45 +43,12 @@ class NetworkSettingsTest extends SingleEngineFixture {
   }
 
   @Test
-  void localNetworkShowsItsSubnetsAsRequested() {
-    docker(
-        "network create --ipv6 --subnet fd00:7::/64 --subnet 10.8.0.0/16 --ip-range 10.8.3.0/24"
-            + " dual");
-
-    assertEquals(
-        "[{\"Subnet\":\"10.8.0.0/16\",\"IPRange\":\"10.8.3.0/24\"},{\"Subnet\":\"fd00:7::/64\"}]",
-        ipam("dual"));
-    reports("network create --ipv6 --subnet fd00:7::/48 other", 1, "Pool overlaps");
-  }
-
-  @Test
-  void containerGetsAFreeAddressOfTheRange() {
-    docker(
-        "network create --subnet 10.8.0.0/16 --ip-range 10.8.3.0/24 --aux-address nas=10.8.3.1"
-            + " part");
-    docker("run -d --name box --network part nginx");
-
-    assertEquals(
-        "10.8.3.2",
-        docker("inspect -f '{{.NetworkSettings.Networks.part.IPAddress}}' box").strip());
-  }
-
-  @Test
   void overlayHasAGatewayAndAVxlanIdForEachSubnet() {
     docker("network create -d overlay --subnet 10.8.0.0/24 --subnet fd00:7::/64 wide");
     swarm.pass(1);
 
     assertTrue(ipam("wide").contains("\"Gateway\":\"fd00:7::1\""), ipam("wide"));
     assertTrue(docker("network inspect wide").contains("4097,4098"));
-  }
-
-  @Test
-  void networkTakesTheSettingsOfItsConfiguration() {
-    docker("network create --config-only --subnet 10.8.0.0/24 template");
-    docker("network create --config-from template copy");
-
-    assertEquals("[{\"Subnet\":\"10.8.0.0/24\"}]", ipam("copy"));
-    reports("network rm template", 1, "configuration network \"template\" is in use");
   }
 
   @Test

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The expected texts are those of dockerd 20.10.24 with runc 1.1.5. */
-class ContainerSettingsTest extends SingleEngineFixture {
+class ContainerSettingsInSwarmTest extends SingleEngineFixture {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -57,37 +57,6 @@ class ContainerSettingsTest extends SingleEngineFixture {
     assertTrue(docker("service ps --format {{.CurrentState}} app").startsWith("Running"));
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '`',
-      textBlock =
-          """
-          --log-driver nonesuch | plugin "nonesuch" not found
-          -v data:/a:fast | invalid mode: fast
-          -v /a:ro | invalid volume specification: '/a:ro'
-          -v one:/a -v two:/a/ | Duplicate mount point: /a
-          --network container:db --hostname x | conflicting options: hostname and the network mode
-          --restart always:3 | maximum retry count cannot be used with restart policy 'always'
-          -w /etc/hosts | Cannot mkdir: /etc/hosts is not a directory
-          """)
-  void invalidContainerIsNotCreated(String flags, String error) {
-    reports("run -d " + flags + " nginx", 125, error);
-
-    assertEquals("", docker("ps -aq") + docker("volume ls -q"));
-  }
-
-  @Test
-  void failedStartIsRecordedInTheState() {
-    createBox("'Cmd':['true'],'HostConfig':{'Sysctls':{'net.none':'1'}}");
-
-    reports("start box", 1, "open /proc/sys/net/none: no such file or directory");
-
-    String state =
-        docker("inspect -f '{{.State.Status}} {{.State.ExitCode}} {{.State.Error}}' box");
-    assertTrue(state.startsWith("created 127 failed to create shim task"), state);
-  }
-
   @Test
   void logDriverNoneKeepsNothingToRead() {
     docker("service create -d --name app --log-driver none alpine sh -c 'echo hi; sleep 1d'");
@@ -96,18 +65,6 @@ class ContainerSettingsTest extends SingleEngineFixture {
 
     reports("logs box", 1, "configured logging driver does not support reading");
     assertEquals("", docker("service logs app"));
-  }
-
-  @Test
-  void memoryCannotBeRaisedBeyondSwap() {
-    docker("run -d --name box -m 64m nginx");
-
-    reports("update -m 200m box", 1, "update the memoryswap at the same time");
-    docker("update -m 100m box");
-
-    assertEquals(
-        (100 << 20) + " " + (128 << 20),
-        docker("inspect -f '{{.HostConfig.Memory}} {{.HostConfig.MemorySwap}}' box").strip());
   }
 
   @Test

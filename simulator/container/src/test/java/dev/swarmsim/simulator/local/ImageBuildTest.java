@@ -1,10 +1,9 @@
-package dev.swarmsim.simulator.world.daemon;
+package dev.swarmsim.simulator.local;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.world.Swarm;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Builds with the in-process command, and what containers of the results do. */
 class ImageBuildTest {
-  private Swarm swarm;
+  private TestEngine engine;
 
   private String build(String dockerfile, String... files) {
     prepare(dockerfile, files);
@@ -20,21 +19,20 @@ class ImageBuildTest {
   }
 
   private void prepare(String dockerfile, String... files) {
-    swarm =
-        Swarm.withFiles(
-            "managers: 1",
+    engine =
+        new TestEngine(
             Stream.concat(Stream.of("Dockerfile", dockerfile), Stream.of(files))
                 .toArray(String[]::new));
   }
 
   private String docker(String line) {
-    return swarm.docker("m1", line).strip();
+    return engine.docker(line).strip();
   }
 
   private long secondsOf(String line) {
-    double start = swarm.seconds();
+    double start = engine.seconds();
     docker(line);
-    return (long) (swarm.seconds() - start);
+    return (long) (engine.seconds() - start);
   }
 
   @Test
@@ -64,23 +62,6 @@ class ImageBuildTest {
   }
 
   @Test
-  void webServerKeepsRunningAndServesItsFiles() {
-    build(
-        """
-        FROM nginx
-        COPY index.html /usr/share/nginx/html
-        CMD ["nginx", "-g", "daemon off;"]
-        """,
-        "index.html",
-        "<h1>Shop</h1>");
-    docker("run -d -P --name web app");
-    swarm.pass(60);
-    swarm.shows("m1", "ps", "Up About a minute", "32768->80/tcp");
-    swarm.shows("m1", "logs web", "ready for start up");
-    assertEquals("<h1>Shop</h1>", docker("run --link web alpine wget -qO- web"));
-  }
-
-  @Test
   void changedFileRebuildsFromItsCopyOn() {
     prepare(
         "FROM alpine\nCOPY deps /\nRUN install\nCOPY code /\nCMD cat /code",
@@ -99,15 +80,14 @@ class ImageBuildTest {
         docker("build -f Dockerfile -t app 2").lines().filter(" ---> Using cache"::equals).count());
     assertEquals("two", docker("run --rm app"));
     assertEquals(first, docker("images -q --no-trunc -f dangling=true"));
-    swarm.shows("m1", "image prune -f", "deleted: " + first, "Total reclaimed space: 3B");
+    engine.shows("image prune -f", "deleted: " + first, "Total reclaimed space: 3B");
     assertFalse(docker("build --no-cache -f Dockerfile 2").contains("Using cache"));
   }
 
   @Test
   void buildArgumentBreaksTheCacheWhereItIsUsed() {
     build("ARG BASE=alpine\nFROM $BASE\nARG V=1\nLABEL a=b\nRUN echo $V$BASE > /v");
-    swarm.shows(
-        "m1",
+    engine.shows(
         "build --build-arg V=2 --build-arg X=1 -t app .",
         "LABEL a=b\n ---> Using cache",
         "[X] were not consumed");
@@ -126,7 +106,7 @@ class ImageBuildTest {
         """);
     assertEquals("app\nversion", docker("run app ls /opt"));
     assertEquals("8.5MB", docker("images app --format {{.Size}}"));
-    swarm.shows("m1", "build --target make .", "Step 3/3");
+    engine.shows("build --target make .", "Step 3/3");
   }
 
   @Test
@@ -135,7 +115,7 @@ class ImageBuildTest {
     assertEquals("b", docker("run app ls /d"));
     assertEquals("8500010", docker("image inspect -f {{.Size}} app"));
     assertEquals("0B 5B 5B 0B 8.5MB", docker("history --format {{.Size}} app").replace('\n', ' '));
-    swarm.shows("m1", "system df", "8.5MB");
+    engine.shows("system df", "8.5MB");
   }
 
   @Test
@@ -183,11 +163,11 @@ class ImageBuildTest {
   void imagesHealthCheckApplies() {
     build("FROM nginx\nHEALTHCHECK --interval=1s --retries=2 CMD test -f /ok\nRUN touch /ok");
     docker("run -d --name web app");
-    swarm.pass(3);
-    swarm.shows("m1", "ps", "(healthy)");
+    engine.pass(3);
+    engine.shows("ps", "(healthy)");
     docker("exec web rm /ok");
-    swarm.pass(3);
-    swarm.shows("m1", "ps", "(unhealthy)");
+    engine.pass(3);
+    engine.shows("ps", "(unhealthy)");
   }
 
   @Test
@@ -201,7 +181,7 @@ class ImageBuildTest {
   @Test
   void triggersRunInTheNextBuild() {
     build("FROM alpine\nONBUILD RUN echo triggered");
-    swarm.shows("m1", "build - <<< 'FROM app'", "# Executing 1 build trigger", "triggered\n");
+    engine.shows("build - <<< 'FROM app'", "# Executing 1 build trigger", "triggered\n");
   }
 
   @Test
@@ -211,7 +191,7 @@ class ImageBuildTest {
     docker("run -d --name old app");
     docker("build -t app - <<< 'FROM nginx\nENV V=2'");
     assertEquals("1", docker("exec old printenv V"));
-    swarm.rejects("m1", "rmi " + first, "image is being used by running container");
+    engine.rejects("rmi " + first, "image is being used by running container");
   }
 
   @ParameterizedTest
@@ -265,7 +245,7 @@ class ImageBuildTest {
           """)
   void badInstructionGivesDockersMessageAndNoImage(String instruction, String message) {
     prepare("FROM alpine\n" + instruction, "a", "");
-    swarm.rejects("m1", "build -t app .", message);
+    engine.rejects("build -t app .", message);
     assertEquals("", docker("images -q app"));
   }
 
@@ -300,7 +280,7 @@ class ImageBuildTest {
   }
 
   private void reportsFailure(String instruction) {
-    swarm.rejects("m1", "build - <<< 'FROM alpine\n" + instruction + "'", "non-zero code: 1");
+    engine.rejects("build - <<< 'FROM alpine\n" + instruction + "'", "non-zero code: 1");
   }
 
   @Test
@@ -324,7 +304,7 @@ class ImageBuildTest {
   @Test
   void triggerKeepsItsHeredoc() {
     build("FROM alpine\nONBUILD RUN <<EOF\necho $((1 + 1))nd\nEOF");
-    swarm.shows("m1", "build - <<< 'FROM app'", "2nd\n");
+    engine.shows("build - <<< 'FROM app'", "2nd\n");
   }
 
   @Test
@@ -361,8 +341,8 @@ class ImageBuildTest {
         ARG TARGETARCH BUILDOS
         RUN echo $BUILDOS-$TARGETARCH.
         """);
-    swarm.shows("m1", "build .", "linux-amd64.");
-    swarm.shows("m1", "build --platform linux/arm/v7 .", "linux-arm.");
+    engine.shows("build .", "linux-amd64.");
+    engine.shows("build --platform linux/arm/v7 .", "linux-arm.");
   }
 
   @Test
@@ -376,8 +356,7 @@ class ImageBuildTest {
         """,
         "a",
         "");
-    swarm.shows(
-        "m1",
+    engine.shows(
         "build .",
         "frontend example/frontend",
         "in place of linux/arm64",
@@ -390,6 +369,6 @@ class ImageBuildTest {
   @Test
   void unboundedGrowthIsRejected() {
     prepare("FROM alpine\nENV A=12\n" + "ENV A=$A$A\n".repeat(40));
-    swarm.rejects("m1", "build .", "swarmsim's limit");
+    engine.rejects("build .", "swarmsim's limit");
   }
 }

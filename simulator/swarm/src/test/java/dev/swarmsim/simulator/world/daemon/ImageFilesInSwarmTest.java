@@ -12,11 +12,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests public images, and copying files between containers, images and the user. */
-class ImageFilesTest {
+/** Images and files on the nodes of a swarm. */
+class ImageFilesInSwarmTest {
   private final Swarm swarm =
       Swarm.withFiles("managers: 1, workers: 1", "site/a", "A\n", "site/sub/b", "B\n");
 
@@ -34,38 +32,6 @@ class ImageFilesTest {
   }
 
   @Test
-  void shellWithoutInputExitsInTheForeground() {
-    assertEquals("", docker("run ubuntu"));
-    swarm.shows("m1", "run hello-world", "Hello from Docker!");
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "site/a, /tmp, /tmp/a",
-    "site/a, /tmp/x, /tmp/x",
-    "site, /tmp, /tmp/site/a",
-    "site, /new, /new/a",
-    "site/., /tmp, /tmp/a"
-  })
-  void cpPlacesFilesLikeCp(String from, String to, String expected) {
-    docker("create --name box nginx");
-    docker("cp " + from + " box:" + to);
-    docker("start box");
-    assertEquals("A", docker("exec box cat " + expected));
-  }
-
-  @Test
-  void cpReachesVolumesAndStoppedContainers() {
-    docker("run --name box -v data:/data -v fixed:/fixed:ro alpine sh -c 'echo out > /result'");
-    docker("cp box:/result kept");
-    docker("cp kept box:/data");
-    assertEquals("out", docker("run -v data:/d alpine cat /d/kept"));
-    swarm.rejects("m1", "cp kept box:/fixed", "mounted volume is marked read-only");
-    swarm.rejects("m1", "cp box:/nope .", "Could not find the file /nope in container box");
-    swarm.rejects("m1", "cp site box:/result", "cannot copy directory");
-  }
-
-  @Test
   void commitHasTheChangesButNotTheVolumes() {
     docker("run --name box -e A=1 -v data:/data alpine sh -c 'echo x > /x; echo y > /data/y'");
     String id = docker("commit -c 'CMD cat /x; echo $A; test ! -f /data/y' box app");
@@ -73,16 +39,6 @@ class ImageFilesTest {
     assertEquals("Loaded image: app:latest\n", swarm.docker("w1", "load -i app.tar"));
     assertEquals("x\n1\n", swarm.docker("w1", "run " + id));
     swarm.rejects("m1", "commit -c 'RUN x' box", "run is not a valid change command");
-  }
-
-  @Test
-  void exportIsForImportNotForLoad() {
-    docker("run --name box alpine sh -c 'echo x > /x'");
-    docker("export -o box.tar box");
-    swarm.rejects("m1", "load -i box.tar", "use docker import");
-    docker("import box.tar flat");
-    assertEquals("8.5MB", docker("history --format {{.Size}} flat"));
-    assertEquals("x", docker("run flat cat /x"));
   }
 
   @Test

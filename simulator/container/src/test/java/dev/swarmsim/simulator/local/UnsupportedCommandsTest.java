@@ -1,0 +1,36 @@
+package dev.swarmsim.simulator.local;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import org.junit.jupiter.api.Test;
+
+/** Standalone containers with commands that the shell cannot run. */
+class UnsupportedCommandsTest {
+  private final TestEngine engine = new TestEngine();
+
+  @Test
+  void utilitiesFailImmediatelyWithAWarning() {
+    engine.reports("run --rm busybox uname", 127, "WARNING: swarmsim runs no images");
+    engine.reports("run --rm busybox sh -c 'echo a; ps'", 127, "ps: not found");
+    engine.reports("run --rm busybox ls -la", 2, "does not support these arguments");
+  }
+
+  @Test
+  void possibleServersKeepRunningWithAWarning() {
+    engine.reports("run -d busybox tail -f /dev/null", 0, "runs until it is stopped");
+    engine.reports(
+        "run -d redis sh -c 'chown redis /d && exec redis-server'", 0, "runs until it is stopped");
+    engine.reports(
+        "run -d busybox sh -c 'for i in $(seq 3); do work; done'", 0, "runs until it is stopped");
+    engine.reports("run -d busybox", 0, "without a command");
+    engine.pass(30);
+    assertEquals(4, engine.docker("ps -q").lines().count());
+  }
+
+  @Test
+  void pathsAreNormalizedAndTheMainProcessHasPidOne() {
+    assertEquals(
+        "hostname\nhosts\nresolv.conf\n", engine.docker("run --rm busybox ls //etc/../etc/."));
+    assertEquals("1\n/app\n", engine.docker("run --rm -w /app busybox sh -c 'echo $$; pwd'"));
+  }
+}
