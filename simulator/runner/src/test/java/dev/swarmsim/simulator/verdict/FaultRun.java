@@ -1,22 +1,19 @@
 package dev.swarmsim.simulator.verdict;
 
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
-import dev.swarmsim.simulator.run.FaultEnded;
-import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
-import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A run of a few steps, with the reported effects of its faults. */
-final class FaultRun implements Observer {
+/** A run of a few steps, with its verdict and the log of its faults. */
+final class FaultRun implements ClusterObserver {
   private final List<String> faults = new ArrayList<>();
-  private final List<FaultEnded> ended = new ArrayList<>();
   private RunResult result;
 
   private FaultRun() {}
@@ -47,14 +44,9 @@ final class FaultRun implements Observer {
 
   private static FaultRun of(ScenarioSpec scenario) {
     var run = new FaultRun();
-    RunOptions options =
-        RunOptions.DEFAULT
-            .but()
-            .wire(NetworkModel.Wire.DIRECT)
-            .watchedBy(run)
-            .countingMarks()
-            .build();
-    run.result = ScenarioRunner.run(scenario, options);
+    RunSettings settings =
+        RunSettings.DEFAULT.withWire(NetworkModel.Wire.DIRECT).watchedBy(run).countingMarks();
+    run.result = ScenarioRun.run(scenario, settings);
     return run;
   }
 
@@ -65,32 +57,8 @@ final class FaultRun implements Observer {
     }
   }
 
-  @Override
-  public void faultEnded(FaultEnded fault) {
-    ended.add(fault);
-  }
-
   RunResult result() {
     return result;
-  }
-
-  /** Returns the effects of a step's faults. */
-  String effect(String id) {
-    return ended.stream()
-        .filter(fault -> fault.id().equals(id))
-        .map(FaultEnded::effect)
-        .findFirst()
-        .orElseThrow(() -> new AssertionError(id + " has not ended: " + ended));
-  }
-
-  /** Returns the log lines about faults. */
-  List<String> lines() {
-    return List.copyOf(faults);
-  }
-
-  /** Returns whether a line of the log contains a text. */
-  boolean mentions(String text) {
-    return faults.stream().anyMatch(line -> line.contains(text));
   }
 
   @Override
