@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.world;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.cluster.RunSettings;
@@ -50,10 +49,6 @@ final class EverydayFailuresTest {
     SwarmRun result = SwarmRun.of(read(text), RunSettings.DEFAULT);
     assertTrue(result.held(), result::toString);
     return result;
-  }
-
-  private static String error(String text) {
-    return assertThrows(ScenarioException.class, () -> read(text)).problems().getFirst().message();
   }
 
   @Test
