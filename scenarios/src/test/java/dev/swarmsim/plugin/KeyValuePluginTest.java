@@ -63,7 +63,8 @@ class KeyValuePluginTest {
     Printed stepped =
         swarmsimWithInput("to 2500ms\nshow m1\nback 3\nquit\n", "step", scenario(QUORUM_LOSS));
 
-    assertShows(stepped, ExitCode.SUCCESS, "m1 at 0:02.", "voters: m1 m2 m3");
+    assertShows(stepped, ExitCode.SUCCESS, "m1 at 0:02.", "up, member", "voters: m1 m2 m3");
+    assertFalse(stepped.text().contains("swarm"), stepped.text());
     assertFalse(stepped.text().contains("error"), stepped.text());
   }
 

@@ -12,9 +12,7 @@ import dev.swarmsim.cli.text.DurationConverter;
 import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
-import dev.swarmsim.simulator.inspect.NodePage;
-import dev.swarmsim.simulator.inspect.PageText;
-import dev.swarmsim.simulator.inspect.PageTree;
+import dev.swarmsim.simulator.inspect.NodeReport;
 import dev.swarmsim.simulator.record.RunStepper;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -87,17 +85,17 @@ public final class InspectCommand extends CliCommand {
 
   @Override
   public Integer call() throws ScenarioException {
-    Optional<Session> session = selection.session(simulator, at);
-    List<NodePage> pages = session.isPresent() ? ofSession(session.get()) : ofRun();
+    Optional<Session> session = selection.anySession(simulator, at);
+    List<NodeReport> pages = session.isPresent() ? ofSession(session.get()) : ofRun();
     switch (format) {
       case TEXT -> text(pages);
       case JSON ->
-          Json.pretty(pages.stream().map(PageTree::of).toList()).lines().forEach(this::print);
+          Json.pretty(pages.stream().map(NodeReport::tree).toList()).lines().forEach(this::print);
     }
     return ExitCode.SUCCESS;
   }
 
-  private List<NodePage> ofRun() throws ScenarioException {
+  private List<NodeReport> ofRun() throws ScenarioException {
     ScenarioSpec scenario = selection.scenario(simulator, this::printError);
 
     var walk = new RunStepper(scenario, selection.options(), line -> {});
@@ -106,10 +104,10 @@ public final class InspectCommand extends CliCommand {
     notice.printOrigin(this::printError);
     walk.toTime(at.orElse(Long.MAX_VALUE));
     walk.endHash().ifPresent(hash -> notice.printComparison(hash, this::printError));
-    return selectedNodes.stream().map(walk::page).toList();
+    return selectedNodes.stream().map(walk::report).toList();
   }
 
-  private List<NodePage> ofSession(Session session) {
+  private List<NodeReport> ofSession(Session session) {
     List<String> selectedNodes = selectedNodes(session.scenario().cluster().names());
     SimStage stage =
         session
@@ -120,7 +118,9 @@ public final class InspectCommand extends CliCommand {
                 context.interrupted(),
                 this::printError)
             .cluster();
-    return selectedNodes.stream().map(node -> stage.view().page(node, stage.beganNanos())).toList();
+    return selectedNodes.stream()
+        .map(node -> stage.view().report(node, stage.beganNanos()))
+        .toList();
   }
 
   private List<String> selectedNodes(List<String> known) {
@@ -147,13 +147,13 @@ public final class InspectCommand extends CliCommand {
     }
   }
 
-  private void text(List<NodePage> pages) {
+  private void text(List<NodeReport> pages) {
     var lines = new ArrayList<String>();
-    for (NodePage page : pages) {
+    for (NodeReport page : pages) {
       if (!lines.isEmpty()) {
         lines.add("");
       }
-      lines.addAll(PageText.lines(page));
+      lines.addAll(page.lines());
     }
     lines.forEach(this::print);
   }

@@ -4,7 +4,6 @@ import dev.swarmsim.cli.report.LogCondenser;
 import dev.swarmsim.cli.report.LogPrinter;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.inspect.PageText;
 import dev.swarmsim.simulator.record.RunStepper;
 import dev.swarmsim.simulator.record.TraceRecord;
 import dev.swarmsim.simulator.run.RunLogLine;
@@ -221,7 +220,7 @@ public final class StepShell {
 
   private void show(String node) throws InvalidCommandException {
     try {
-      PageText.lines(walk.page(known(node))).forEach(lines);
+      walk.report(known(node)).lines().forEach(lines);
     } catch (IllegalArgumentException noPage) {
       throw new InvalidCommandException(noPage.getMessage());
     }

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.cluster;
 
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.inspect.NodePage;
+import dev.swarmsim.simulator.inspect.NodeReport;
 import dev.swarmsim.simulator.machine.fault.Injectors;
 import dev.swarmsim.simulator.net.SimNetwork;
 import dev.swarmsim.simulator.run.CutLinks;
@@ -78,13 +79,18 @@ public interface ClusterView {
   }
 
   /**
-   * Returns the full state of a machine, for {@code inspect}.
+   * Returns the state of a machine as far as a {@link NodePage} can hold it.
    *
    * @param originNanos the virtual time that is reported as 0
    * @throws IllegalArgumentException if there is no machine of that name
    */
   default NodePage page(String node, long originNanos) {
-    return new NodeInspector(this, originNanos).page(node);
+    return new NodeInspector(this, originNanos).page(node, member(node), List.of());
+  }
+
+  /** Returns the full state of a machine, for {@code inspect}; arguments as for {@link #page}. */
+  default NodeReport report(String node, long originNanos) {
+    return new NodeInspector(this, originNanos).report(node);
   }
 
   /** Returns the current virtual time in nanoseconds. */

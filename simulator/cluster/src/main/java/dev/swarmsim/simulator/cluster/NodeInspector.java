@@ -8,11 +8,15 @@ import dev.swarmsim.simulator.disk.SimDisk;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.inspect.DiskPage;
 import dev.swarmsim.simulator.inspect.NodePage;
+import dev.swarmsim.simulator.inspect.NodeReport;
+import dev.swarmsim.simulator.inspect.PageText;
+import dev.swarmsim.simulator.inspect.PageTree;
 import dev.swarmsim.simulator.inspect.RaftPage;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.SimMachine;
 import dev.swarmsim.simulator.net.LinkId;
 import dev.swarmsim.simulator.net.NetCounters;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,8 +26,17 @@ import java.util.Optional;
  * @param originNanos the virtual time that is reported as 0
  */
 public record NodeInspector(ClusterView view, long originNanos) {
-  /** Returns the page of a machine that runs only a Raft member. */
-  NodePage page(String node) {
+
+  /** Returns the report of a machine that runs only a Raft member. */
+  NodeReport report(String node) {
+    NodePage page = page(node, view.member(node), List.of());
+    var text = new PageText(page, view.holdsMember(node) ? "member" : "worker");
+    text.member("raft");
+    return new NodeReport(text.finish(), PageTree.of(page));
+  }
+
+  /** Returns the page of a machine without the parts that belong to a swarm. */
+  public NodePage page(String node, Optional<RaftNode> member, List<Container> containers) {
     SimMachine machine = infrastructure().machine(node);
     return new NodePage(
         node,
@@ -31,15 +44,22 @@ public record NodeInspector(ClusterView view, long originNanos) {
         NodeStates.word(NodeStates.of(machine)),
         infrastructure().network().clock(node).wallNanos() - view.nowNanos(),
         Optional.empty(),
-        view.member(node)
-            .map(
-                raft ->
-                    raft(view.group(node), raft, raft.role() == Effect.Role.LEADER, 0, List.of())),
+        member.map(raft -> raft(node, raft)),
         Optional.empty(),
         Optional.empty(),
         disk(machine.disk()),
         links(node),
-        List.of());
+        containers.stream()
+            .map(this::container)
+            .sorted(Comparator.comparing(NodePage.ContainerPage::name))
+            .toList());
+  }
+
+  /**
+   * Returns the state of a machine's Raft member, without what an orchestrator adds to a leader.
+   */
+  public RaftPage raft(String node, RaftNode raft) {
+    return raft(view.group(node), raft, raft.role() == Effect.Role.LEADER, 0, List.of());
   }
 
   private Infrastructure infrastructure() {

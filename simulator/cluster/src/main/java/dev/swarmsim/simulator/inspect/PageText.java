@@ -8,30 +8,48 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Formats a {@link NodePage} as text, with a heading per component and a line per value. */
+/**
+ * Formats a {@link NodePage} as text, with a heading per component and a line per value. An
+ * orchestrator adds its own components between the first line and {@link #finish}.
+ */
 public final class PageText {
   private final NodePage page;
   private final List<String> lines = new ArrayList<>();
 
-  private PageText(NodePage page) {
+  /**
+   * Starts the text with the node's name, time and state.
+   *
+   * @param role what the node is in its cluster, such as {@code worker}
+   */
+  public PageText(NodePage page, String role) {
     this.page = page;
+    head(role);
   }
 
-  /** Returns the formatted lines. */
+  /** Returns the lines for a node of a swarm. */
   public static List<String> lines(NodePage page) {
-    var text = new PageText(page);
-    text.head();
-    page.raft().ifPresent(text::raft);
+    var text =
+        new PageText(page, page.swarm().map(NodePage.Membership::role).orElse("not in a swarm"));
+    page.raft().ifPresent(text::manager);
     page.store().ifPresent(text::store);
     text.agent();
-    text.disk(page.disk());
-    text.links();
-    text.containers();
-    return text.lines;
+    return text.finish();
   }
 
-  private void head() {
-    String role = page.swarm().map(NodePage.Membership::role).orElse("not in a swarm");
+  /** Adds disk, links and containers, and returns all lines. */
+  public List<String> finish() {
+    disk(page.disk());
+    links();
+    containers();
+    return lines;
+  }
+
+  /** Starts a component. */
+  public void heading(String name) {
+    lines.add(name);
+  }
+
+  private void head(String role) {
     lines.add(
         "%s at %s: %s, %s"
             .formatted(page.node(), VirtualTimes.clock(page.timeNanos()), page.machine(), role));
@@ -47,11 +65,21 @@ public final class PageText {
     }
   }
 
-  private void raft(RaftPage raft) {
-    lines.add("raft");
-    fact(
-        "role",
-        raft.role() + " in term " + raft.term() + (raft.office() ? ", leads the swarm" : ""));
+  private void manager(RaftPage raft) {
+    raft("raft", raft, raft.office() ? ", leads the swarm" : "");
+    if (raft.office()) {
+      fact("sessions", raft.sessions().size() + ": " + String.join(" ", raft.sessions()));
+    }
+  }
+
+  /** Adds the node's Raft member under a heading, if one is running. */
+  public void member(String heading) {
+    page.raft().ifPresent(raft -> raft(heading, raft, ""));
+  }
+
+  private void raft(String heading, RaftPage raft, String remark) {
+    lines.add(heading);
+    fact("role", raft.role() + " in term " + raft.term() + remark);
     fact("leader", named(raft.leader()));
     fact("vote", named(raft.vote()));
     RaftPage.LogPage log = raft.log();
@@ -84,9 +112,6 @@ public final class PageText {
                   other.unanswered(),
                   VirtualTimes.clock(other.heardNanos())));
     }
-    if (raft.office()) {
-      fact("sessions", raft.sessions().size() + ": " + String.join(" ", raft.sessions()));
-    }
   }
 
   private static String named(String member) {
@@ -96,13 +121,16 @@ public final class PageText {
   private void store(StorePage store) {
     lines.add("store");
     fact("objects", counts(store.objects()));
-    fact("tasks", store.tasks().isEmpty() ? "none" : counts(store.tasks()));
+    fact("tasks", counts(store.tasks()));
   }
 
-  private static String counts(Map<String, Integer> counts) {
-    return counts.entrySet().stream()
-        .map(count -> count.getValue() + " " + count.getKey())
-        .collect(Collectors.joining(", "));
+  /** Formats numbers by name, as in {@code 3 nodes, 1 services}. */
+  public static String counts(Map<String, Integer> counts) {
+    return counts.isEmpty()
+        ? "none"
+        : counts.entrySet().stream()
+            .map(count -> count.getValue() + " " + count.getKey())
+            .collect(Collectors.joining(", "));
   }
 
   private void agent() {
@@ -166,7 +194,8 @@ public final class PageText {
     }
   }
 
-  private void fact(String name, String value) {
+  /** Adds a value to the current component. */
+  public void fact(String name, String value) {
     lines.add("  " + name + " ".repeat(Math.max(0, 10 - name.length())) + "  " + value);
   }
 }

@@ -100,6 +100,11 @@ public final class KubeNode implements NodeSoftware {
     return etcd.filter(member -> isLive(ETCD));
   }
 
+  /** Returns the etcd member, even while it is paused. */
+  public Optional<EtcdMember> startedEtcd() {
+    return etcd;
+  }
+
   /** Returns whether the machine was replaced, so that its member of etcd is lost for good. */
   public boolean isReplaced() {
     return replaced;

@@ -4,6 +4,7 @@ import dev.swarmsim.raft.Effect;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.inspect.NodePage;
+import dev.swarmsim.simulator.inspect.NodeReport;
 import dev.swarmsim.simulator.machine.TraceHash;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.run.FaultBegan;
@@ -133,6 +134,11 @@ public final class RunStepper {
    */
   public NodePage page(String node) {
     return run.stage().view().page(node, 0);
+  }
+
+  /** Like {@link #page}, with all that the orchestrator knows, in its words. */
+  public NodeReport report(String node) {
+    return run.stage().view().report(node, 0);
   }
 
   /** Returns the events from the given number up to the current position. */

@@ -4,6 +4,9 @@ import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.cluster.ClusterView;
 import dev.swarmsim.simulator.cluster.VisitorPath;
 import dev.swarmsim.simulator.inspect.NodePage;
+import dev.swarmsim.simulator.inspect.NodeReport;
+import dev.swarmsim.simulator.inspect.PageText;
+import dev.swarmsim.simulator.inspect.PageTree;
 import dev.swarmsim.simulator.machine.fault.Injectors;
 import dev.swarmsim.simulator.run.CutLinks;
 import dev.swarmsim.simulator.run.MachineMap;
@@ -79,6 +82,12 @@ public record SwarmView(SimWorld world) implements ClusterView {
   @Override
   public NodePage page(String node, long originNanos) {
     return new Inspector(world, originNanos).page(node);
+  }
+
+  @Override
+  public NodeReport report(String node, long originNanos) {
+    NodePage page = page(node, originNanos);
+    return new NodeReport(PageText.lines(page), PageTree.of(page));
   }
 
   private static final class States extends MachineMap {

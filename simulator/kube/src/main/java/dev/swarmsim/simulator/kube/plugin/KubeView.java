@@ -8,6 +8,8 @@ import dev.swarmsim.simulator.cluster.ClusterView;
 import dev.swarmsim.simulator.cluster.NodeStates;
 import dev.swarmsim.simulator.cluster.VisitorPath;
 import dev.swarmsim.simulator.container.Route;
+import dev.swarmsim.simulator.inspect.NodePage;
+import dev.swarmsim.simulator.inspect.NodeReport;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.diagram.PodNames;
@@ -70,6 +72,16 @@ record KubeView(KubeSoftware software, Injectors faults) implements ClusterView 
     return software.node(node).host().sandboxes().stream()
         .filter(one -> !one.running().isEmpty())
         .map(PodHost.Sandbox::pod);
+  }
+
+  @Override
+  public NodePage page(String node, long originNanos) {
+    return new KubeInspector(this, node, originNanos).page();
+  }
+
+  @Override
+  public NodeReport report(String node, long originNanos) {
+    return new KubeInspector(this, node, originNanos).report();
   }
 
   /** Returns a line for each machine: its role, its state, and what leads there. */
