@@ -184,6 +184,7 @@ public final class ServeCommand extends CliCommand {
         access.forEach(this::print);
         printFaults(cluster, server);
       }
+      print("metrics: http://%s/metrics".formatted(text(server.control())));
       recorder.place().ifPresent(place -> print("record:  " + place));
       session.reached().ifPresent(reached -> print("resumed: " + reached));
       notes.forEach(this::printError);
@@ -244,7 +245,6 @@ public final class ServeCommand extends CliCommand {
     print("");
     print("export DOCKER_HOST=tcp://" + text(addresses.get(cluster.names().getFirst())));
     printFaults(cluster, server);
-    print("metrics: http://%s/metrics".formatted(text(server.control())));
   }
 
   private void printFaults(ClusterLayout cluster, EngineServer server) {

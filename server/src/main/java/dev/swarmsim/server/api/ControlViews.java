@@ -6,6 +6,7 @@ import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.page.LiveState;
 import dev.swarmsim.server.page.PageFiles;
+import dev.swarmsim.simulator.cluster.metrics.Exposition;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.explain.NoSuchSubjectException;
 import dev.swarmsim.simulator.report.DiagramReasons;
@@ -63,11 +64,7 @@ final class ControlViews implements HttpHandler {
 
   @Override
   public CompletableFuture<HttpResponse> handle(HttpRequest request) {
-    if (!world.orchestrator().has(Capability.SWARM_API)
-        && request.path().matches("/(state|metrics|kubernetes)")) {
-      return CompletableFuture.completedFuture(
-          text(501, request.path() + " needs a swarm, and this session serves Kubernetes"));
-    }
+
     return switch (request.path()) {
       case "/nodes" ->
           world.enter(
@@ -87,7 +84,13 @@ final class ControlViews implements HttpHandler {
                           .thenApply(result -> json(Json.compact(result.phasesJson()))))
               .orElseGet(
                   () ->
-                      CompletableFuture.completedFuture(text(501, "/kubernetes needs a session")));
+                      CompletableFuture.completedFuture(
+                          text(
+                              501,
+                              world
+                                  .orchestrator()
+                                  .refusal(Capability.TWIN, "/kubernetes")
+                                  .orElse("/kubernetes needs a session"))));
       case "/state" ->
           switch (request.parameter("cut").orElse("all")) {
             case "all" -> state(LiveState.Links.ALL);

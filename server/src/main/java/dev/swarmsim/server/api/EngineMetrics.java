@@ -1,7 +1,8 @@
 package dev.swarmsim.server.api;
 
-import static dev.swarmsim.server.api.Exposition.label;
+import static dev.swarmsim.simulator.cluster.metrics.Exposition.label;
 
+import dev.swarmsim.simulator.cluster.metrics.Exposition;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
@@ -33,31 +34,9 @@ final class EngineMetrics {
                 infos.put(node, engine.info());
               });
     }
-    swarm();
     machine();
     containers();
     events();
-  }
-
-  private void swarm() {
-    out.family("swarm_node_manager", "gauge", "Whether this node is a manager or not");
-    infos.forEach(
-        (node, info) ->
-            out.line("swarm_node_manager", label("node", node), info.manager() ? 1 : 0));
-    out.family("swarm_node_info", "gauge", "Information related to the swarm");
-    infos.forEach(
-        (node, info) -> {
-          if (!info.nodeId().isEmpty()) {
-            out.line(
-                "swarm_node_info",
-                String.join(
-                    ",",
-                    label("node", node),
-                    label("node_id", info.nodeId()),
-                    label("swarm_id", info.clusterId().orElse(""))),
-                1);
-          }
-        });
   }
 
   private void machine() {

@@ -1,19 +1,21 @@
 package dev.swarmsim.server.api;
 
-import static dev.swarmsim.server.api.Exposition.label;
+import static dev.swarmsim.simulator.cluster.metrics.Exposition.label;
 
 import dev.swarmsim.server.live.LiveWorld;
-import dev.swarmsim.simulator.check.Checks;
+import dev.swarmsim.simulator.cluster.metrics.Exposition;
 import dev.swarmsim.simulator.cluster.quorum.Quorum;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.NodeView;
-import java.util.List;
+import dev.swarmsim.simulator.scenario.Capability;
+import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import java.util.SortedMap;
 
 /**
  * Prometheus metrics of a live world.
  *
- * <p>Metrics named {@code swarm_*} and {@code engine_daemon_*} are those that dockerd exposes at
+ * <p>The orchestrator adds its own. Those named {@code engine_daemon_*} are what dockerd exposes at
  * its {@code metrics-addr}. One endpoint serves all nodes here, so they have an additional {@code
  * node} label. Metrics named {@code swarmsim_*} are our own; dockerd exposes neither term nor
  * commit index.
@@ -36,9 +38,10 @@ final class Metrics {
     metrics.time();
     metrics.checks();
     metrics.quorum();
-    metrics.raft();
-    new SwarmMetrics(stage, metrics.out).write();
-    new EngineMetrics(stage, metrics.out).write();
+    stage.cluster().writeMetrics(stage.nodes(), metrics.out);
+    if (stage.orchestrator().has(Capability.CONTAINERS)) {
+      new EngineMetrics(stage, metrics.out).write();
+    }
     return metrics.out.text();
   }
 
@@ -74,7 +77,8 @@ final class Metrics {
     String name = "swarmsim_check_breaches_total";
     out.family(name, "counter", "Number of violations of each check.");
     SortedMap<String, Long> counts = world.violations().counts();
-    for (String check : Checks.names()) {
+    for (ScenarioCatalogue.Entry entry : Orchestrators.plugin(stage.orchestrator()).checks()) {
+      String check = entry.name();
       out.line(name, label("check", check), counts.getOrDefault(check, 0L));
     }
   }
@@ -98,23 +102,5 @@ final class Metrics {
         "gauge",
         "Whether a majority of voters is running and connected.",
         quorum.writable() ? 1 : 0);
-  }
-
-  private void raft() {
-    List<NodeView> managers =
-        stage.nodes().stream().filter(node -> node.up() && !node.role().isEmpty()).toList();
-    out.family("swarm_manager_leader", "gauge", "Indicates if this manager node is a leader");
-    for (NodeView node : managers) {
-      out.line(
-          "swarm_manager_leader", label("node", node.name()), node.role().equals("leader") ? 1 : 0);
-    }
-    out.family("swarmsim_raft_term", "gauge", "The Raft term of the manager.");
-    for (NodeView node : managers) {
-      out.line("swarmsim_raft_term", label("node", node.name()), (double) node.term());
-    }
-    out.family("swarmsim_raft_commit_index", "gauge", "The Raft commit index of the manager.");
-    for (NodeView node : managers) {
-      out.line("swarmsim_raft_commit_index", label("node", node.name()), (double) node.committed());
-    }
   }
 }

@@ -1,9 +1,8 @@
 package dev.swarmsim.server.page;
 
-import dev.swarmsim.scheduler.model.Node;
-import dev.swarmsim.scheduler.store.ObjectKind;
-import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.simulator.cluster.NodeInspector;
+import dev.swarmsim.simulator.cluster.StoredState;
 import dev.swarmsim.simulator.cluster.quorum.Quorum;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.inspect.RaftPage;
@@ -11,10 +10,8 @@ import dev.swarmsim.simulator.json.Rfc3339;
 import dev.swarmsim.simulator.run.NodeView;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.run.WorldChange.CutLink;
-import dev.swarmsim.simulator.swarm.SwarmCluster;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
-import dev.swarmsim.simulator.world.Inspector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -45,12 +42,9 @@ public final class LiveState {
     this.world = world;
     this.stage = stage;
     this.machines = stage.view().machines();
+    var inspector = new NodeInspector(stage.view(), stage.beganNanos());
     for (String node : stage.names()) {
-      if (stage.view().member(node).isPresent()) {
-        new Inspector(SwarmCluster.of(stage.cluster()).world(), stage.beganNanos())
-            .raft(node)
-            .ifPresent(raft -> members.put(node, raft));
-      }
+      stage.view().member(node).ifPresent(raft -> members.put(node, inspector.raft(node, raft)));
     }
   }
 
@@ -74,8 +68,7 @@ public final class LiveState {
   private JsonObject state(String recording, Links links) {
     Quorum quorum = world.recorder().quorum();
     Optional<String> sourceManager = sourceManager(quorum);
-    Optional<StoreView> store =
-        sourceManager.flatMap(SwarmCluster.of(stage.cluster()).world()::objects);
+    Optional<StoredState> store = sourceManager.flatMap(stage.cluster()::stored);
     var state =
         new JsonObject()
             .put("nanos", stage.nowNanos() - stage.beganNanos())
@@ -92,8 +85,39 @@ public final class LiveState {
             .put("moreNodes", Math.max(0, stage.names().size() - MAX_NODES))
             .put("cut", cut(links).stream().map(link -> List.of(link.from(), link.to())).toList())
             .put("story", world.log().lines());
-    store.ifPresent(objects -> new ServiceStates(stage, objects).into(state));
+    store.ifPresent(
+        stored ->
+            state
+                .put("services", stored.workloads().stream().map(LiveState::workload).toList())
+                .put("moreServices", stored.moreWorkloads())
+                .put("tasks", stored.units().stream().map(this::unit).toList())
+                .put("moreTasks", stored.moreUnits()));
     return state;
+  }
+
+  private static Map<String, Object> workload(StoredState.WorkloadEntry workload) {
+    return new JsonObject()
+        .put("name", workload.name())
+        .put("image", workload.image())
+        .put("mode", workload.mode())
+        .put("wanted", workload.desired())
+        .put("running", workload.running())
+        .put("update", workload.update())
+        .build();
+  }
+
+  private Map<String, Object> unit(StoredState.UnitEntry unit) {
+    return new JsonObject()
+        .put("id", unit.id())
+        .put("name", unit.name())
+        .put("service", unit.workload())
+        .put("node", unit.node())
+        .put("state", unit.state())
+        .put("desired", unit.desired())
+        .put("nanos", unit.changedNanos() - stage.beganNanos())
+        .put("message", unit.message())
+        .put("ended", unit.ended())
+        .build();
   }
 
   private List<CutLink> cut(Links links) {
@@ -153,13 +177,7 @@ public final class LiveState {
         .toList();
   }
 
-  private List<Map<String, Object>> nodes(Optional<StoreView> store) {
-    var known = new TreeMap<String, Node>();
-    store.ifPresent(
-        objects ->
-            objects
-                .all(ObjectKind.NODE)
-                .forEach(node -> known.put(node.getDescription().getHostname(), node)));
+  private List<Map<String, Object>> nodes(Optional<StoredState> store) {
     var listed = new ArrayList<Map<String, Object>>();
     for (NodeView view : stage.nodes()) {
       if (listed.size() == MAX_NODES) {
@@ -171,11 +189,11 @@ public final class LiveState {
               .put("manager", view.manager())
               .put("machine", word(machines.machines().get(view.name()).name()))
               .put("running", view.running());
-      Node object = known.get(view.name());
-      if (object != null) {
-        node.put("status", word(object.getStatus().getState().name()))
-            .put("availability", word(object.getSpec().getAvailability().name()));
-      }
+      store
+          .map(stored -> stored.nodes().get(view.name()))
+          .ifPresent(
+              entry ->
+                  node.put("status", entry.status()).put("availability", entry.availability()));
       RaftPage raft = members.get(view.name());
       if (raft != null) {
         node.put("raft", raft(raft));

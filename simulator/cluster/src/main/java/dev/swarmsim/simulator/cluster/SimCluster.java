@@ -2,11 +2,14 @@ package dev.swarmsim.simulator.cluster;
 
 import dev.swarmsim.simulator.cluster.diagram.DiagramCanvas;
 import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
+import dev.swarmsim.simulator.cluster.metrics.Exposition;
+import dev.swarmsim.simulator.cluster.metrics.MemberMetrics;
 import dev.swarmsim.simulator.explain.Reasons;
 import dev.swarmsim.simulator.machine.Bootstrap;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.MachineSoftware;
+import dev.swarmsim.simulator.run.NodeView;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
@@ -97,6 +100,20 @@ public interface SimCluster {
    */
   default Optional<WorkloadStatus> trackStatus(Runnable beforeChange) {
     return Optional.empty();
+  }
+
+  /** Returns what a machine's Raft member has stored; empty without a member or workloads. */
+  default Optional<StoredState> stored(String node) {
+    return Optional.empty();
+  }
+
+  /**
+   * Writes the metrics of its processes and objects; by default only the {@link MemberMetrics}.
+   *
+   * @param nodes the present summaries of all machines
+   */
+  default void writeMetrics(List<NodeView> nodes, Exposition out) {
+    MemberMetrics.write(nodes, out);
   }
 
   /** Returns its Engines and their traffic; see {@link Capability#CONTAINERS}. */

@@ -6,6 +6,7 @@
  *   SimCluster           processes, facts, client, liveness
  *     ClusterView        machines and Raft members, for reading
  *     ClusterContainers  Engines and traffic, if it has containers
+ *     StoredState        workloads and units in one member's store
  *     Reasons            what explain says
  *     ObjectDrawing      what is drawn besides machines and members
  * </pre>

@@ -14,15 +14,18 @@ import dev.swarmsim.simulator.cluster.LivenessGoal;
 import dev.swarmsim.simulator.cluster.ScenarioWorkspace;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.SimulatedClients;
+import dev.swarmsim.simulator.cluster.StoredState;
 import dev.swarmsim.simulator.cluster.WorkloadStatus;
 import dev.swarmsim.simulator.cluster.diagram.DiagramCanvas;
 import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
+import dev.swarmsim.simulator.cluster.metrics.Exposition;
 import dev.swarmsim.simulator.host.RunningTasks;
 import dev.swarmsim.simulator.host.ScenarioBehaviours;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.machine.Bootstrap;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.check.CheckFailure;
+import dev.swarmsim.simulator.run.NodeView;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -236,6 +239,16 @@ public final class SwarmCluster implements SimCluster {
           status.containersChanged(service, by, running.healthy(service));
         });
     return Optional.of(status);
+  }
+
+  @Override
+  public Optional<StoredState> stored(String node) {
+    return world.objects(node).map(store -> new ServiceStates(store).state());
+  }
+
+  @Override
+  public void writeMetrics(List<NodeView> nodes, Exposition out) {
+    new SwarmMetrics(this, out).write(nodes);
   }
 
   @Override

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.object.Conditions;
 import dev.swarmsim.kubernetes.object.Nodes;
-import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Selector;
 import dev.swarmsim.kubernetes.object.Times;
@@ -43,14 +42,6 @@ import java.util.stream.Stream;
  * deployment or the like is a {@code service}, and Kubernetes' own service is a {@code route}.
  */
 public final class KubeDrawing implements ObjectDrawing {
-  private static final List<ApiKind> WORKLOADS =
-      List.of(
-          ApiKind.DEPLOYMENT,
-          ApiKind.STATEFUL_SET,
-          ApiKind.DAEMON_SET,
-          ApiKind.JOB,
-          ApiKind.REPLICA_SET,
-          ApiKind.POD);
 
   /** The endpoints of a service that are examined for their workloads. */
   private static final int MAX_ENDPOINTS = 100;
@@ -74,7 +65,7 @@ public final class KubeDrawing implements ObjectDrawing {
     this.cluster = cluster;
     this.objects = cluster.objects();
 
-    Stream.concat(Stream.of(ApiKind.NODE, ApiKind.SERVICE), WORKLOADS.stream())
+    Stream.concat(Stream.of(ApiKind.NODE, ApiKind.SERVICE), KubeWorkloads.KINDS.stream())
         .forEach(
             kind ->
                 objects
@@ -97,17 +88,13 @@ public final class KubeDrawing implements ObjectDrawing {
       case POD -> pod(object, change.after().isEmpty());
       default -> {}
     }
-    if (WORKLOADS.contains(change.kind())
-        && (isWorkload(change.kind(), object)
-            || (!change.before().isEmpty() && isWorkload(change.kind(), change.before())))) {
+    if (KubeWorkloads.KINDS.contains(change.kind())
+        && (KubeWorkloads.isWorkload(change.kind(), object)
+            || (!change.before().isEmpty()
+                && KubeWorkloads.isWorkload(change.kind(), change.before())))) {
       workload(object.namespace(), object.name());
     }
     return List.of(ApiKind.SERVICE, ApiKind.ENDPOINT_SLICE, ApiKind.POD).contains(change.kind());
-  }
-
-  private static boolean isWorkload(ApiKind kind, Tree object) {
-    return (kind != ApiKind.POD && kind != ApiKind.REPLICA_SET)
-        || Owners.controller(object).isEmpty();
   }
 
   private void node(CommittedChange change) {
@@ -176,7 +163,7 @@ public final class KubeDrawing implements ObjectDrawing {
             .put("status", status)
             .put("desired", !pod.isDeleting())
             .putIfAny("unready", !Pods.isReady(pod))
-            .put("image", image(pod))
+            .put("image", KubeWorkloads.image(pod))
             .putIfAny(
                 "error",
                 DiagramRows.shortened(
@@ -189,20 +176,16 @@ public final class KubeDrawing implements ObjectDrawing {
     rows.set("task", pod.uid(), json.build());
   }
 
-  private static String image(Tree pod) {
-    return pod.trees("spec.containers").getFirst().text("image");
-  }
-
   /** Of several kinds with one name, the first is drawn. */
   private void workload(String namespace, String name) {
     String key = PodNames.qualified(namespace, name);
-    for (ApiKind kind : WORKLOADS) {
+    for (ApiKind kind : KubeWorkloads.KINDS) {
       Optional<Tree> found =
           objects
               .find(kind, namespace, name)
               .filter(
                   object ->
-                      isWorkload(kind, object)
+                      KubeWorkloads.isWorkload(kind, object)
                           && !(kind == ApiKind.POD && Pods.isFinished(object)));
       if (found.isPresent()) {
         write(key, kind, found.get());
@@ -225,41 +208,19 @@ public final class KubeDrawing implements ObjectDrawing {
         name,
         new JsonObject()
             .put("name", name)
-            .put("image", image(kind == ApiKind.POD ? object : object.tree("spec.template")))
+            .put(
+                "image",
+                KubeWorkloads.image(kind == ApiKind.POD ? object : object.tree("spec.template")))
             .put("mode", kind.kind().toLowerCase(Locale.ROOT))
             .put("replicas", replicas)
             .put(
                 "update",
                 rollouts.compute(
-                    name, (same, before) -> rollout(object, before == null ? "" : before)))
+                    name,
+                    (same, before) -> KubeWorkloads.rollout(object, before == null ? "" : before)))
             .put("networks", List.of())
             .put("ports", List.of())
             .build());
-  }
-
-  /**
-   * Returns the state of a rollout in the words of a Swarm update, and {@code late} after its
-   * deadline.
-   */
-  private static String rollout(Tree object, String before) {
-    Tree status = object.tree("status");
-    long all = status.number("replicas", status.number("currentNumberScheduled"));
-    long updated = status.number("updatedReplicas", status.number("updatedNumberScheduled"));
-    boolean rolls = !object.text("kind").equals("ReplicaSet");
-    boolean underWay =
-        before.equals("updating") || before.equals("late") || before.equals("paused");
-    if (object.flag("spec.paused")) {
-      return "paused";
-    } else if (Conditions.find(object, "Progressing")
-        .text("reason")
-        .equals("ProgressDeadlineExceeded")) {
-      return "late";
-    } else if (rolls
-        && (updated < all
-            || (underWay && status.number("readyReplicas", status.number("numberReady")) < all))) {
-      return "updating";
-    }
-    return underWay ? "completed" : before;
   }
 
   private void route(String namespace, String name) {

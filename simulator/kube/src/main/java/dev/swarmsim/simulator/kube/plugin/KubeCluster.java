@@ -10,8 +10,11 @@ import dev.swarmsim.simulator.cluster.ClusterView;
 import dev.swarmsim.simulator.cluster.LivenessGoal;
 import dev.swarmsim.simulator.cluster.RaftGroupEvents;
 import dev.swarmsim.simulator.cluster.SimCluster;
+import dev.swarmsim.simulator.cluster.StoredState;
 import dev.swarmsim.simulator.cluster.diagram.DiagramCanvas;
 import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
+import dev.swarmsim.simulator.cluster.metrics.Exposition;
+import dev.swarmsim.simulator.cluster.metrics.MemberMetrics;
 import dev.swarmsim.simulator.explain.Reasons;
 import dev.swarmsim.simulator.host.ScenarioBehaviours;
 import dev.swarmsim.simulator.kube.KubeSoftware;
@@ -27,11 +30,13 @@ import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.machine.fault.Injectors;
+import dev.swarmsim.simulator.run.NodeView;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -191,6 +196,20 @@ public final class KubeCluster implements SimCluster {
           }
         });
     return existed::contains;
+  }
+
+  @Override
+  public Optional<StoredState> stored(String node) {
+    return software
+        .node(node)
+        .startedEtcd()
+        .map(member -> new PodStates(new MemberObjects(member)).state());
+  }
+
+  @Override
+  public void writeMetrics(List<NodeView> nodes, Exposition out) {
+    MemberMetrics.write(nodes, out);
+    new KubeMetrics(software, out).write();
   }
 
   @Override

@@ -1,4 +1,4 @@
-package dev.swarmsim.server.page;
+package dev.swarmsim.simulator.swarm;
 
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.Service;
@@ -8,33 +8,29 @@ import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.model.UpdateStatus;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.cluster.StoredState;
 import dev.swarmsim.simulator.engine.ImageName;
-import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Services and tasks in one manager's store, as JSON for the page. */
+/** Services and tasks in one manager's store, as every orchestrator shows them. */
 final class ServiceStates {
-  private static final int MAX_SERVICES = 100;
-  private static final int MAX_TASKS = 400;
 
-  private final SimStage stage;
   private final StoreView store;
   private final Map<String, String> hostnames = new TreeMap<>();
 
-  ServiceStates(SimStage stage, StoreView store) {
-    this.stage = stage;
+  ServiceStates(StoreView store) {
     this.store = store;
     for (Node node : store.all(ObjectKind.NODE)) {
       hostnames.put(node.getId(), node.getDescription().getHostname());
     }
   }
 
-  void into(JsonObject state) {
+  StoredState state() {
     var tasks = new ArrayList<>(store.all(ObjectKind.TASK));
     var running = new TreeMap<String, Integer>();
     for (Task task : tasks) {
@@ -43,13 +39,13 @@ final class ServiceStates {
         running.merge(task.getServiceId(), 1, Integer::sum);
       }
     }
-    var services = new ArrayList<Map<String, Object>>();
+    var services = new ArrayList<StoredState.WorkloadEntry>();
     for (Service service : store.all(ObjectKind.SERVICE)) {
-      if (services.size() < MAX_SERVICES) {
+      if (services.size() < StoredState.MAX_WORKLOADS) {
         services.add(service(service, running.getOrDefault(service.getId(), 0)));
       }
     }
-    services.sort(Comparator.comparing(service -> service.get("name").toString()));
+    services.sort(Comparator.comparing(StoredState.WorkloadEntry::name));
     // Active tasks first; within a slot, the newest first.
     tasks.sort(
         Comparator.comparing((Task task) -> ended(task))
@@ -57,28 +53,40 @@ final class ServiceStates {
             .thenComparingLong(Task::getSlot)
             .thenComparing(task -> hostnames.getOrDefault(task.getNodeId(), ""))
             .thenComparingLong(task -> -task.getStatus().getTimestamp()));
-    state
-        .put("services", services)
-        .put("moreServices", Math.max(0, store.all(ObjectKind.SERVICE).size() - services.size()))
-        .put("tasks", tasks.stream().limit(MAX_TASKS).map(this::task).toList())
-        .put("moreTasks", Math.max(0, tasks.size() - MAX_TASKS));
+    return new StoredState(
+        nodes(),
+        services,
+        store.all(ObjectKind.SERVICE).size() - services.size(),
+        tasks.stream().limit(StoredState.MAX_UNITS).map(this::task).toList(),
+        Math.max(0, tasks.size() - StoredState.MAX_UNITS));
+  }
+
+  private SortedMap<String, StoredState.NodeEntry> nodes() {
+    var nodes = new TreeMap<String, StoredState.NodeEntry>();
+    for (Node node : store.all(ObjectKind.NODE)) {
+      nodes.put(
+          node.getDescription().getHostname(),
+          new StoredState.NodeEntry(
+              word(node.getStatus().getState().name()),
+              word(node.getSpec().getAvailability().name())));
+    }
+    return nodes;
   }
 
   private static boolean ended(Task task) {
     return task.getStatus().getState().getNumber() > TaskState.RUNNING_VALUE;
   }
 
-  private static Map<String, Object> service(Service service, int running) {
+  private static StoredState.WorkloadEntry service(Service service, int running) {
     ServiceSpec spec = service.getSpec();
     UpdateStatus.State update = service.getUpdateStatus().getState();
-    return new JsonObject()
-        .put("name", spec.getAnnotations().getName())
-        .put("image", ImageName.of(spec.getTask().getContainer().getImage()).tagged())
-        .put("mode", mode(spec))
-        .put("wanted", desiredTasks(spec))
-        .put("running", running)
-        .put("update", update == UpdateStatus.State.UNKNOWN ? "" : word(update.name()))
-        .build();
+    return new StoredState.WorkloadEntry(
+        spec.getAnnotations().getName(),
+        ImageName.of(spec.getTask().getContainer().getImage()).tagged(),
+        mode(spec),
+        desiredTasks(spec),
+        running,
+        update == UpdateStatus.State.UNKNOWN ? "" : word(update.name()));
   }
 
   private static String mode(ServiceSpec spec) {
@@ -100,24 +108,23 @@ final class ServiceStates {
     };
   }
 
-  private Map<String, Object> task(Task task) {
+  private StoredState.UnitEntry task(Task task) {
     String node = hostnames.getOrDefault(task.getNodeId(), "");
     String service = task.getServiceAnnotations().getName();
     String message =
         task.getStatus().getErr().isEmpty()
             ? task.getStatus().getMessage()
             : task.getStatus().getErr();
-    return new JsonObject()
-        .put("id", task.getId())
-        .put("name", service + "." + (task.getSlot() > 0 ? task.getSlot() : node))
-        .put("service", service)
-        .put("node", node)
-        .put("state", word(task.getStatus().getState().name()))
-        .put("desired", word(task.getDesiredState().name()))
-        .put("nanos", task.getStatus().getTimestamp() - stage.beganNanos())
-        .put("message", message)
-        .put("ended", ended(task))
-        .build();
+    return new StoredState.UnitEntry(
+        task.getId(),
+        service + "." + (task.getSlot() > 0 ? task.getSlot() : node),
+        service,
+        node,
+        word(task.getStatus().getState().name()),
+        word(task.getDesiredState().name()),
+        task.getStatus().getTimestamp(),
+        message,
+        ended(task));
   }
 
   private static String word(String name) {

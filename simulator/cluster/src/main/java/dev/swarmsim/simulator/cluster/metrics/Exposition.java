@@ -1,11 +1,11 @@
-package dev.swarmsim.server.api;
+package dev.swarmsim.simulator.cluster.metrics;
 
 import java.util.SortedMap;
 
 /** Writes metrics in the Prometheus text format 0.0.4. */
-final class Exposition {
+public final class Exposition {
   /** Media type of the format. */
-  static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
+  public static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
   private static final double LARGEST_WHOLE = 1e15;
 
@@ -16,13 +16,13 @@ final class Exposition {
    *
    * @param type {@code gauge} or {@code counter}
    */
-  void family(String name, String type, String help) {
+  public void family(String name, String type, String help) {
     text.append("# HELP ").append(name).append(' ').append(help).append('\n');
     text.append("# TYPE ").append(name).append(' ').append(type).append('\n');
   }
 
   /** Formats a label, escaping its value. */
-  static String label(String name, String value) {
+  public static String label(String name, String value) {
     return name
         + "=\""
         + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n")
@@ -34,7 +34,7 @@ final class Exposition {
    *
    * @param labels separated by commas; may be empty
    */
-  void line(String name, String labels, double value) {
+  public void line(String name, String labels, double value) {
     text.append(name);
     if (!labels.isEmpty()) {
       text.append('{').append(labels).append('}');
@@ -46,20 +46,20 @@ final class Exposition {
   }
 
   /** Writes a family with a single unlabelled sample. */
-  void single(String name, String type, String help, double value) {
+  public void single(String name, String type, String help, double value) {
     family(name, type, help);
     line(name, "", value);
   }
 
   /** Writes one sample per state. */
-  void states(String name, String node, SortedMap<String, Long> states) {
+  public void states(String name, String node, SortedMap<String, Long> states) {
     states.forEach(
         (state, count) ->
             line(name, label("node", node) + "," + label("state", state), (double) count));
   }
 
   /** Returns the text written so far. */
-  String text() {
+  public String text() {
     return text.toString();
   }
 }
