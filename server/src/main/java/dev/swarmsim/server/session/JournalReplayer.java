@@ -158,6 +158,10 @@ final class JournalReplayer {
         return;
       }
     }
+    if (!lines.isEmpty()) {
+      // The journal of a killed session may end with a response, which has not been reached yet.
+      advance(SessionFile.atNanos(lines.getLast()));
+    }
     long latest = stage.nowNanos() + DRAIN_NANOS;
     while (pendingWrites > 0 && stage.nowNanos() < latest) {
       advance(stage.nowNanos() + RETRY_NANOS);
