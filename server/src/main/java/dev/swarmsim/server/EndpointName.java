@@ -34,6 +34,10 @@ final class EndpointName {
     return API + node;
   }
 
+  static boolean isApi(String endpoint) {
+    return endpoint.startsWith(API);
+  }
+
   static String mesh(String node, int port) {
     return "mesh %s:%d".formatted(node, port);
   }

@@ -3,6 +3,7 @@ package dev.swarmsim.server;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.session.Journal;
+import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.report.ReportRecorder;
 import dev.swarmsim.simulator.run.RunLogLine;
@@ -15,9 +16,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Adds client requests to the report of a session: the commands of {@code swarmsim docker}, all
- * writes, and the reads that failed or got no response. Request bodies are omitted, because they
- * may contain secrets.
+ * Adds client requests to the report of a session: the commands of {@code swarmsim docker} and
+ * {@code kubectl}, all writes, and the reads that failed or got no response. Request bodies are
+ * omitted, because they may contain secrets.
  */
 public final class RequestReporter implements Journal {
   private static final int FIRST_ERROR = 400;
@@ -36,8 +37,11 @@ public final class RequestReporter implements Journal {
    * Request that has no response yet.
    *
    * @param reads whether it is read-only
+   * @param ofKubernetes whether an API server received it
+   * @param hidesError whether its error may quote a secret
    */
-  private record Pending(ReportRecorder.Request request, boolean reads) {}
+  private record Pending(
+      ReportRecorder.Request request, boolean reads, boolean ofKubernetes, boolean hidesError) {}
 
   public RequestReporter(ReportRecorder recorder) {
     this.recorder = recorder;
@@ -64,7 +68,8 @@ public final class RequestReporter implements Journal {
       String line = line(endpoint, request);
       boolean reads = request.method().equals("GET") || request.method().equals("HEAD");
       var pending = new ReportRecorder.Request(now, node.get(), line);
-      open.put(calls, new Pending(pending, reads));
+      boolean api = EndpointName.isApi(endpoint);
+      open.put(calls, new Pending(pending, reads, api, api && SecretErrors.isAboutSecret(request)));
       if (!reads) {
         recorder.diagram().logged(new RunLogLine(now, RunLogLine.Kind.COMMAND, node.get(), line));
       }
@@ -83,6 +88,12 @@ public final class RequestReporter implements Journal {
 
   /** Formats method and path, plus the published port and the name of a new object, if any. */
   private static String line(String endpoint, HttpRequest request) {
+    if (EndpointName.isApi(endpoint)) {
+      String name = request.method().equals("POST") ? objectName(request.body()) : "";
+      String created = request.path().contains("/" + name + "/eviction") ? "" : name;
+      String dryRun = request.parameter("dryRun").isPresent() ? " (dry run)" : "";
+      return "%s %s %s".formatted(request.method(), request.path(), created).strip() + dryRun;
+    }
     String place = EndpointName.port(endpoint).map(port -> ":" + port).orElse("");
     String path = request.path().replaceFirst(VERSION, "");
     Optional<String> specified = nameIn(request.body());
@@ -94,6 +105,20 @@ public final class RequestReporter implements Journal {
     String name = request.parameter("name").or(() -> specified).orElse("");
     path = ID.matcher(path).replaceAll("$1");
     return "%s %s%s %s".formatted(request.method(), place, path, name).strip();
+  }
+
+  /** Returns the name of an object of Kubernetes in JSON; empty for any other body. */
+  private static String objectName(String body) {
+    try {
+      return body.startsWith("{")
+              && Json.parse(body) instanceof Map<?, ?> fields
+              && fields.get("metadata") instanceof Map<?, ?> metadata
+              && metadata.get("name") instanceof String name
+          ? name
+          : "";
+    } catch (JsonException malformed) {
+      return "";
+    }
   }
 
   private static Optional<String> nameIn(String body) {
@@ -124,8 +149,25 @@ public final class RequestReporter implements Journal {
     int status = response instanceof HttpResponse.HangUp ? 0 : response.status();
     boolean failed = status == 0 || status >= FIRST_ERROR;
     if (failed || !pending.reads()) {
-      recorder.responded(
-          pending.request(), stage.nowNanos(), status, failed ? errorMessage(response) : "");
+      String error = failed ? errorMessage(response) : "";
+      String shown = pending.hidesError() ? SecretErrors.shown(error) : error;
+      ReportRecorder.Request request = pending.request();
+      recorder.responded(request, stage.nowNanos(), status, shown);
+      if (pending.ofKubernetes() && !pending.reads()) {
+        // The picture shows a write as the operator's command, which waits until it has ended.
+        String[] words = request.line().split(" ", 2);
+        recorder
+            .diagram()
+            .commandEnded(
+                new CommandEnd(
+                    request.timeNanos(),
+                    stage.nowNanos(),
+                    request.node(),
+                    words[0],
+                    words[1],
+                    failed ? 1 : 0,
+                    shown));
+      }
     }
   }
 

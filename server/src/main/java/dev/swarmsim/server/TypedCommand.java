@@ -15,9 +15,10 @@ import java.util.Optional;
  * A command of {@code swarmsim docker} or {@code kubectl}, as the report of a session shows it.
  * Variables, standard input and standard output are omitted, because they may contain secrets.
  *
- * @param line the command without the word {@code docker}; that of {@code kubectl} keeps its word
+ * @param line the command without the name of its program
+ * @param hidesError whether its error may quote a secret
  */
-record TypedCommand(long startNanos, String node, String program, String line) {
+record TypedCommand(long startNanos, String node, String program, String line, boolean hidesError) {
   private static final int OK = 200;
 
   /** Returns the command that a request runs on a node, if any. */
@@ -27,18 +28,28 @@ record TypedCommand(long startNanos, String node, String program, String line) {
         || !request.path().matches("/docker|/kubectl")) {
       return Optional.empty();
     }
-    String typed =
-        request.path().equals("/docker")
-            ? request.body().strip().replaceFirst("^docker ", "")
-            : kubectl(request);
+    boolean docker = request.path().equals("/docker");
+    String typed = docker ? request.body().strip().replaceFirst("^docker ", "") : kubectl(request);
     String line =
         Passwords.hide(typed.substring(DockerCommandLine.commandStart(typed)))
             .replaceFirst("(?s)<<<.*", "<<< ...");
     return request
         .parameter("on")
+        .or(
+            () ->
+                stage.names().stream()
+                    .filter(node -> docker || stage.cluster().acceptsCommands(node))
+                    .findFirst())
         .or(() -> stage.names().stream().findFirst())
         .filter(stage.names()::contains)
-        .map(node -> new TypedCommand(stage.nowNanos(), node, request.path().substring(1), line));
+        .map(
+            node ->
+                new TypedCommand(
+                    stage.nowNanos(),
+                    node,
+                    request.path().substring(1),
+                    line,
+                    !docker && SecretErrors.isAboutSecret(request)));
   }
 
   private static String kubectl(HttpRequest request) {
@@ -69,7 +80,13 @@ record TypedCommand(long startNanos, String node, String program, String line) {
         && fields.get("exit") instanceof Long exit
         && fields.get("err") instanceof String err) {
       return new CommandEnd(
-          startNanos, endNanos, node, program, line, exit.intValue(), withoutQuotedLine(err));
+          startNanos,
+          endNanos,
+          node,
+          program,
+          line,
+          exit.intValue(),
+          hidesError ? SecretErrors.shown(err) : withoutQuotedLine(err));
     }
     return new CommandEnd(
         startNanos, endNanos, node, program, line, 1, "the command could not be run");

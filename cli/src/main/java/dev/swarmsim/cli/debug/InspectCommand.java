@@ -85,7 +85,7 @@ public final class InspectCommand extends CliCommand {
 
   @Override
   public Integer call() throws ScenarioException {
-    Optional<Session> session = selection.anySession(simulator, at);
+    Optional<Session> session = selection.session(simulator, at);
     List<NodeReport> pages = session.isPresent() ? ofSession(session.get()) : ofRun();
     switch (format) {
       case TEXT -> text(pages);

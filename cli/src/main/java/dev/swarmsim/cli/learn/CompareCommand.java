@@ -98,6 +98,7 @@ public final class CompareCommand extends CliCommand {
   }
 
   private KubernetesComparison replay(Session session) {
+    session.scenario().orchestrator().require(Capability.TWIN, "compare");
     LiveWorld world =
         session
             .replay(

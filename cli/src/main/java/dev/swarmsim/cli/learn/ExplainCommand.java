@@ -61,7 +61,7 @@ public final class ExplainCommand extends CliCommand {
 
   @Override
   public Integer call() throws ScenarioException {
-    Optional<Session> session = selection.anySession(simulator, at);
+    Optional<Session> session = selection.session(simulator, at);
     Explainer explanations = session.isPresent() ? ofSession(session.get()) : ofRun();
     for (String subject : subjects) {
       try {

@@ -147,9 +147,7 @@ public final class ServeCommand extends CliCommand {
       return serve(world, session, sinceNanos, plan, recorder, notes);
     } finally {
       kube.cleanUp();
-      recorder.close(context.command()).stream()
-          .filter(line -> session.header().kubernetes().isEmpty() || !line.startsWith("report:"))
-          .forEach(this::print);
+      recorder.close(context.command()).forEach(this::print);
     }
   }
 

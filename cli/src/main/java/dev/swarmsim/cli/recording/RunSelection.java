@@ -44,7 +44,7 @@ public final class RunSelection {
    * @param at virtual nanoseconds since its start at which to stop; empty for its end
    * @throws UserErrorException if it cannot be read
    */
-  public Optional<Session> anySession(Simulator simulator, Optional<Long> at) {
+  public Optional<Session> session(Simulator simulator, Optional<Long> at) {
     if (!SessionDirectory.isSession(named)) {
       return Optional.empty();
     }
@@ -53,18 +53,6 @@ public final class RunSelection {
           ExitCode.USAGE, "--seed cannot be used with a recorded session, which has its own seed");
     }
     return Optional.of(Session.read(SessionDirectory.of(named), at, simulator.reader()));
-  }
-
-  /** Like {@link #anySession}, for a command that needs a swarm. */
-  public Optional<Session> session(Simulator simulator, Optional<Long> at) {
-    Optional<Session> session = anySession(simulator, at);
-    if (session.flatMap(found -> found.header().kubernetes()).isPresent()) {
-      throw new UserErrorException(
-          ExitCode.USAGE,
-          "this command needs a swarm, and the session served Kubernetes; look at it with kubectl,"
-              + " after serve --resume");
-    }
-    return session;
   }
 
   private RecordedRun found() {

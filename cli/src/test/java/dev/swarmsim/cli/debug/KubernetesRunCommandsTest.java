@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.cli.TestTerminal;
+import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.WorldSimulator;
 import dev.swarmsim.simulator.text.json.Json;
 import java.io.IOException;
@@ -87,6 +88,36 @@ class KubernetesRunCommandsTest {
   void inspectTakesASession() {
     assertShows(
         shell.type("inspect", SESSIONS + "custom", "--node", "cp1").out(), "2 Website.example.com");
+  }
+
+  @Test
+  void sessionHasAReportAndAPicture() throws IOException {
+    Path page = directory.resolve("drain.html");
+    Path picture = directory.resolve("drain.svg");
+
+    var reported = shell.type("report", SESSIONS + "drain", "-o", page.toString());
+    var drawn = shell.type("report", SESSIONS + "drain", "--frame", "3s", "-o", picture.toString());
+
+    assertEquals(0, reported.exitCode(), reported.err());
+    assertEquals(0, drawn.exitCode(), drawn.err());
+    assertShows(Files.readString(page), "PATCH /api/v1/nodes/w1", "/eviction");
+    assertShows(Files.readString(picture), "cp1", "etcd");
+    assertFalse(Files.readString(picture).contains("no power"));
+  }
+
+  @Test
+  void killedSessionReplaysItsLastResponse() {
+    var replayed = shell.type("replay", SESSIONS + "custom");
+
+    assertShows(replayed.out(), "46 requests, 46 responses", "the recording was cut off");
+  }
+
+  @Test
+  void compareRefusesASession() {
+    var compared = shell.type("compare", SESSIONS + "edit");
+
+    assertEquals(ExitCode.USAGE, compared.exitCode());
+    assertShows(compared.err(), "compare needs a translation");
   }
 
   private String inspect(String node, String at) throws IOException {

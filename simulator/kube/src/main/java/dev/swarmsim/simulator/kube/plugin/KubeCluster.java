@@ -135,7 +135,10 @@ public final class KubeCluster implements SimCluster {
 
   @Override
   public Bootstrap bootstrap() {
-    return software.bootstrap();
+    Bootstrap started = software.bootstrap();
+    // Only the start of etcd reports a change, so the workers would be drawn without power.
+    setup.events().machinesChanged();
+    return started;
   }
 
   @Override

@@ -2,13 +2,15 @@ package dev.swarmsim.simulator.scenario.commandline;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * Removes passwords from the text of a docker command, for logs and reports. It accepts any text,
- * also a line that does not parse or a message that quotes one.
+ * Removes passwords from the text of a docker or kubectl command, for logs and reports. It accepts
+ * any text, also a line that does not parse or a message that quotes one.
  */
 public final class Passwords {
   /** Stands for a password. */
@@ -26,6 +28,10 @@ public final class Passwords {
 
   private static final Pattern HTPASSWD_FLAGS = Pattern.compile("-[Bn]*+b[Bn]*+");
 
+  private static final Pattern LITERAL = Pattern.compile("--from-literal=([^=]*+=)");
+  private static final Pattern SECRET_KIND = Pattern.compile("(?i)secrets?(/.*)?");
+  private static final Pattern SECRET_MANIFEST = Pattern.compile("kind\\W{1,8}Secret\\b");
+
   /** Bounds the search for a command's name, which is repeated for each word. */
   private static final int MAX_LEADING_WORDS = 64;
 
@@ -33,7 +39,8 @@ public final class Passwords {
 
   /**
    * Hides the password of {@code login} and {@code htpasswd}, the input of {@code secret create},
-   * passwords in URLs, and values whose name ends like {@code DB_PASSWORD} or {@code API_TOKEN}.
+   * the data of Kubernetes' secrets, passwords in URLs, and values whose name ends like {@code
+   * DB_PASSWORD} or {@code API_TOKEN}.
    */
   public static String hide(String line) {
     return replace(
@@ -45,8 +52,35 @@ public final class Passwords {
                   && before.contains("create");
           boolean hashed =
               HTPASSWD_FLAGS.matcher(word(before, 2)).matches() && before.contains("htpasswd");
-          return secret || hashed ? HIDDEN : hideValue(word);
+          return secret || hashed
+              ? HIDDEN
+              : hideSecretData(before, word).orElseGet(() -> hideValue(word));
         });
+  }
+
+  /** Hides a word of kubectl that holds the data of a secret; empty for any other word. */
+  private static Optional<String> hideSecretData(List<String> before, String word) {
+    String previous = word(before, 1);
+    if (previous.equals("<<<")) {
+      return Optional.of(HIDDEN).filter(hidden -> SECRET_MANIFEST.matcher(word).find());
+    }
+    List<String> start = before.subList(0, Math.min(before.size(), MAX_LEADING_WORDS));
+    String plain = unquoted(word);
+    Matcher literal =
+        LITERAL.matcher(previous.equals("--from-literal") ? previous + "=" + plain : plain);
+    if (literal.lookingAt() && start.contains("secret")) {
+      return Optional.of(
+          (previous.equals("--from-literal") ? literal.group(1) : literal.group()) + HIDDEN);
+    } else if (!start.contains("patch")
+        || start.stream().noneMatch(SECRET_KIND.asMatchPredicate())) {
+      return Optional.empty();
+    } else if (previous.equals("-p") || previous.equals("--patch")) {
+      return Optional.of(HIDDEN);
+    }
+    return Stream.of("--patch=", "-p")
+        .filter(flag -> plain.startsWith(flag) && !plain.equals(flag))
+        .findFirst()
+        .map(flag -> flag + HIDDEN);
   }
 
   /** Hides only the password of {@code login}: its option, or its standard input. */
