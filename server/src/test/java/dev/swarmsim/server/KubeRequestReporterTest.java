@@ -66,6 +66,14 @@ class KubeRequestReporterTest {
   }
 
   @Test
+  void writeEndsWithItsResponse() {
+    ask(API, "DELETE", CORE + "pods/ghost", "");
+
+    assertEquals(1, rows("command").size());
+    assertEquals(List.of(List.of(1L, "pods \"ghost\" not found")), rows("result"));
+  }
+
+  @Test
   void commandIsShownOnTheApiServerThatRanIt() {
     ask("control", "POST", "/step", "{kill: cp1, process: api-server}");
     ask("control", "POST", "/kubectl", "get pods");
