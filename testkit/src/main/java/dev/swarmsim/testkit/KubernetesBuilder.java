@@ -1,6 +1,7 @@
 package dev.swarmsim.testkit;
 
 import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioBuilder;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -22,6 +23,12 @@ public final class KubernetesBuilder {
   /** Sets the seed of all random streams; the default is 42. */
   public KubernetesBuilder seed(long seed) {
     machines.seed(seed);
+    return this;
+  }
+
+  /** Replaces the machines, for example to set zones, labels or memory. */
+  public KubernetesBuilder cluster(ClusterLayout cluster) {
+    machines.cluster(cluster);
     return this;
   }
 

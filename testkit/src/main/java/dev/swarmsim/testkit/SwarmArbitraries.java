@@ -51,17 +51,21 @@ public final class SwarmArbitraries {
 
   /** Generates up to six faults on the given targets. */
   public static Arbitrary<FaultSchedule> schedules(Target... targets) {
-    return faults(Arbitraries.of(targets))
-        .list()
-        .ofMinSize(0)
-        .ofMaxSize(MAX_FAULTS)
-        .map(FaultSchedule::new);
+    return schedulesOf(faults(Arbitraries.of(targets)));
+  }
+
+  static Arbitrary<FaultSchedule> schedulesOf(Arbitrary<FaultSchedule.Fault> faults) {
+    return faults.list().ofMinSize(0).ofMaxSize(MAX_FAULTS).map(FaultSchedule::new);
   }
 
   /** Generates one fault with a duration. */
   public static Arbitrary<FaultSchedule.Fault> faults(Arbitrary<? extends Target> targets) {
+    return timed(actions(targets));
+  }
+
+  static Arbitrary<FaultSchedule.Fault> timed(Arbitrary<Action> actions) {
     return Combinators.combine(
-            seconds(0, MAX_PAUSE_SECONDS), actions(targets), seconds(1, MAX_FAULT_SECONDS))
+            seconds(0, MAX_PAUSE_SECONDS), actions, seconds(1, MAX_FAULT_SECONDS))
         .as(FaultSchedule.Fault::new);
   }
 

@@ -7,15 +7,15 @@
  * setup. {@link ScenarioTests} runs scenario files as JUnit tests. {@link SwarmCampaign} runs many
  * seeds and shrinks a failure.
  *
- * <p>{@link SimulatedKubernetes} is the same with kubectl. Both use one thread and no real time, so
- * a seed reproduces a test exactly.
+ * <p>{@link SimulatedKubernetes} is the same with kubectl and {@link KubernetesArbitraries}. Both
+ * use one thread and no real time, so a seed reproduces a test exactly.
  *
  * <p>{@link Served} gives a test a {@link ServedCluster} for its own client, with {@link
  * ClientFaults} in between.
  *
- * <p>Supported API: {@code ClientFaults}, {@code FaultSchedule}, {@code KubernetesBuilder}, {@code
- * ScenarioTests}, {@code Served}, {@code ServedCluster}, {@code SimulatedKubernetes}, {@code
- * SimulatedSwarm}, {@code SwarmArbitraries}, {@code SwarmBuilder}, {@code SwarmCampaign}. The other
- * types are internal.
+ * <p>Supported API: {@code ClientFaults}, {@code FaultSchedule}, {@code KubernetesArbitraries},
+ * {@code KubernetesBuilder}, {@code ScenarioTests}, {@code Served}, {@code ServedCluster}, {@code
+ * SimulatedKubernetes}, {@code SimulatedSwarm}, {@code SwarmArbitraries}, {@code SwarmBuilder},
+ * {@code SwarmCampaign}. The other types are internal.
  */
 package dev.swarmsim.testkit;
