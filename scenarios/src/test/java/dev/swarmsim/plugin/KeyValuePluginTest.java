@@ -69,6 +69,11 @@ class KeyValuePluginTest {
   }
 
   @Test
+  void itsChecksAreListed() {
+    assertShows(swarmsim("list", "checks"), ExitCode.SUCCESS, "[swarm, kubernetes, kv]");
+  }
+
+  @Test
   void electionsAreExplained() throws IOException {
     assertShows(
         swarmsim("explain", scenario(QUORUM_LOSS), "elections"),

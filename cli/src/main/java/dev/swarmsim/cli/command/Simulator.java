@@ -16,7 +16,7 @@ public interface Simulator {
   /** Returns a scenario reader that validates check names and docker commands. */
   ScenarioParser reader();
 
-  /** Returns the checks that {@code always:} accepts, each with a one-line description. */
+  /** Returns the checks that {@code always:} accepts, each with a description and where it runs. */
   List<ScenarioCatalogue.Entry> checks();
 
   /**

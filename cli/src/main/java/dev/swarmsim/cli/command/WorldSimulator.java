@@ -5,12 +5,15 @@ import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import dev.swarmsim.simulator.subsets.QuorumExperiment;
 import dev.swarmsim.simulator.subsets.SubsetExperiment;
 import dev.swarmsim.simulator.verdict.ScenarioRun;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -21,9 +24,22 @@ public final class WorldSimulator implements Simulator {
     return Orchestrators.parser();
   }
 
+  /** A name that means different things in two orchestrators has an entry for each. */
   @Override
   public List<ScenarioCatalogue.Entry> checks() {
-    return Orchestrators.plugin(Orchestrators.profiles().getFirst()).checks();
+    var places = new LinkedHashMap<ScenarioCatalogue.Entry, List<String>>();
+    for (OrchestratorProfile orchestrator : Orchestrators.profiles()) {
+      for (ScenarioCatalogue.Entry check : Orchestrators.plugin(orchestrator).checks()) {
+        places.computeIfAbsent(check, unused -> new ArrayList<>()).add(orchestrator.name());
+      }
+    }
+    return places.keySet().stream()
+        .map(
+            check ->
+                new ScenarioCatalogue.Entry(
+                    check.name(),
+                    "%s [%s]".formatted(check.description(), String.join(", ", places.get(check)))))
+        .toList();
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.swarmsim.cli.Golden;
 import dev.swarmsim.cli.TestTerminal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,5 +88,19 @@ class WorldSimulatorTest {
 
     assertEquals(3, result.exitCode());
     assertTrue(result.err().contains("typo.yaml:6:"), result.err());
+  }
+
+  @Test
+  void listOfChecksSaysWhereEachRuns() {
+    List<String> lines = shell.type("list", "checks").out().lines().toList();
+
+    for (String expected :
+        List.of(
+            "one-leader-per-term .*\\[swarm, kubernetes]",
+            "one-task-per-slot .*\\[swarm]",
+            "watches-in-order .*\\[kubernetes]")) {
+      assertTrue(
+          lines.stream().anyMatch(line -> line.matches(expected)), expected + " in " + lines);
+    }
   }
 }
