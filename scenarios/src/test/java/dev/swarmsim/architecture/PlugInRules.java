@@ -28,14 +28,14 @@ final class PlugInRules {
 
   /**
    * The code that belongs to one orchestrator. It may name that one. The operators' questions are
-   * about a swarm, and two builders of the testkit each open their own. A scenario's model defines
-   * the profiles and the default.
+   * about a swarm, and the testkit has an entrance for each. A scenario's model defines the
+   * profiles and the default.
    */
   private static final Pattern OWN =
       Pattern.compile(
           "dev\\.swarmsim\\.("
               + "simulator\\.(swarm|world|check|kube|kubectl|rehearsal)\\..*|server\\.(swarm|kube)\\..*"
-              + "|testkit\\.(SimulatedSwarm|KubernetesBuilder).*|simulator\\.scenario\\.(OrchestratorProfile|ClusterLayout).*)");
+              + "|testkit\\.(SimulatedSwarm|Kubernetes(Builder|Arbitraries)).*|simulator\\.scenario\\.(OrchestratorProfile|ClusterLayout).*)");
 
   private static final Pattern OF_ONE_ORCHESTRATOR =
       Pattern.compile(

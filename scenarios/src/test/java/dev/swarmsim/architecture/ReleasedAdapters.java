@@ -10,7 +10,7 @@ final class ReleasedAdapters {
           "dev\\.swarmsim\\.simulator\\.("
               + "scenario\\.(Scenario|ScenarioBuilder|ScenarioReader|ClusterPlan|Behaviours|Orchestrator)"
               + "|run\\.(ScenarioRunner|RunOptions|RunOptionsBuilder|AddedCheck|ClusterStage|WorldStage|ClusterLook|StageLook|BreachDesk|Observer|Observers|ObserverList|Released\\w+)"
-              + "|machine\\.ClusterSoftware|explain\\.(ExplainRecorder|Explanations)|why\\.\\w+|world\\.(World|Onlookers))(\\$.*)?");
+              + "|lesson\\.Lesson|machine\\.ClusterSoftware|explain\\.(ExplainRecorder|Explanations)|why\\.\\w+|world\\.(World|Onlookers))(\\$.*)?");
 
   private ReleasedAdapters() {}
 

@@ -37,11 +37,9 @@ public final class RequestReporter implements Journal {
    * Request that has no response yet.
    *
    * @param reads whether it is read-only
-   * @param ofKubernetes whether an API server received it
    * @param hidesError whether its error may quote a secret
    */
-  private record Pending(
-      ReportRecorder.Request request, boolean reads, boolean ofKubernetes, boolean hidesError) {}
+  private record Pending(ReportRecorder.Request request, boolean reads, boolean hidesError) {}
 
   public RequestReporter(ReportRecorder recorder) {
     this.recorder = recorder;
@@ -69,7 +67,7 @@ public final class RequestReporter implements Journal {
       boolean reads = request.method().equals("GET") || request.method().equals("HEAD");
       var pending = new ReportRecorder.Request(now, node.get(), line);
       boolean api = EndpointName.isApi(endpoint);
-      open.put(calls, new Pending(pending, reads, api, api && SecretErrors.isAboutSecret(request)));
+      open.put(calls, new Pending(pending, reads, api && SecretErrors.isAboutSecret(request)));
       if (!reads) {
         recorder.diagram().logged(new RunLogLine(now, RunLogLine.Kind.COMMAND, node.get(), line));
       }
@@ -153,7 +151,7 @@ public final class RequestReporter implements Journal {
       String shown = pending.hidesError() ? SecretErrors.shown(error) : error;
       ReportRecorder.Request request = pending.request();
       recorder.responded(request, stage.nowNanos(), status, shown);
-      if (pending.ofKubernetes() && !pending.reads()) {
+      if (!pending.reads()) {
         // The picture shows a write as the operator's command, which waits until it has ended.
         String[] words = request.line().split(" ", 2);
         recorder

@@ -62,6 +62,15 @@ class RequestReporterTest {
   }
 
   @Test
+  void writeStopsWaitingInThePictureWhenItHasAResponse() {
+    ask("engine m1", "POST", "/v1.41/services/create", WEB);
+
+    assertEquals(
+        List.of(0L),
+        rows("result").stream().map(row -> ((List<?>) row.get(3)).getFirst()).toList());
+  }
+
+  @Test
   void unfinishedRequestIsShownAsOpen() {
     ask("control", "POST", "/step", "{crash: m2}");
     ask("engine m1", "POST", "/services/create", WEB);
