@@ -21,8 +21,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Uses the swarmsim command on an orchestrator that no main code knows. */
+/**
+ * Uses the swarmsim command on an orchestrator that no main code knows. {@code -Dkv.seeds=1000}
+ * tries more seeds.
+ */
 class KeyValuePluginTest {
+  private static final int SEEDS = Integer.getInteger("kv.seeds", 4);
+
   private static final String QUORUM_LOSS =
       """
       cluster: {orchestrator: kv, managers: 3}
@@ -37,8 +42,8 @@ class KeyValuePluginTest {
 
   private static final String RANDOM =
       """
-      random: {pick: 2..5, from: [crash, pause, isolate, partition], during: 2s..12s, for: 1s..4s,
-        operations: 3, commands: [put, get]}
+      random: {pick: 2..5, from: [crash, pause, isolate, partition, disk-error, clock],
+        during: 2s..12s, for: 1s..4s, operations: 3, commands: [put, get]}
       """;
 
   @TempDir Path directory;
@@ -63,8 +68,14 @@ class KeyValuePluginTest {
     Printed stepped =
         swarmsimWithInput("to 2500ms\nshow m1\nback 3\nquit\n", "step", scenario(QUORUM_LOSS));
 
-    assertShows(stepped, ExitCode.SUCCESS, "m1 at 0:02.", "voters: m1 m2 m3");
+    assertShows(stepped, ExitCode.SUCCESS, "m1 at 0:02.", "up, member", "voters: m1 m2 m3");
+    assertFalse(stepped.text().contains("swarm"), stepped.text());
     assertFalse(stepped.text().contains("error"), stepped.text());
+  }
+
+  @Test
+  void itsChecksAreListed() {
+    assertShows(swarmsim("list", "checks"), ExitCode.SUCCESS, "[swarm, kubernetes, kv]");
   }
 
   @Test
@@ -84,8 +95,7 @@ class KeyValuePluginTest {
                 + RANDOM
                 + "liveness: {heal: 15s, converge-within: 10s}");
 
-    assertShows(
-        swarmsim("fuzz", file, "--seeds", "1..4", "--jobs", "1"), ExitCode.SUCCESS, "4 runs");
+    assertShows(swarmsim("fuzz", file, "--seeds", "1.." + SEEDS, "--jobs", "1"), ExitCode.SUCCESS);
   }
 
   @Test
