@@ -142,7 +142,10 @@ public sealed interface Effect {
     NOT_CAUGHT_UP,
     /** Too few of the remaining voters were recently active to form a quorum. */
     WOULD_LOSE_QUORUM,
-    /** The uncommitted entries would exceed {@link RaftConfig#maxUncommittedBytes}. */
+    /**
+     * The uncommitted entries would exceed {@link RaftConfig#maxUncommittedBytes}, or the log of a
+     * server is full. Retry later.
+     */
     TOO_MANY_UNCOMMITTED,
     /** The command is larger than {@link RaftNode#MAX_COMMAND_BYTES}. */
     TOO_LARGE

@@ -26,7 +26,7 @@ public interface LogView {
   /**
    * Returns the entry at that index.
    *
-   * @throws IllegalArgumentException if the log does not hold it
+   * @throws IllegalArgumentException if the log does not hold it, or its host has evicted it
    */
   Entry entryAt(long index);
 

@@ -28,16 +28,17 @@ final class MemberState {
       SafetyRules rules,
       RandomGenerator random,
       long nowNanos,
-      DurableState found) {
+      RaftLog log,
+      HardState found) {
     this.id = id;
     this.config = config;
     this.rules = rules;
     this.nowNanos = nowNanos;
     this.grid = new TickGrid(config, random, nowNanos);
     this.reads = new ConfirmedReads(random);
-    this.log = new RaftLog(found);
+    this.log = log;
     this.outbox = new EffectBuffer(rules, config.electionRules(), log.commitIndex());
-    this.ballot = new Ballot(found.hardState(), outbox);
+    this.ballot = new Ballot(found, outbox);
   }
 
   long term() {

@@ -187,6 +187,12 @@ final class Progress {
     }
   }
 
+  /** Treats the append that was just sent as a probe, so that no other follows before a reply. */
+  void awaitReply() {
+    probe(next);
+    probeSent = true;
+  }
+
   /** Allows another probe after a heartbeat reply, in case the last one was lost. */
   void resume() {
     probeSent = false;

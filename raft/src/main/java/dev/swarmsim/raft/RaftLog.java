@@ -7,6 +7,9 @@ import java.util.Optional;
 /**
  * In-memory log of a member: the entries, the snapshot before them, and the durable, commit and
  * applied indexes. Independent of the current term and of other members.
+ *
+ * <p>A host with a disk may evict the oldest entries after the snapshot. They are still part of the
+ * log, but only their terms and memberships are known here.
  */
 final class RaftLog implements LogView {
   /** Term returned for an index outside the log. */
@@ -15,7 +18,14 @@ final class RaftLog implements LogView {
   /** Approximate overhead of an entry in a message, excluding its command. */
   private static final int ENTRY_BYTES = 16;
 
+  /** Heap that an entry takes besides its command. */
+  static final int ENTRY_HEAP_BYTES = 100;
+
   private final EntryBuffer entries;
+
+  /** The entries between {@link #base} and {@link #entries}. */
+  private final LogOutline evicted = new LogOutline();
+
   private final ConfigurationHistory memberships;
   private final DurableTail durable;
 
@@ -26,15 +36,28 @@ final class RaftLog implements LogView {
   private Optional<Snapshot> toRestore;
   private long commitIndex;
   private long appliedIndex;
+  private long cachedBytes;
+  private long unappliedBytes;
 
   RaftLog(DurableState found) {
+    this(found, List.of());
+  }
+
+  /** Creates a log whose first entries are evicted, unless there are no landmarks. */
+  RaftLog(DurableState found, List<Entry> landmarks) {
     snapshot = found.snapshot();
     toRestore = snapshot;
     base = snapshot.map(Snapshot::last).orElse(LogPosition.ORIGIN);
-    entries = new EntryBuffer(base.index() + 1);
+    entries =
+        new EntryBuffer(
+            landmarks.isEmpty() ? base.index() + 1 : found.entries().getFirst().index());
     memberships =
         new ConfigurationHistory(
             base.index(), snapshot.map(Snapshot::configuration).orElse(Configuration.EMPTY));
+    for (Entry landmark : landmarks) {
+      evicted.add(landmark);
+      trackMembership(landmark);
+    }
     load(found.entries());
     durable = new DurableTail(lastIndex());
     commitIndex = Math.max(base.index(), Math.min(found.hardState().commit(), lastIndex()));
@@ -42,7 +65,19 @@ final class RaftLog implements LogView {
 
   @Override
   public long firstIndex() {
+    return base.index() + 1;
+  }
+
+  long firstCachedIndex() {
     return entries.firstIndex();
+  }
+
+  long cachedBytes() {
+    return cachedBytes;
+  }
+
+  long unappliedBytes() {
+    return unappliedBytes;
   }
 
   @Override
@@ -75,7 +110,12 @@ final class RaftLog implements LogView {
     if (index == base.index()) {
       return base.term();
     }
-    return entries.holds(index) ? entries.get(index).term() : UNKNOWN_TERM;
+    if (entries.holds(index)) {
+      return entries.get(index).term();
+    }
+    return index > base.index() && index < entries.firstIndex()
+        ? evicted.termAt(index)
+        : UNKNOWN_TERM;
   }
 
   @Override
@@ -155,6 +195,13 @@ final class RaftLog implements LogView {
 
   void append(Entry entry) {
     entries.append(entry);
+    long bytes = heapBytes(entry);
+    cachedBytes += bytes;
+    unappliedBytes += bytes;
+    trackMembership(entry);
+  }
+
+  private void trackMembership(Entry entry) {
     if (entry.payload() instanceof Entry.Membership(Configuration configuration)) {
       memberships.appended(entry.index(), configuration);
     }
@@ -171,6 +218,9 @@ final class RaftLog implements LogView {
       throw new IllegalStateException(
           "would truncate from " + index + " though " + commitIndex + " is committed");
     }
+    long bytes = heapBytes(index, lastIndex());
+    cachedBytes -= bytes;
+    unappliedBytes -= bytes;
     entries.truncateFrom(index);
     memberships.truncatedFrom(membershipsFrom);
     durable.truncatedFrom(index);
@@ -198,6 +248,9 @@ final class RaftLog implements LogView {
     toRestore = snapshot;
     base = received.last();
     entries.restartAt(base.index() + 1);
+    evicted.clear();
+    cachedBytes = 0;
+    unappliedBytes = 0;
     memberships.restartAt(base.index(), received.configuration());
     durable.truncatedFrom(1);
     commitIndex = base.index();
@@ -207,13 +260,39 @@ final class RaftLog implements LogView {
   Snapshot compact(long index, ByteString data, int entriesKept) {
     Snapshot taken = new Snapshot(position(index), memberships.at(index), data);
     snapshot = Optional.of(taken);
-    long dropped = index - entriesKept;
-    if (dropped >= firstIndex()) {
-      base = position(dropped);
-      entries.dropThrough(dropped);
-      memberships.compactedThrough(dropped);
-    }
+    // The disk keeps no entry that a snapshot covers, so evicted ones cannot be kept.
+    dropThrough(Math.max(index - entriesKept, Math.min(index, entries.firstIndex() - 1)));
     return taken;
+  }
+
+  private void dropThrough(long index) {
+    if (index < firstIndex()) {
+      return;
+    }
+    base = position(index);
+    memberships.compactedThrough(index);
+    if (index + 1 < entries.firstIndex()) {
+      evicted.dropBefore(index + 1);
+    } else {
+      evicted.clear();
+      cachedBytes -= heapBytes(entries.firstIndex(), index);
+      entries.dropThrough(index);
+    }
+  }
+
+  /** Removes the oldest applied entries from the heap, up to an index, until the rest fit. */
+  void evict(long maxBytes, long through) {
+    long last = Math.min(through, appliedIndex);
+    while (cachedBytes > maxBytes && entries.firstIndex() <= last) {
+      Entry oldest = entries.get(entries.firstIndex());
+      if (oldest.index() <= snapshotPosition().index()) {
+        dropThrough(oldest.index());
+      } else {
+        evicted.add(oldest);
+        cachedBytes -= heapBytes(oldest);
+        entries.dropThrough(oldest.index());
+      }
+    }
   }
 
   /** Returns whether the application still has to restore a snapshot. */
@@ -234,13 +313,16 @@ final class RaftLog implements LogView {
 
   /**
    * Returns the unapplied entries that are committed and locally durable, and marks them applied.
+   * It omits those that were evicted at the start.
    */
   List<Entry> takeApplicable() {
     long upTo = Math.min(commitIndex, durable.index());
     if (toRestore.isPresent() || upTo <= appliedIndex) {
       return List.of();
     }
-    List<Entry> applicable = entries.slice(appliedIndex + 1, upTo);
+    long from = Math.max(appliedIndex + 1, entries.firstIndex());
+    List<Entry> applicable = entries.slice(from, upTo);
+    unappliedBytes -= heapBytes(from, upTo);
     appliedIndex = upTo;
     return applicable;
   }
@@ -269,10 +351,10 @@ final class RaftLog implements LogView {
 
   /**
    * Returns whether the entries starting at {@code from} reach the given size. True for compacted
-   * entries, which are sent as a snapshot.
+   * and evicted entries, which the host sends.
    */
   boolean hasBytes(long from, long minBytes) {
-    if (from < firstIndex()) {
+    if (from < entries.firstIndex()) {
       return true;
     }
     long bytes = 0;
@@ -280,6 +362,18 @@ final class RaftLog implements LogView {
       bytes += ENTRY_BYTES + bytes(entries.get(i));
     }
     return bytes >= minBytes;
+  }
+
+  private long heapBytes(long from, long through) {
+    long bytes = 0;
+    for (long i = from; i <= through; i++) {
+      bytes += heapBytes(entries.get(i));
+    }
+    return bytes;
+  }
+
+  static long heapBytes(Entry entry) {
+    return (long) ENTRY_HEAP_BYTES + bytes(entry);
   }
 
   /** Returns the size of an entry's command, or 0 if it has none. */

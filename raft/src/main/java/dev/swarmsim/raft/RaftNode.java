@@ -15,6 +15,9 @@ public final class RaftNode {
   /** Maximum command size: 1.5 MiB, SwarmKit's limit for one transaction. */
   public static final int MAX_COMMAND_BYTES = 3 << 19;
 
+  /** Estimated heap of an entry besides its command, which limits in bytes count too. */
+  public static final int ENTRY_HEAP_BYTES = RaftLog.ENTRY_HEAP_BYTES;
+
   private record RoleStatus(Effect.Role role, long term, Optional<MemberId> leader) {
     boolean matches(Effect.Role nowRole, long nowTerm, Optional<MemberId> nowLeader) {
       return role == nowRole && term == nowTerm && leader.equals(nowLeader);
@@ -45,6 +48,32 @@ public final class RaftNode {
     this(id, config, durable, random, nowNanos, new SafetyRules());
   }
 
+  /**
+   * Creates a member whose oldest entries stay on disk, as after {@link #evict}. No {@link
+   * Effect.Apply} contains them, so the host must read and apply them itself.
+   *
+   * @param durable has the later entries, of which the first must be committed
+   * @param landmarks {@link LogOutline#landmarks} of the entries between the snapshot and those;
+   *     empty if there are none
+   */
+  public RaftNode(
+      MemberId id,
+      RaftConfig config,
+      DurableState durable,
+      List<Entry> landmarks,
+      RandomGenerator random,
+      long nowNanos) {
+    this(
+        new MemberState(
+            id,
+            config,
+            new SafetyRules(),
+            random,
+            nowNanos,
+            new RaftLog(durable, landmarks),
+            durable.hardState()));
+  }
+
   /** Creates a member with the given safety rules, so that tests can plant bugs. */
   RaftNode(
       MemberId id,
@@ -53,9 +82,15 @@ public final class RaftNode {
       RandomGenerator random,
       long nowNanos,
       SafetyRules rules) {
-    state = new MemberState(id, config, rules, random, nowNanos, durable);
+    this(
+        new MemberState(
+            id, config, rules, random, nowNanos, new RaftLog(durable), durable.hardState()));
+  }
+
+  private RaftNode(MemberState state) {
+    this.state = state;
     termRules = new TermRules(state);
-    startNanos = nowNanos;
+    startNanos = state.nowNanos;
     // The member may have granted a lease before a restart.
     state.grantLease();
     role = FollowerRole.waiting(state);
@@ -154,6 +189,39 @@ public final class RaftNode {
   /** Returns a view of the log for use between steps. */
   public LogView log() {
     return state.log;
+  }
+
+  /**
+   * Removes the oldest applied entries from the heap until the rest fit. Call it between steps.
+   *
+   * <p>For a follower that needs evicted entries, a leader sends one {@link Message.AppendRequest}
+   * at a time, without entries. The host must add those that follow {@code previous} from its disk.
+   *
+   * @param maxBytes the limit for {@link #cachedBytes}
+   * @param through the last index that may be evicted; without a disk, that of the snapshot
+   */
+  public void evict(long maxBytes, long through) {
+    state.log.evict(maxBytes, through);
+  }
+
+  /** Returns the index of the first entry that is in the heap. */
+  public long firstCachedIndex() {
+    return state.log.firstCachedIndex();
+  }
+
+  /** Returns the estimated heap of the entries. */
+  public long cachedBytes() {
+    return state.log.cachedBytes();
+  }
+
+  /** Returns the part of {@link #cachedBytes} that is not applied, and so cannot be evicted. */
+  public long unappliedBytes() {
+    return state.log.unappliedBytes();
+  }
+
+  /** Returns the estimated heap of an entry. */
+  public static long heapBytes(Entry entry) {
+    return RaftLog.heapBytes(entry);
   }
 
   private void start() {

@@ -167,7 +167,8 @@ final class Replicator {
   }
 
   /**
-   * Sends an append and returns true, or returns false if the follower needs a snapshot instead.
+   * Sends an append and returns true, or returns false if the follower needs a snapshot or evicted
+   * entries instead.
    */
   private boolean sendAppend(Progress follower, int maxBytes) {
     RaftLog log = state.log;
@@ -175,6 +176,12 @@ final class Replicator {
     long previousTerm = log.termAt(previousIndex);
     if (previousTerm == RaftLog.UNKNOWN_TERM) {
       beginSnapshot(follower);
+      return false;
+    }
+    if (follower.next() < log.firstCachedIndex()) {
+      // The host adds the entries, and only the reply shows how many.
+      sendEmpty(follower);
+      follower.awaitReply();
       return false;
     }
     List<Entry> entries = log.batch(follower.next(), maxBytes);

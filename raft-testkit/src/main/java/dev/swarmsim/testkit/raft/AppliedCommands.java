@@ -16,6 +16,12 @@ final class AppliedCommands {
    * @param state the state after it
    */
   record Applied(String member, long index, ByteString command, ByteString result, Object state) {
+    Applied {
+      // A copy, because the state machine may reuse the bytes, and a message must quote what it
+      // returned.
+      result = result == null ? null : ByteString.copyFrom(result.asReadOnlyByteBuffer());
+    }
+
     /** Describes how this differs from the same command on another state machine. */
     Optional<String> differenceTo(Applied expected) {
       String what = "%s (index %d)".formatted(GroupFinding.show(command), index);
@@ -34,9 +40,22 @@ final class AppliedCommands {
 
   private final SortedMap<Long, Applied> first = new TreeMap<>();
   private final Consumer<GroupFinding> findings;
+  private boolean queried;
 
   AppliedCommands(Consumer<GroupFinding> findings) {
     this.findings = findings;
+  }
+
+  /** Notes that a member has answered a query. */
+  void queried() {
+    queried = true;
+  }
+
+  /** Adds a further cause to a finding that members differ, if the run makes it possible. */
+  GroupFinding withCauses(GroupFinding differ) {
+    return queried && !differ.getMessage().startsWith("the query")
+        ? differ.withHint("Does a query change a field that the snapshot omits?")
+        : differ;
   }
 
   void add(Applied applied) {

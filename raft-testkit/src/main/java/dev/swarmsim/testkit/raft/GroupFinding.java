@@ -14,6 +14,8 @@ final class GroupFinding extends RuntimeException {
   static final String LINEARIZABLE = "linearizable";
   static final String NO_EXCEPTION = "no-exception";
   static final String RECOVERS = "recovers";
+  static final String RETAINED_BYTES = "retained-bytes";
+  static final String SESSIONS_END = "sessions-end";
 
   private static final long serialVersionUID = 1L;
   private static final int MAX_SHOWN = 120;
@@ -31,6 +33,11 @@ final class GroupFinding extends RuntimeException {
 
   String check() {
     return check;
+  }
+
+  /** Returns the same finding with one more sentence. */
+  GroupFinding withHint(String hint) {
+    return new GroupFinding(check, getMessage() + ". " + hint, getCause());
   }
 
   /** Shows bytes as quoted text, or in hexadecimal if they are no text, and shortens any value. */

@@ -2,7 +2,11 @@ package dev.swarmsim.testkit.raft;
 
 import com.google.protobuf.ByteString;
 import dev.swarmsim.raft.Configuration;
+import dev.swarmsim.raft.Effect;
+import dev.swarmsim.raft.Entry;
+import dev.swarmsim.raft.Input;
 import dev.swarmsim.raft.Member;
+import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.raft.client.RaftService;
 import dev.swarmsim.raft.host.HostedState;
 import dev.swarmsim.raft.host.RaftServer;
@@ -14,8 +18,10 @@ import dev.swarmsim.raft.session.SessionMachine;
 import dev.swarmsim.simulator.machine.raft.ServerNode;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -26,6 +32,13 @@ import java.util.function.Supplier;
 final class GroupMember<M extends StateMachine> implements ServerNode.Application {
   static final String CLUSTER = "simulated";
 
+  // Limits for slow snapshots and closing clients: about 6 entries, 40 entries and 6 results.
+  private static final long SMALL_CACHE_BYTES = 700;
+  private static final long SMALL_LOG_BYTES = 4500;
+  private static final long FEW_RESULT_BYTES = 800;
+
+  private static final long SLOW_SNAPSHOT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private final GroupSetup<M> setup;
   private final String name;
   private final Member self;
@@ -33,11 +46,16 @@ final class GroupMember<M extends StateMachine> implements ServerNode.Applicatio
   private final AppliedCommands applied;
   private final Consumer<GroupFinding> findings;
   private final Supplier<M> storage;
+  private final SessionLog sessionLog;
   private long restores;
+  private boolean installed;
 
   // Null while the member does not run.
   private M machine;
   private RaftService service;
+  private SessionMachine sessions;
+  private RetainedBytes retained;
+  private RaftNode raft;
 
   GroupMember(
       GroupSetup<M> setup,
@@ -45,6 +63,7 @@ final class GroupMember<M extends StateMachine> implements ServerNode.Applicatio
       Member self,
       Configuration members,
       AppliedCommands applied,
+      SessionLog sessionLog,
       Consumer<GroupFinding> findings) {
     this.setup = setup;
     this.name = name;
@@ -53,10 +72,60 @@ final class GroupMember<M extends StateMachine> implements ServerNode.Applicatio
     this.applied = applied;
     this.findings = findings;
     this.storage = setup.disks().get();
+    this.sessionLog = sessionLog;
+    this.installed = isFounder();
   }
 
   Optional<M> current() {
     return Optional.ofNullable(machine);
+  }
+
+  private boolean isFounder() {
+    return members.member(self.id()).isPresent();
+  }
+
+  Member self() {
+    return self;
+  }
+
+  void setInstalled(boolean value) {
+    installed = value;
+  }
+
+  @Override
+  public boolean isInstalled() {
+    return installed;
+  }
+
+  @Override
+  public long maxSnapshotDelayNanos() {
+    return setup.operations().contains(GroupOperation.SLOW_SNAPSHOTS)
+        ? SLOW_SNAPSHOT_NANOS
+        : ServerNode.Application.super.maxSnapshotDelayNanos();
+  }
+
+  @Override
+  public void stepped(RaftNode stepped, Input input, List<Effect> effects) {
+    raft = stepped;
+    for (Effect effect : effects) {
+      if (effect instanceof Effect.Apply(List<Entry> entries)
+          && setup.operations().contains(GroupOperation.CLOSE_CLIENTS)) {
+        sessionLog.add(entries);
+      }
+    }
+    if (retained != null) {
+      retained.stepped(raft, input, effects);
+    }
+  }
+
+  void checkHeap() {
+    if (retained != null && raft != null) {
+      retained.checkHeap(raft);
+    }
+  }
+
+  void checkSessions() {
+    sessionLog.check(name, sessions);
   }
 
   long restores() {
@@ -65,28 +134,57 @@ final class GroupMember<M extends StateMachine> implements ServerNode.Applicatio
 
   @Override
   public RaftServerOptions.Builder options(Storage disk) {
-    // The default of catchUpBytes depends on the heap, and a run must not.
-    return RaftServerOptions.founder(self.id(), CLUSTER, members, disk)
-        .raft(setup.raft())
-        .snapshotEveryEntries(setup.snapshotEveryEntries())
-        .catchUpBytes(64L << 20);
+    // Some defaults depend on the heap, and a run must not.
+    RaftServerOptions.Builder options =
+        (isFounder()
+                ? RaftServerOptions.founder(self.id(), CLUSTER, members, disk)
+                : RaftServerOptions.joiner(self, CLUSTER, disk))
+            .raft(setup.raft())
+            .snapshotEveryEntries(setup.snapshotEveryEntries())
+            .catchUpBytes(64L << 20)
+            .logCacheBytes(256L << 20)
+            .maxClientBytes(256L << 20);
+    if (setup.operations().contains(GroupOperation.SLOW_SNAPSHOTS)) {
+      options.logCacheBytes(SMALL_CACHE_BYTES).maxLogBytes(SMALL_LOG_BYTES);
+    }
+    if (setup.operations().contains(GroupOperation.CLOSE_CLIENTS)) {
+      options.maxResultBytes(FEW_RESULT_BYTES);
+    }
+    return options;
   }
 
   @Override
   public StateMachine machine() {
     machine = storage.get();
-    return new SessionMachine(new Observed(machine));
+    sessions = new SessionMachine(new Observed(machine));
+    return sessions;
   }
 
   @Override
   public void started(RaftServer server) {
     M queried = machine;
+    if (setup.operations().contains(GroupOperation.SLOW_SNAPSHOTS)) {
+      retained = new RetainedBytes(name, server, findings);
+    }
     service = RaftService.open(server, self.name(), query -> answer(queried, query));
   }
 
   private ByteString answer(M queried, ByteString query) {
     try {
-      return Objects.requireNonNull(setup.queries().apply(queried, query), "the result is null");
+      Object before = setup.state().apply(queried);
+      ByteString result =
+          Objects.requireNonNull(setup.queries().apply(queried, query), "the result is null");
+      Object after = setup.state().apply(queried);
+      if (!Objects.equals(before, after)) {
+        findings.accept(
+            new GroupFinding(
+                GroupFinding.REPLICAS_AGREE,
+                "the query %s changed the state of %s to %s. A query runs on one member, and must change nothing"
+                    .formatted(
+                        GroupFinding.show(query), name, GroupFinding.showBoth(after, before))));
+      }
+      applied.queried();
+      return result;
     } catch (RuntimeException e) {
       findings.accept(
           new GroupFinding(
@@ -104,6 +202,8 @@ final class GroupMember<M extends StateMachine> implements ServerNode.Applicatio
     }
     current().ifPresent(GroupSetup::close);
     service = null;
+    retained = null;
+    raft = null;
     machine = null;
   }
 

@@ -4,10 +4,12 @@ import com.google.protobuf.ByteString;
 import dev.swarmsim.simulator.machine.FaultEffect;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
@@ -17,8 +19,11 @@ import java.util.random.RandomGenerator;
  *
  * @param calls sorted by time
  * @param faults sorted by time; they may overlap
+ * @param operations sorted by time
  */
-record GroupPlan(List<PlannedCall> calls, List<PlannedFault> faults) {
+record GroupPlan(
+    List<PlannedCall> calls, List<PlannedFault> faults, List<PlannedOperation> operations) {
+  private static final int MAX_OPERATIONS = 4;
   private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);
   private static final int LENGTH_MILLIS = 4000;
   private static final int MAX_FAULTS = 8;
@@ -36,6 +41,36 @@ record GroupPlan(List<PlannedCall> calls, List<PlannedFault> faults) {
   record PlannedCall(long atNanos, int client, boolean query, ByteString body) {}
 
   record PlannedFault(long atNanos, Fault fault, long lengthNanos) {}
+
+  /** An operation; one that is impossible at its time is skipped. */
+  record PlannedOperation(long atNanos, GroupOperation kind) {}
+
+  /** Draws each kind from its own stream, so that adding a kind moves no other. */
+  static List<PlannedOperation> randomOperations(Set<GroupOperation> kinds, RandomStreams streams) {
+    var operations = new ArrayList<PlannedOperation>();
+    for (GroupOperation kind : GroupOperation.values()) {
+      if (kinds.contains(kind) && kind != GroupOperation.SLOW_SNAPSHOTS) {
+        RandomGenerator random = streams.stream("operations", kind.name());
+        for (int left = 1 + random.nextInt(MAX_OPERATIONS); left > 0; left--) {
+          operations.add(new PlannedOperation(random.nextInt(LENGTH_MILLIS) * MILLI, kind));
+        }
+      }
+    }
+    operations.sort(Comparator.comparingLong(PlannedOperation::atNanos));
+    return operations;
+  }
+
+  GroupPlan withCalls(List<PlannedCall> others) {
+    return new GroupPlan(others, faults, operations);
+  }
+
+  GroupPlan withFaults(List<PlannedFault> others) {
+    return new GroupPlan(calls, others, operations);
+  }
+
+  GroupPlan withOperations(List<PlannedOperation> others) {
+    return new GroupPlan(calls, faults, others);
+  }
 
   static List<PlannedFault> randomFaults(RandomGenerator random) {
     var faults = new ArrayList<PlannedFault>();
@@ -88,7 +123,11 @@ record GroupPlan(List<PlannedCall> calls, List<PlannedFault> faults) {
 
   /** Returns when the last call is due and the last fault has ended. */
   long endNanos() {
-    return Math.max(endNanos(faults), calls.isEmpty() ? 0 : calls.getLast().atNanos());
+    long lastNanos =
+        Math.max(
+            calls.isEmpty() ? 0 : calls.getLast().atNanos(),
+            operations.isEmpty() ? 0 : operations.getLast().atNanos());
+    return Math.max(endNanos(faults), lastNanos);
   }
 
   private static long endNanos(List<PlannedFault> faults) {
@@ -101,6 +140,7 @@ record GroupPlan(List<PlannedCall> calls, List<PlannedFault> faults) {
   /** Returns how many calls and faults there are, in words. */
   String size() {
     return FaultEffect.count(calls.size(), "call")
+        + (operations.isEmpty() ? "" : ", " + FaultEffect.count(operations.size(), "operation"))
         + " and "
         + FaultEffect.count(faults.size(), "fault");
   }
@@ -121,6 +161,9 @@ record GroupPlan(List<PlannedCall> calls, List<PlannedFault> faults) {
       String length =
           one.fault().endsByItself() ? " for " + Durations.format(one.lengthNanos()) : "";
       lines.computeIfAbsent(one.atNanos(), time -> new ArrayList<>()).add(one.fault() + length);
+    }
+    for (PlannedOperation one : operations) {
+      lines.computeIfAbsent(one.atNanos(), time -> new ArrayList<>()).add(one.kind().name());
     }
     var text = new StringBuilder();
     lines.forEach(

@@ -6,6 +6,7 @@ import dev.swarmsim.raft.history.Model;
 import dev.swarmsim.raft.host.StateMachine;
 import dev.swarmsim.simulator.scenario.DiskModel;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -26,7 +27,14 @@ record GroupSetup<M extends StateMachine>(
     boolean sessions,
     RaftConfig raft,
     int snapshotEveryEntries,
-    DiskModel disk) {
+    DiskModel disk,
+    Set<GroupOperation> operations) {
+  private static final int SPARES = 2;
+
+  /** Returns the number of machines for members, including those for replacements. */
+  int machines() {
+    return size + (operations.contains(GroupOperation.REPLACE_MEMBER) ? SPARES : 0);
+  }
 
   /** Returns a state machine on new storage. */
   M newMachine() {

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A member on each of the machines m1, m2, ..., and the clients on one more that no fault targets.
@@ -39,6 +40,11 @@ final class GroupSoftware<M extends StateMachine>
   private final RaftChecks checks;
   private final Duration attemptTimeout;
   private final List<String> names;
+
+  /** The machines that have a member; the others wait to replace one, or have lost their disk. */
+  private List<String> installed;
+
+  private int used;
   private final Map<String, ServerNode> nodes = new HashMap<>();
   private final Map<String, GroupMember<M>> members = new HashMap<>();
   private final ClientMachine clients = new ClientMachine();
@@ -47,27 +53,35 @@ final class GroupSoftware<M extends StateMachine>
       Infrastructure infrastructure,
       GroupSetup<M> setup,
       AppliedCommands applied,
+      SessionLog sessionLog,
       Consumer<GroupFinding> findings) {
     this.infrastructure = infrastructure;
-    this.names = infrastructure.names().subList(0, setup.size());
+    this.names = infrastructure.names().subList(0, setup.machines());
+    this.used = setup.size();
+    this.installed = names.subList(0, used);
     long longestTimeoutNanos = 2L * setup.raft().electionTicks() * setup.raft().tickNanos();
     this.attemptTimeout = Duration.ofNanos(longestTimeoutNanos);
     this.checks =
         RaftChecks.all(
             longestTimeoutNanos,
             failure -> findings.accept(new GroupFinding(failure.check(), failure.text())));
-    var founders = new ArrayList<Member>();
+    var all = new ArrayList<Member>();
     names.forEach(
         name ->
-            founders.add(
-                new Member(
-                    new MemberId(founders.size() + 1), name + PEER_PORT, name + CLIENT_PORT)));
+            all.add(
+                new Member(new MemberId(all.size() + 1), name + PEER_PORT, name + CLIENT_PORT)));
     for (int i = 0; i < names.size(); i++) {
       String name = names.get(i);
       members.put(
           name,
           new GroupMember<>(
-              setup, name, founders.get(i), Configuration.of(founders), applied, findings));
+              setup,
+              name,
+              all.get(i),
+              Configuration.of(all.subList(0, used)),
+              applied,
+              sessionLog,
+              findings));
       nodes.put(name, new ServerNode(infrastructure, name, checks, members.get(name)));
     }
   }
@@ -78,6 +92,27 @@ final class GroupSoftware<M extends StateMachine>
 
   Optional<RaftServer> server(String name) {
     return nodes.get(known(name)).server();
+  }
+
+  boolean hasSpare() {
+    return used < names.size();
+  }
+
+  /** Retires the member of a machine that is off, and starts one on a new machine. */
+  Member replace(String lost) {
+    String spare = names.get(used++);
+    installed =
+        Stream.concat(installed.stream().filter(name -> !name.equals(lost)), Stream.of(spare))
+            .toList();
+    members.get(lost).setInstalled(false);
+    members.get(spare).setInstalled(true);
+    nodes.get(spare).restartFailed();
+    return members.get(spare).self();
+  }
+
+  /** Returns the machines that have or had a member. */
+  List<String> everInstalled() {
+    return names.subList(0, used);
   }
 
   private String known(String name) {
@@ -116,12 +151,12 @@ final class GroupSoftware<M extends StateMachine>
 
   @Override
   public List<String> nodes() {
-    return names;
+    return installed;
   }
 
   @Override
   public List<String> managers() {
-    return names;
+    return installed;
   }
 
   @Override

@@ -6,7 +6,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Reduces a failing plan: removes faults and calls in ever smaller runs, and shortens faults. */
+/**
+ * Reduces a failing plan: removes faults, operations and calls in ever smaller runs, and shortens
+ * faults.
+ */
 final class PlanShrinker {
   private static final int MAX_RUNS = 400;
   private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);
@@ -26,8 +29,10 @@ final class PlanShrinker {
     GroupPlan before;
     do {
       before = shrinker.plan;
-      shrinker.remove(GroupPlan::faults, faults -> new GroupPlan(shrinker.plan.calls(), faults));
-      shrinker.remove(GroupPlan::calls, calls -> new GroupPlan(calls, shrinker.plan.faults()));
+      shrinker.remove(GroupPlan::faults, faults -> shrinker.plan.withFaults(faults));
+      shrinker.remove(
+          GroupPlan::operations, operations -> shrinker.plan.withOperations(operations));
+      shrinker.remove(GroupPlan::calls, calls -> shrinker.plan.withCalls(calls));
       shrinker.shortenFaults();
     } while (!shrinker.plan.equals(before));
   }
@@ -50,7 +55,7 @@ final class PlanShrinker {
       if (halfNanos > 0) {
         var faults = new ArrayList<>(plan.faults());
         faults.set(i, new GroupPlan.PlannedFault(one.atNanos(), one.fault(), halfNanos));
-        attempt(new GroupPlan(plan.calls(), faults));
+        attempt(plan.withFaults(faults));
       }
     }
   }

@@ -8,6 +8,7 @@ import dev.swarmsim.testkit.raft.AppliedCommands.Applied;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -50,6 +51,65 @@ final class ReplayChecks<M extends StateMachine> {
         .filter(i -> !Objects.equals(stateAfter(i), stateAfter(i + 1)))
         .mapToObj(reference::get)
         .toList();
+  }
+
+  /** Checks that a later command changes no result, which members keep for retries. */
+  void checkResultsStay() {
+    withMachine(
+        machine -> {
+          var results = new ArrayList<ByteString>();
+          var copies = new ArrayList<ByteString>();
+          for (Applied command : commands) {
+            results.add(machine.apply(command.index(), command.command()));
+            copies.add(ByteString.copyFrom(results.getLast().asReadOnlyByteBuffer()));
+          }
+          for (int i = 0; i < results.size(); i++) {
+            if (!results.get(i).equals(copies.get(i))) {
+              throw new GroupFinding(
+                  GroupFinding.DETERMINISTIC,
+                  "%s returned %s, and a later command changed those bytes. Does the result wrap a buffer that is used again? Return a copy"
+                      .formatted(
+                          GroupFinding.show(commands.get(i).command()),
+                          GroupFinding.show(copies.get(i))));
+            }
+          }
+        });
+  }
+
+  /**
+   * Returns a finding with its cause, if state machines share objects: one's state then changes
+   * while only others work.
+   */
+  GroupFinding withSharedObjects(GroupFinding found) {
+    M original = setup.newMachine();
+    M restored = setup.newMachine();
+    try {
+      commands.forEach(command -> apply(original, command));
+      ByteString snapshot = original.snapshot();
+      restored.restore(snapshot);
+      List<?> before = Arrays.asList(setup.state().apply(original), setup.state().apply(restored));
+      withMachine(
+          other -> {
+            other.restore(snapshot);
+            commands.forEach(command -> apply(other, command));
+          });
+      boolean same =
+          before.equals(
+              Arrays.asList(setup.state().apply(original), setup.state().apply(restored)));
+      return same
+          ? found
+          : new GroupFinding(
+              found.check(),
+              "the state of one state machine changed while only another one restored a snapshot"
+                  + " and applied commands. Do they share objects, such as through a static"
+                  + " field?");
+    } catch (RuntimeException e) {
+      // The commands may be invalid in the state that they have left, so this proves nothing.
+      return found;
+    } finally {
+      GroupSetup.close(original);
+      GroupSetup.close(restored);
+    }
   }
 
   void checkDeterministic() {

@@ -54,6 +54,7 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
   private static final int PATIENCE_TIMEOUTS = 200;
 
   private static final int LOG_LINES = 12;
+  private static final long MAX_RETRY_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   private final GroupSetup<M> setup;
   private final long seed;
@@ -63,12 +64,15 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
   private final GroupSoftware<M> software;
   private final Injectors injectors;
   private final FaultRunner faultRunner;
+  private final GroupOperator operator;
+  private final SessionLog sessionLog = new SessionLog();
   private final Map<Integer, RaftClient> clients = new HashMap<>();
   private final List<String> log = new ArrayList<>();
   private Optional<GroupFinding> finding = Optional.empty();
   private long originNanos;
   private int faults;
   private int plannedCalls;
+  private int lateRetries;
   private boolean changedState;
   private boolean verified;
 
@@ -76,7 +80,8 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
     this.setup = setup;
     this.seed = seed;
     NetworkModel network = NetworkModel.standard();
-    var machines = ClusterLayout.of(NodeGroup.of(setup.size()), NodeGroup.of(0), NodeGroup.of(1));
+    var machines =
+        ClusterLayout.of(NodeGroup.of(setup.machines()), NodeGroup.of(0), NodeGroup.of(1));
     infrastructure =
         new Infrastructure(
             new InfrastructurePlan(
@@ -88,9 +93,10 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
                 ClockModel.EXACT,
                 Optional.empty()));
     history = new CallHistory(infrastructure::nowNanos);
-    software = new GroupSoftware<>(infrastructure, setup, applied, this::found);
+    software = new GroupSoftware<>(infrastructure, setup, applied, sessionLog, this::found);
     injectors = new Injectors(infrastructure);
     faultRunner = new FaultRunner(injectors);
+    operator = new GroupOperator(infrastructure, software, injectors);
     infrastructure.install(software);
     infrastructure.listen(
         new InfrastructureListener() {
@@ -220,6 +226,10 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
               .forEach(
                   one ->
                       infrastructure.queue().at(originNanos + one.atNanos(), () -> attempt(one)));
+          plan.operations()
+              .forEach(
+                  one ->
+                      infrastructure.queue().at(originNanos + one.atNanos(), () -> operate(one)));
           runUntil(originNanos + plan.endNanos());
           finish();
         });
@@ -227,7 +237,7 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
 
   GroupReport report() {
     long restores =
-        software.nodes().stream().mapToLong(name -> software.member(name).restores()).sum();
+        software.everInstalled().stream().mapToLong(name -> software.member(name).restores()).sum();
     return new GroupReport(1, history.answered(), faults, restores, infrastructure.trace().hash());
   }
 
@@ -235,9 +245,11 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
     return changedState;
   }
 
-  /** Returns the last lines of the log, if the run had faults that they can explain. */
+  /**
+   * Returns the last lines of the log, if the run had faults or operations that they can explain.
+   */
   String logTail() {
-    return faults == 0
+    return faults == 0 && setup.operations().isEmpty()
         ? ""
         : log.stream()
             .skip(Math.max(0, log.size() - LOG_LINES))
@@ -290,6 +302,42 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
         setup.sessions() ? caller.submit(body) : caller.submitWithoutSession(body));
   }
 
+  private void operate(GroupPlan.PlannedOperation planned) {
+    RandomGenerator random =
+        infrastructure.streams().stream("operation", Long.toString(planned.atNanos()));
+    switch (planned.kind()) {
+      case CHANGE_MEMBERS -> operator.changeMembers(random);
+      case TRANSFER_LEADERSHIP -> operator.transferLeadership(random);
+      case REPLACE_MEMBER -> operator.replaceMember(random);
+      case CLOSE_CLIENTS -> closeClient(random);
+      case SLOW_SNAPSHOTS -> throw new IllegalStateException("snapshots are slow for a whole run");
+    }
+  }
+
+  /** Closes a client, and later repeats recent commands, as a network that delayed them would. */
+  private void closeClient(RandomGenerator random) {
+    List<Integer> open = clients.keySet().stream().sorted().toList();
+    if (open.isEmpty()) {
+      return;
+    }
+    int closed = open.get(random.nextInt(open.size()));
+    infrastructure.log("client %d closes".formatted(closed / 2 + 1));
+    clients.remove(closed).close();
+    List<ByteString> late = sessionLog.latestCommands();
+    lateRetries++;
+    infrastructure
+        .queue()
+        .at(
+            infrastructure.nowNanos() + random.nextLong(MAX_RETRY_DELAY_NANOS),
+            () -> {
+              lateRetries--;
+              for (ByteString command : late) {
+                var unused =
+                    leader().flatMap(software::server).map(server -> server.propose(command));
+              }
+            });
+  }
+
   private void attempt(GroupPlan.PlannedFault planned) {
     try {
       // Its random stream is named by its time, which removing another fault does not change.
@@ -331,6 +379,7 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
           () -> plannedCalls < before || (plannedCalls == 0 && history.isQuiet()),
           "a call has not ended");
     }
+    require(() -> operator.isIdle() && lateRetries == 0, "a change of membership has not ended");
     List<String> lastLines = List.copyOf(log);
     var unusedCrash = injectors.power().crash(software.nodes(), NodeFault.Losing.UNSYNCED);
     var unusedRestart = injectors.restart(software.nodes());
@@ -338,6 +387,9 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
     List<Applied> commands = applied.inOrder();
     ReplayChecks<M> replay = replayed(commands);
     replay.checkMembers();
+    if (setup.operations().contains(GroupOperation.CLOSE_CLIENTS)) {
+      remainingMembers().forEach(name -> software.member(name).checkSessions());
+    }
     checkFinalStates(replay.stateAfter(commands.size()));
     log.clear();
     log.addAll(lastLines);
@@ -379,8 +431,13 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
   private ReplayChecks<M> replayed(List<Applied> commands) {
     try {
       var replay = new ReplayChecks<>(setup, commands);
-      replay.checkDeterministic();
-      replay.checkSnapshots();
+      replay.checkResultsStay();
+      try {
+        replay.checkDeterministic();
+        replay.checkSnapshots();
+      } catch (GroupFinding found) {
+        throw replay.withSharedObjects(found);
+      }
       return replay;
     } catch (GroupFinding found) {
       throw found;
@@ -401,6 +458,7 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
       try {
         if (found.check().equals(GroupFinding.REPLICAS_AGREE)) {
           var unused = replayed(applied.inOrder());
+          return Optional.of(applied.withCauses(found));
         }
         return Optional.of(found);
       } catch (GroupFinding cause) {
@@ -440,6 +498,9 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
 
   private void step() {
     infrastructure.queue().step();
+    if (setup.operations().contains(GroupOperation.SLOW_SNAPSHOTS)) {
+      software.nodes().forEach(name -> software.member(name).checkHeap());
+    }
     throwFinding();
   }
 

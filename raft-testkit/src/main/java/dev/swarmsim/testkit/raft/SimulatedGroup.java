@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -55,6 +56,7 @@ public final class SimulatedGroup<M extends StateMachine> {
       RaftConfig.local().but().entriesForSlowFollowers(5).snapshotChunkBytes(1024).build();
   private int snapshotEveryEntries = 10;
   private DiskModel disk = DiskModel.standard();
+  private Set<GroupOperation> operations = Set.of();
   private int clients = 3;
   private int calls = 100;
   private long firstSeed = 1;
@@ -153,6 +155,16 @@ public final class SimulatedGroup<M extends StateMachine> {
    */
   public SimulatedGroup<M> faults(List<? extends TimedFault> given) {
     givenFaults = Optional.of(GroupPlan.inSequence(given));
+    return this;
+  }
+
+  /**
+   * Adds operations at random times, such as changes of membership; none by default. Pass {@code
+   * GroupOperation.values()} for all. The calls and faults of a seed stay the same. A group from
+   * {@link #start} gets only their limits and checks.
+   */
+  public SimulatedGroup<M> operations(GroupOperation... kinds) {
+    operations = Set.copyOf(List.of(kinds));
     return this;
   }
 
@@ -259,12 +271,12 @@ public final class SimulatedGroup<M extends StateMachine> {
     return group;
   }
 
-  private GroupSetup<M> setup() {
+  GroupSetup<M> setup() {
     return new GroupSetup<>(
-        size, disks, state, answers, model, sessions, raft, snapshotEveryEntries, disk);
+        size, disks, state, answers, model, sessions, raft, snapshotEveryEntries, disk, operations);
   }
 
-  private GroupPlan plan(long seed) {
+  GroupPlan plan(long seed) {
     var streams = new RandomStreams(seed);
     List<GroupPlan.PlannedFault> faults =
         givenFaults.orElseGet(() -> GroupPlan.randomFaults(streams.stream("plan", "faults")));
@@ -294,7 +306,7 @@ public final class SimulatedGroup<M extends StateMachine> {
       }
     }
     planned.sort(Comparator.comparingLong(GroupPlan.PlannedCall::atNanos));
-    return new GroupPlan(planned, faults);
+    return new GroupPlan(planned, faults, GroupPlan.randomOperations(operations, streams));
   }
 
   private record Failed(GroupPlan plan, GroupFinding finding, String log) {}

@@ -6,7 +6,8 @@
  * the library's own server and client, which {@code GroupSoftware} runs on simulated machines.
  * {@code AppliedCommands} and {@code CallHistory} record and check what members and clients saw,
  * and {@code ReplayChecks} applies the same commands to single state machines. {@code PlanShrinker}
- * reduces a plan that fails.
+ * reduces a plan that fails. {@code GroupOperator} changes members and leaders, and {@code
+ * RetainedBytes} and {@code SessionLog} check memory and sessions.
  *
  * <p>Supported API: all public types.
  */

@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import dev.swarmsim.raft.host.SnapshotWriter;
+import dev.swarmsim.raft.host.StateMachine;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -148,6 +151,78 @@ class PlantedMachineBugTest {
     GroupFailure failure = assertFound("no-exception", "submits \"one\"", group);
 
     assertInstanceOf(NumberFormatException.class, failure.getCause());
+  }
+
+  @Test
+  void objectsSharedBetweenMachinesAreNamed() {
+    var pool = new HashMap<String, long[]>();
+    class Pooled implements StateMachine {
+      long[] count = new long[1];
+
+      @Override
+      public ByteString apply(long index, ByteString command) {
+        return Sum.text(++count[0]);
+      }
+
+      @Override
+      public ByteString snapshot() {
+        return Sum.text(count[0]);
+      }
+
+      @Override
+      public void restore(ByteString snapshot) {
+        count =
+            pool.computeIfAbsent(
+                snapshot.toStringUtf8(), text -> new long[] {Long.parseLong(text)});
+      }
+    }
+
+    assertFound("snapshot-restores", "Do they share objects", SimulatedGroup.of(3, Pooled::new));
+  }
+
+  @Test
+  void resultInAReusedBufferIsNamedAndQuotedAsReturned() {
+    class Reusing extends Sum {
+      final byte[] buffer = new byte[1];
+
+      @Override
+      public ByteString apply(long index, ByteString command) {
+        buffer[0] = (byte) ('a' + count++ % 26);
+        return UnsafeByteOperations.unsafeWrap(buffer);
+      }
+    }
+
+    assertFound(
+        "deterministic",
+        "returned \"a\", and a later command changed those bytes",
+        SimulatedGroup.of(3, Reusing::new));
+  }
+
+  @Test
+  void queryThatChangesTheStateIsNamed() {
+    assertFound(
+        "replicas-agree",
+        "the query \"peek\" changed the state",
+        SimulatedGroup.of(3, Sum::new)
+            .queries(random -> Sum.text("peek"), (machine, query) -> Sum.text(machine.count++)));
+  }
+
+  @Test
+  void queryThatChangesAFieldOutsideTheSnapshotIsSuspected() {
+    class Peeked extends Sum {
+      long peeks;
+
+      @Override
+      public ByteString apply(long index, ByteString command) {
+        return super.apply(index, command).concat(text(" " + peeks));
+      }
+    }
+
+    assertFound(
+        "replicas-agree",
+        "Does a query change a field",
+        SimulatedGroup.of(3, Peeked::new)
+            .queries(random -> Sum.text("peek"), (machine, query) -> Sum.text(machine.peeks++)));
   }
 
   private static GroupFailure assertFound(String check, String text, SimulatedGroup<?> group) {

@@ -1,5 +1,6 @@
 package dev.swarmsim.raft.client;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.swarmsim.raft.client.wire.WireClientRequest;
 import dev.swarmsim.raft.client.wire.WireClientResponse;
@@ -8,6 +9,8 @@ import dev.swarmsim.raft.session.SessionCommand;
 import io.netty.channel.ChannelHandler;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The default {@link ClientProtocol}: a length (4 bytes, big-endian) and a message of {@code
@@ -16,6 +19,8 @@ import java.nio.ByteBuffer;
  * @param cluster the name of the group; requests for another one are rejected
  */
 record BinaryProtocol(String cluster) implements ClientProtocol {
+  private static final int CLOSE_TAG = WireClientRequest.CLOSE_SESSION_FIELD_NUMBER << 3;
+
   @Override
   public int maxRequestBytes() {
     return 2 << 20;
@@ -41,8 +46,23 @@ record BinaryProtocol(String cluster) implements ClientProtocol {
     return framed(wire.build().toByteArray());
   }
 
+  /** The session comes first, so that no other request has to be parsed twice. */
   @Override
-  public ClientRequest decodeRequest(byte[] frame) {
+  public Optional<byte[]> encodeClose(long session) {
+    ByteString first =
+        WireClientRequest.newBuilder().setCloseSession(session).build().toByteString();
+    ByteString second = WireClientRequest.newBuilder().setCluster(cluster).build().toByteString();
+    return Optional.of(framed(first.concat(second).toByteArray()));
+  }
+
+  @Override
+  public OptionalLong decodeClose(byte[] frame) {
+    return frame.length > 0 && frame[0] == CLOSE_TAG
+        ? OptionalLong.of(parse(frame).getCloseSession())
+        : OptionalLong.empty();
+  }
+
+  private WireClientRequest parse(byte[] frame) {
     WireClientRequest wire;
     try {
       wire = WireClientRequest.parseFrom(frame);
@@ -54,10 +74,16 @@ record BinaryProtocol(String cluster) implements ClientProtocol {
           "this member belongs to cluster \"%s\", the client to \"%s\""
               .formatted(cluster, wire.getCluster()));
     }
+    return wire;
+  }
+
+  @Override
+  public ClientRequest decodeRequest(byte[] frame) {
+    WireClientRequest wire = parse(frame);
     return switch (wire.getKindCase()) {
       case COMMAND -> new ClientRequest.Command(SessionCommand.decode(wire.getCommand()));
       case QUERY -> new ClientRequest.Query(wire.getQuery());
-      case KIND_NOT_SET ->
+      case CLOSE_SESSION, KIND_NOT_SET ->
           throw new IllegalArgumentException("this version does not know the kind of the request");
     };
   }

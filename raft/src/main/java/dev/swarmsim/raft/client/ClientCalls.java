@@ -26,12 +26,21 @@ final class ClientCalls implements ClientConnection.Listener {
   private static final long RETRY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
   private static final long NO_SESSION = 0;
 
+  /** Limit of the requests that wait for a response. One may be larger. */
+  private static final int MAX_SENT_BYTES = 4 << 20;
+
+  /** Counted for each request besides its body. */
+  private static final int REQUEST_BYTES = 256;
+
+  private static final long MAX_CLOSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   /** What a call asks for. */
   enum Kind {
     IN_SESSION,
     WITHOUT_SESSION,
     QUERY,
-    OPEN_SESSION
+    OPEN_SESSION,
+    CLOSE_SESSION
   }
 
   /**
@@ -81,6 +90,7 @@ final class ClientCalls implements ClientConnection.Listener {
   private final SortedSet<Long> unanswered = new TreeSet<>();
 
   private long calls;
+  private long sentBytes;
   private long session = NO_SESSION;
   private long lastSequence;
   private boolean opening;
@@ -98,6 +108,9 @@ final class ClientCalls implements ClientConnection.Listener {
   private boolean tlsFailed;
   private boolean closed;
 
+  /** Completes when the session is ended or left open, and the connection is closed. */
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
   ClientCalls(Setup setup) {
     this.setup = setup;
     this.alarm = new LoopAlarm(setup.wiring().loop(), this::advance);
@@ -114,18 +127,43 @@ final class ClientCalls implements ClientConnection.Listener {
     }
   }
 
+  /** Fails the unfinished calls, and tries for a second at most to end the session. */
   void close() {
+    if (closed) {
+      return;
+    }
     closed = true;
-    alarm.cancel();
-    disconnect();
+    if (!sent.isEmpty()) {
+      disconnect();
+      dueNanos = Long.MIN_VALUE;
+    }
     while (!unsent.isEmpty()) {
       giveUp(unsent.remove(), "the client was closed");
     }
+    if (session == NO_SESSION || setup.protocol().encodeClose(session).isEmpty()) {
+      end();
+      return;
+    }
+    var result = new CompletableFuture<ByteString>();
+    var unused = result.whenComplete((done, failure) -> end());
+    long deadlineNanos = nowNanos() + Math.min(MAX_CLOSE_NANOS, setup.timeoutNanos());
+    unsent.add(new Call(++calls, Kind.CLOSE_SESSION, ByteString.EMPTY, deadlineNanos, result));
+    advance();
+  }
+
+  CompletableFuture<Void> ended() {
+    return ended;
+  }
+
+  private void end() {
+    alarm.cancel();
+    disconnect();
+    ended.complete(null);
   }
 
   /** Ends what has timed out, sends what can be sent, and sets the alarm. */
   private void advance() {
-    if (closed) {
+    if (ended.isDone()) {
       return;
     }
     long nowNanos = nowNanos();
@@ -162,6 +200,9 @@ final class ClientCalls implements ClientConnection.Listener {
   /** Sends the oldest unsent call, unless it has to wait for a session or for earlier results. */
   private boolean sendNext() {
     Call call = unsent.element();
+    if (!sent.isEmpty() && sentBytes + bytes(call) > MAX_SENT_BYTES) {
+      return false;
+    }
     if (call.kind == Kind.IN_SESSION && call.session == NO_SESSION) {
       if (session == NO_SESSION) {
         if (!opening) {
@@ -194,19 +235,31 @@ final class ClientCalls implements ClientConnection.Listener {
       dueNanos = nowNanos() + setup.attemptNanos();
     }
     sent.add(call);
+    sentBytes += bytes(call);
     connection.send(
-        switch (call.kind) {
-          case QUERY -> new ClientRequest.Query(call.body);
-          case OPEN_SESSION -> new ClientRequest.Command(new SessionCommand.Open());
-          case WITHOUT_SESSION -> new ClientRequest.Command(new SessionCommand.Alone(call.body));
-          case IN_SESSION ->
-              new ClientRequest.Command(
-                  new SessionCommand.InSession(
-                      call.session,
-                      call.sequence,
-                      call.session == session ? unanswered.first() : 1,
-                      call.body));
-        });
+        call.kind == Kind.CLOSE_SESSION
+            ? setup.protocol().encodeClose(session).orElseThrow()
+            : setup.protocol().encodeRequest(request(call)));
+  }
+
+  private static long bytes(Call call) {
+    return (long) REQUEST_BYTES + call.body.size();
+  }
+
+  private ClientRequest request(Call call) {
+    return switch (call.kind) {
+      case CLOSE_SESSION -> throw new IllegalStateException("the protocol encodes a close itself");
+      case QUERY -> new ClientRequest.Query(call.body);
+      case OPEN_SESSION -> new ClientRequest.Command(new SessionCommand.Open());
+      case WITHOUT_SESSION -> new ClientRequest.Command(new SessionCommand.Alone(call.body));
+      case IN_SESSION ->
+          new ClientRequest.Command(
+              new SessionCommand.InSession(
+                  call.session,
+                  call.sequence,
+                  call.session == session ? unanswered.first() : 1,
+                  call.body));
+    };
   }
 
   @Override
@@ -234,6 +287,7 @@ final class ClientCalls implements ClientConnection.Listener {
       return;
     }
     Call call = sent.removeFirst();
+    sentBytes -= bytes(call);
     opening &= call.kind != Kind.OPEN_SESSION;
     tlsFailed = false;
     dueNanos = nowNanos() + setup.attemptNanos();
@@ -326,6 +380,7 @@ final class ClientCalls implements ClientConnection.Listener {
       requeue(call);
     }
     sent.clear();
+    sentBytes = 0;
     opening = false;
     ClientConnection old = connection;
     connection = null;

@@ -66,8 +66,8 @@ final class ClientConnection extends SimpleChannelInboundHandler<ByteBuf> {
     return channel.isActive();
   }
 
-  void send(ClientRequest request) {
-    var unused = channel.writeAndFlush(Unpooled.wrappedBuffer(protocol.encodeRequest(request)));
+  void send(byte[] frame) {
+    var unused = channel.writeAndFlush(Unpooled.wrappedBuffer(frame));
   }
 
   void close() {

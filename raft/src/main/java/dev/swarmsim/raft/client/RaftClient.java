@@ -95,7 +95,9 @@ public final class RaftClient implements AutoCloseable {
   }
 
   /**
-   * Fails the unfinished calls and closes the connection.
+   * Fails the unfinished calls, ends the session and closes the connection. It tries for up to a
+   * second to reach the leader. With a shared wiring it does so in the background, and does not
+   * block.
    *
    * @throws IllegalStateException if the client has its own thread and this is called on it
    */
@@ -109,7 +111,11 @@ public final class RaftClient implements AutoCloseable {
     } catch (RejectedExecutionException loopStopped) {
       return;
     }
-    ownWiring.ifPresent(TcpWiring::close);
+    if (ownWiring.isPresent()) {
+      // The limit matters only if a callback blocks the event loop.
+      calls.ended().copy().completeOnTimeout(null, 5, TimeUnit.SECONDS).join();
+      ownWiring.get().close();
+    }
   }
 
   /** Builder for a {@link RaftClient}. */

@@ -2,23 +2,20 @@ package dev.swarmsim.raft.client;
 
 import com.google.protobuf.ByteString;
 import dev.swarmsim.raft.host.RaftServer;
+import dev.swarmsim.raft.host.RaftServerOptions;
+import dev.swarmsim.raft.session.SessionUpkeep;
 import dev.swarmsim.raft.transport.Wiring;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.handler.codec.TooLongFrameException;
 import java.net.SocketAddress;
-import java.util.ArrayDeque;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Set;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 
 /**
@@ -28,21 +25,33 @@ import java.util.function.UnaryOperator;
  *
  * <p>If each member's {@linkplain dev.swarmsim.raft.Member#name name} is its client address,
  * followers redirect clients to the leader. Otherwise a client tries its addresses in turn.
+ *
+ * <p>The member's options {@code maxClientBytes} and {@code maxClientConnections} limit what the
+ * port holds.
  */
 public final class RaftService implements AutoCloseable {
-  private static final int MAX_PENDING_REQUESTS = 1024;
+  private static final long ACCEPT_PAUSE_MILLIS = 100;
+
+  // For a port without a member.
+  private static final long MAX_BYTES = 64L << 20;
+  private static final int MAX_CONNECTIONS = 4096;
 
   private final ClientProtocol protocol;
   private final Function<ClientRequest, CompletableFuture<ClientResponse>> executor;
   private final Wiring wiring;
-  private final Set<Channel> connections = new LinkedHashSet<>();
+  private final LongFunction<CompletableFuture<ClientResponse>> closer;
+  private final ConnectionBudget budget;
   private final Channel port;
 
   private RaftService(
       Wiring wiring,
       String address,
       ClientProtocol protocol,
-      Function<ClientRequest, CompletableFuture<ClientResponse>> executor) {
+      Function<ClientRequest, CompletableFuture<ClientResponse>> executor,
+      LongFunction<CompletableFuture<ClientResponse>> closer,
+      ConnectionBudget budget) {
+    this.closer = closer;
+    this.budget = budget;
     this.wiring = wiring;
     this.protocol = protocol;
     this.executor = executor;
@@ -84,10 +93,11 @@ public final class RaftService implements AutoCloseable {
   public static RaftService open(
       RaftServer server, String address, UnaryOperator<ByteString> queries) {
     return openWith(
-        server.wiring(),
+        server,
         address,
         new BinaryProtocol(server.options().cluster()),
-        new RequestExecutor(server, queries)::execute);
+        new RequestExecutor(server, queries)::execute,
+        ByteString.EMPTY);
   }
 
   /** Serves commands, and rejects queries. */
@@ -100,13 +110,58 @@ public final class RaftService implements AutoCloseable {
         });
   }
 
-  /** Serves another protocol. Internal: not a supported API. */
+  /**
+   * Serves another protocol on a member. Internal: not a supported API.
+   *
+   * @param closed the result of a request that ends a session
+   */
+  public static RaftService openWith(
+      RaftServer server,
+      String address,
+      ClientProtocol protocol,
+      Function<ClientRequest, CompletableFuture<ClientResponse>> executor,
+      ByteString closed) {
+    RaftServerOptions options = server.options();
+    return new RaftService(
+        server.wiring(),
+        address,
+        protocol,
+        executor,
+        session ->
+            RequestExecutor.respond(
+                server
+                    .proposeIfSupported(
+                        new SessionUpkeep(options.maxResultBytes(), session).encode())
+                    .thenApply(done -> ClientResponse.of(closed))),
+        new ConnectionBudget(options.maxClientBytes(), options.maxClientConnections()));
+  }
+
+  /** Serves another protocol, without ending sessions. Internal: not a supported API. */
   public static RaftService openWith(
       Wiring wiring,
       String address,
       ClientProtocol protocol,
       Function<ClientRequest, CompletableFuture<ClientResponse>> executor) {
-    return new RaftService(wiring, address, protocol, executor);
+    return new RaftService(
+        wiring,
+        address,
+        protocol,
+        executor,
+        session ->
+            CompletableFuture.completedFuture(
+                new ClientResponse.Invalid("this port does not end sessions")),
+        new ConnectionBudget(MAX_BYTES, MAX_CONNECTIONS));
+  }
+
+  private CompletableFuture<ClientResponse> execute(byte[] frame) {
+    try {
+      OptionalLong closed = protocol.decodeClose(frame);
+      return closed.isPresent()
+          ? closer.apply(closed.getAsLong())
+          : executor.apply(protocol.decodeRequest(frame));
+    } catch (IllegalArgumentException e) {
+      return CompletableFuture.completedFuture(new ClientResponse.Invalid(e.getMessage()));
+    }
   }
 
   /** Closes the port and its connections; the member keeps running. */
@@ -122,9 +177,7 @@ public final class RaftService implements AutoCloseable {
 
   private void closeNow() {
     var unused = port.close();
-    for (Channel connection : List.copyOf(connections)) {
-      unused = connection.close();
-    }
+    budget.closeAll();
   }
 
   private final class Acceptor extends ChannelInboundHandlerAdapter {
@@ -132,67 +185,23 @@ public final class RaftService implements AutoCloseable {
     public void channelRead(ChannelHandlerContext context, Object accepted) {
       var channel = (Channel) accepted;
       channel.config().setAllocator(wiring.allocator());
-      channel
-          .pipeline()
-          .addLast(protocol.newFrameDecoder(protocol.maxRequestBytes()), new Requests());
-      connections.add(channel);
-      channel.closeFuture().addListener(closed -> connections.remove(channel));
+      var connection = new ServedConnection(channel, protocol, RaftService.this::execute, budget);
       var unused = wiring.loop().register(channel);
-    }
-  }
-
-  /**
-   * Handles one connection. It stops reading while too much is pending or the client does not read.
-   */
-  private final class Requests extends SimpleChannelInboundHandler<ByteBuf> {
-    private final ArrayDeque<CompletableFuture<ClientResponse>> pending = new ArrayDeque<>();
-
-    @Override
-    protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
-      try {
-        add(context, executor.apply(protocol.decodeRequest(ByteBufUtil.getBytes(frame))));
-      } catch (IllegalArgumentException e) {
-        reject(context, e.getMessage());
-      }
+      budget.opened(connection);
     }
 
-    private void reject(ChannelHandlerContext context, String reason) {
-      add(context, CompletableFuture.completedFuture(new ClientResponse.Invalid(reason)));
-    }
-
-    private void add(ChannelHandlerContext context, CompletableFuture<ClientResponse> response) {
-      pending.add(response);
-      regulate(context);
-      // Responses complete on the event loop.
-      var unused = response.thenRun(() -> respond(context));
-    }
-
-    private void respond(ChannelHandlerContext context) {
-      while (!pending.isEmpty() && pending.getFirst().isDone()) {
-        byte[] frame = protocol.encodeResponse(pending.removeFirst().join());
-        var unused = context.write(Unpooled.wrappedBuffer(frame));
-      }
-      context.flush();
-      regulate(context);
-    }
-
-    private void regulate(ChannelHandlerContext context) {
-      Channel channel = context.channel();
-      channel.config().setAutoRead(pending.size() < MAX_PENDING_REQUESTS && channel.isWritable());
-    }
-
-    @Override
-    public void channelWritabilityChanged(ChannelHandlerContext context) {
-      regulate(context);
-    }
-
+    /** An error such as too many open files would repeat without a pause, and occupy the loop. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      if (cause instanceof TooLongFrameException) {
-        reject(context, protocol.tooLong());
-      } else {
-        // The connection is broken, so no error can be sent.
-        var unused = context.close();
+      ChannelConfig config = context.channel().config();
+      if (config.isAutoRead()) {
+        config.setAutoRead(false);
+        budget.closeIdlest();
+        var unused =
+            wiring
+                .loop()
+                .schedule(
+                    () -> config.setAutoRead(true), ACCEPT_PAUSE_MILLIS, TimeUnit.MILLISECONDS);
       }
     }
   }

@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
  * that a simulation replaces.
  */
 public interface HostRuntime {
-  /** The jobs that a member keeps off its event loop; each kind has its own thread. */
+  /** The jobs that a member keeps off its event loop; each thread has jobs of one kind. */
   enum Task {
     LOG,
     SNAPSHOT,
@@ -47,6 +47,13 @@ public interface HostRuntime {
 
   /** Called with the recovered state, before the first step. */
   default void recovered(DurableState found) {}
+
+  /**
+   * Like {@link #recovered(DurableState)}, for a state that lacks the entries that stay on disk.
+   *
+   * @param whole reads those too, for a simulation that checks the log
+   */
+  default void recoveredPartly(DurableState found, Supplier<DurableState> whole) {}
 
   /** Called after each step, before its effects are performed. */
   default void stepped(RaftNode raft, Input input, List<Effect> effects) {}

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 
 /**
  * A state machine of any kind as a member runs it. A wrapper, such as the one for client sessions,
@@ -37,6 +38,21 @@ public interface HostedState {
   /** Like {@link #load}, for a snapshot up to {@link #storedIndex}; only wrappers need it. */
   default Runnable reload(InputStream in) throws IOException {
     return () -> {};
+  }
+
+  /** Returns the version of a wrapper's replicated logic that this release can apply. */
+  default int supportedVersion() {
+    return 0;
+  }
+
+  /** Returns the version that a member needs for the entries that were applied so far. */
+  default int requiredVersion() {
+    return 0;
+  }
+
+  /** Returns a command of the supported version that a leader should log now, if any. */
+  default Optional<ByteString> upkeep(long maxResultBytes) {
+    return Optional.empty();
   }
 
   /** Captures the state and writes it into memory. */

@@ -5,6 +5,7 @@ import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.FollowerStatus;
 import dev.swarmsim.raft.Input;
 import dev.swarmsim.raft.LogPosition;
+import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.raft.storage.DiskException;
 import dev.swarmsim.raft.storage.SnapshotDraft;
 import java.io.IOException;
@@ -20,8 +21,6 @@ import java.util.function.IntConsumer;
  * large snapshot would otherwise need the next one as soon as it has the first, and never catch up.
  */
 final class LogCompactor {
-  /** Heap that an entry takes besides its command. */
-  private static final int ENTRY_BYTES = 100;
 
   /** Time in which a follower can restart and resume the transfer of the same snapshot. */
   private static final long RESUME_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -52,8 +51,11 @@ final class LogCompactor {
   private long entriesSinceCapture;
   private long bytesSinceCapture;
 
-  /** Estimated heap of the applied entries after the snapshot in use. */
+  /** Size of the applied entries after the snapshot in use, as {@code maxLogBytes} counts it. */
   private long logBytes;
+
+  /** Whether the file of the snapshot in use is damaged. */
+  private boolean damaged;
 
   LogCompactor(
       RaftServerOptions options,
@@ -73,13 +75,34 @@ final class LogCompactor {
   void applied(int entries, long commandBytes) {
     entriesSinceCapture += entries;
     bytesSinceCapture += commandBytes;
-    logBytes += commandBytes + (long) entries * ENTRY_BYTES;
+    logBytes += commandBytes + (long) entries * RaftNode.ENTRY_HEAP_BYTES;
+  }
+
+  long logBytes() {
+    return logBytes;
+  }
+
+  /** Returns whether the snapshot in use is damaged, and its replacement is not ready. */
+  boolean damaged() {
+    return damaged;
+  }
+
+  /** Makes a new snapshot due, because the file of the one in use is damaged. */
+  void replaceDamaged() {
+    damaged = true;
+  }
+
+  /** Returns whether a snapshot must begin even if no further entry is applied. */
+  boolean snapshotUrgent() {
+    long bytes = bytesSinceCapture + entriesSinceCapture * RaftNode.ENTRY_HEAP_BYTES;
+    return attempt == null && (damaged || bytes > options.maxLogBytes() / 2);
   }
 
   boolean snapshotDue() {
     return attempt == null
         && (entriesSinceCapture >= options.snapshotEveryEntries()
-            || bytesSinceCapture >= options.snapshotEveryBytes());
+            || bytesSinceCapture >= options.snapshotEveryBytes()
+            || snapshotUrgent());
   }
 
   /** Writes a captured state to its file, and then compacts the log. */
@@ -142,17 +165,23 @@ final class LogCompactor {
       return;
     }
     long index = attempt.last.index();
-    Optional<FollowerStatus> behind =
-        followerBefore(index - options.raft().entriesForSlowFollowers());
-    if (behind.isPresent()) {
-      if (logBytes < options.catchUpBytes()) {
+    Optional<FollowerStatus> behind = followerBefore(index - entriesKept());
+    if (behind.isPresent() && !damaged) {
+      if (logBytes < options.effectiveCatchUpBytes()) {
         return;
       }
       events.leftBehind(behind.get().id());
     }
     logBytes -= attempt.logBytes;
+    damaged = false;
     attempt = null;
     pump.input(new Input.SnapshotTaken(index, ByteString.EMPTY));
+  }
+
+  /** The entries before a snapshot are only in the heap, and a full cache soon evicts them. */
+  private int entriesKept() {
+    boolean full = pump.raft().cachedBytes() > options.logCacheBytes() / 2;
+    return full ? 0 : options.raft().entriesForSlowFollowers();
   }
 
   private Optional<FollowerStatus> followerBefore(long index) {
@@ -181,5 +210,6 @@ final class LogCompactor {
     entriesSinceCapture = 0;
     bytesSinceCapture = 0;
     logBytes = 0;
+    damaged = false;
   }
 }

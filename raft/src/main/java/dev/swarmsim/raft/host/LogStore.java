@@ -3,6 +3,7 @@ package dev.swarmsim.raft.host;
 import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.DurableState;
 import dev.swarmsim.raft.Effect;
+import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.storage.Disk;
 import dev.swarmsim.raft.storage.FileDisk;
@@ -10,6 +11,7 @@ import dev.swarmsim.raft.storage.HeapDisk;
 import dev.swarmsim.raft.storage.SerialDisk;
 import dev.swarmsim.raft.storage.SnapshotStore;
 import dev.swarmsim.raft.storage.WriteAheadLog;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,7 +23,9 @@ final class LogStore implements AutoCloseable {
   static final String DIRECTORY = "raft";
 
   /** Segments of 64 MiB, as in etcd: starting one takes about ten syncs that change metadata. */
-  private static final WriteAheadLog.Options REAL_FILES = new WriteAheadLog.Options(64L << 20);
+  private static final long REAL_SEGMENT_BYTES = 64L << 20;
+
+  private static final long MIN_SEGMENT_BYTES = 1 << 10;
 
   private final Disk disk;
   private final Optional<WriteAheadLog> log;
@@ -29,7 +33,7 @@ final class LogStore implements AutoCloseable {
   /** Dropped when it is taken, because its entries hold whole segments in memory. */
   private Optional<DurableState> found;
 
-  private Optional<LogPosition> snapshotBegun = Optional.empty();
+  private List<LogPosition> snapshotsBegun = new ArrayList<>();
 
   private LogStore(Disk disk, Optional<WriteAheadLog> log, DurableState found) {
     this.disk = disk;
@@ -54,11 +58,15 @@ final class LogStore implements AutoCloseable {
   private static LogStore open(Disk disk, RaftServerOptions options) {
     try {
       OwnerMark.claim(disk, options.cluster(), options.id());
-      var opened =
-          WriteAheadLog.openWithoutSnapshotData(
-              disk,
-              DIRECTORY,
-              disk instanceof FileDisk ? REAL_FILES : WriteAheadLog.Options.DEFAULT);
+      long usual =
+          disk instanceof FileDisk
+              ? REAL_SEGMENT_BYTES
+              : WriteAheadLog.Options.DEFAULT.segmentBytes();
+      // Recovery reads a whole segment at a time.
+      var segments =
+          new WriteAheadLog.Options(
+              Math.clamp(options.logCacheBytes() / 2, MIN_SEGMENT_BYTES, usual));
+      var opened = WriteAheadLog.openWithCache(disk, DIRECTORY, segments, options.logCacheBytes());
       DurableState found = opened.state();
       if (found.equals(DurableState.EMPTY) && !options.founders().voters().isEmpty()) {
         found = initialState(options);
@@ -88,6 +96,25 @@ final class LogStore implements AutoCloseable {
     return state;
   }
 
+  /** Outlines the recovered entries that stay on disk. Call it before the first write. */
+  List<Entry> landmarks() {
+    return log.map(WriteAheadLog::landmarks).orElse(List.of());
+  }
+
+  /** Returns a recovered state with the entries that stay on disk, which it reads. */
+  DurableState whole(DurableState recovered) {
+    long from = recovered.snapshot().map(snapshot -> snapshot.last().index()).orElse(0L) + 1;
+    var entries =
+        new ArrayList<>(read(from, recovered.entries().getFirst().index() - 1, Long.MAX_VALUE));
+    entries.addAll(recovered.entries());
+    return new DurableState(recovered.hardState(), recovered.snapshot(), entries);
+  }
+
+  /** Reads entries as {@link dev.swarmsim.raft.storage.StoredEntries#read} does, on any thread. */
+  List<Entry> read(long from, long through, long enoughBytes) {
+    return log.orElseThrow().stored().read(from, through, enoughBytes);
+  }
+
   /** Returns whether writes reach a disk. */
   boolean durable() {
     return log.isPresent();
@@ -99,7 +126,9 @@ final class LogStore implements AutoCloseable {
 
   /** Makes the next write prepare the checkpoint for a snapshot that is being written. */
   void snapshotBegun(LogPosition last) {
-    snapshotBegun = Optional.of(last);
+    if (durable()) {
+      snapshotsBegun.add(last);
+    }
   }
 
   /** Writes a batch in order and syncs it, then runs {@code done} on the event loop. */
@@ -109,18 +138,40 @@ final class LogStore implements AutoCloseable {
       return;
     }
     WriteAheadLog files = log.get();
-    Optional<LogPosition> begun = snapshotBegun;
-    snapshotBegun = Optional.empty();
+    List<LogPosition> begun = snapshotsBegun.isEmpty() ? List.of() : snapshotsBegun;
+    if (!begun.isEmpty()) {
+      snapshotsBegun = new ArrayList<>();
+    }
     thread.run(
         () -> {
-          begun.ifPresent(files::prepareCheckpoint);
-          batch.forEach(files::write);
+          write(files, batch, begun);
           files.flush();
           return () -> {
             files.sync();
             return done;
           };
         });
+  }
+
+  /**
+   * Prepares each checkpoint as early as possible, but after the checkpoints of earlier snapshots.
+   * The log has only one prepared checkpoint, and writes any other with all entries after it.
+   */
+  private static void write(
+      WriteAheadLog files, List<Effect.Persist> batch, List<LogPosition> begun) {
+    int written = 0;
+    for (LogPosition last : begun) {
+      int end = written;
+      for (int i = written; i < batch.size(); i++) {
+        if (batch.get(i).snapshot().filter(one -> one.last().index() < last.index()).isPresent()) {
+          end = i + 1;
+        }
+      }
+      batch.subList(written, end).forEach(files::write);
+      written = end;
+      files.prepareCheckpoint(last);
+    }
+    batch.subList(written, batch.size()).forEach(files::write);
   }
 
   /** Closes the files. No job may be running. */

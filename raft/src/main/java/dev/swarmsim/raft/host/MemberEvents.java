@@ -34,7 +34,10 @@ final class MemberEvents {
     REJECTED,
     SLOW_DISK,
     LEFT_BEHIND,
-    CORRUPT_SNAPSHOT
+    CORRUPT_SNAPSHOT,
+    DAMAGED_SNAPSHOT,
+    LOG_FULL,
+    OUTDATED_PEER
   }
 
   private final RaftServerOptions options;
@@ -174,6 +177,11 @@ final class MemberEvents {
             .formatted(index, bytes, millis(nowNanos() - startNanos)));
   }
 
+  /** Reports the applied index after a restore. */
+  void restoredThrough(long index) {
+    metrics.restored(index);
+  }
+
   void sending(MemberId to, long index) {
     log(Level.INFO, "sends the snapshot of index %d to member %s".formatted(index, to));
   }
@@ -192,11 +200,31 @@ final class MemberEvents {
             .formatted(index, from));
   }
 
+  void damagedSnapshot(Throwable cause) {
+    warn(
+        Warning.DAMAGED_SNAPSHOT,
+        "has a damaged snapshot and writes a new one; check its disk: " + cause.getMessage());
+  }
+
+  void logFull() {
+    warn(
+        Warning.LOG_FULL,
+        "takes no commands until a snapshot is complete, because its log has reached maxLogBytes (%d); if this repeats, raise that or snapshotBytesPerSecond, or reduce the load"
+            .formatted(options.maxLogBytes()));
+  }
+
+  void outdatedPeer(MemberId peer) {
+    warn(
+        Warning.OUTDATED_PEER,
+        "ignores member %s, whose release cannot apply the group's log; upgrade it with an empty directory and a new id"
+            .formatted(peer));
+  }
+
   void leftBehind(MemberId follower) {
     warn(
         Warning.LEFT_BEHIND,
-        "compacts entries that member %s still needs, because its log exceeds catchUpBytes (%d); if this repeats, raise that or reduce the load"
-            .formatted(follower, options.catchUpBytes()));
+        "compacts entries that member %s still needs, because its log exceeds catchUpBytes (%d); if this repeats, raise that and maxLogBytes, or reduce the load"
+            .formatted(follower, options.effectiveCatchUpBytes()));
   }
 
   // ---- The end

@@ -3,6 +3,7 @@ package dev.swarmsim.raft.host;
 import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.DurableState;
 import dev.swarmsim.raft.Effect;
+import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.Input;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
@@ -12,7 +13,6 @@ import dev.swarmsim.raft.Snapshot;
 import dev.swarmsim.raft.storage.SnapshotStore;
 import dev.swarmsim.raft.transport.LoopAlarm;
 import dev.swarmsim.raft.transport.NettyTransport;
-import dev.swarmsim.raft.transport.RaftCodec;
 import dev.swarmsim.raft.transport.RaftEnvelope;
 import dev.swarmsim.raft.transport.Transport;
 import dev.swarmsim.raft.transport.Wiring;
@@ -36,7 +36,7 @@ import java.util.concurrent.RejectedExecutionException;
  * <p>Only {@link #listen}, {@link #status}, {@link #reject} and {@link #stop} may be called from
  * other threads.
  */
-final class MemberHost implements EffectPump.Handler, Transport.Listener<RaftEnvelope> {
+final class MemberHost implements EffectPump.Handler, Transport.Listener<VersionedCodec.Versioned> {
   /** How often in an election timeout the member looks at its followers and its disk. */
   private static final int CHECKS_PER_TIMEOUT = 3;
 
@@ -51,12 +51,16 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<RaftEnv
   private final Background logThread;
   private final Background snapshotThread;
   private final Background transferThread;
+  private final Background readThread;
+  private final LogLimits limits;
+  private final LogicUpgrade upgrade;
+  private final EvictedEntrySender evictedSender;
   private final LogCompactor compactor;
   private final SnapshotSender sender;
   private final SnapshotReceiver receiver;
   private final StateMachineDriver application;
   private final PendingClientRequests requests;
-  private final NettyTransport<RaftEnvelope> transport;
+  private final NettyTransport<VersionedCodec.Versioned> transport;
 
   /**
    * Addresses of the other members, from the group's configuration or, for a member that is not in
@@ -104,8 +108,12 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<RaftEnv
     this.logThread = background(HostRuntime.Task.LOG);
     this.snapshotThread = background(HostRuntime.Task.SNAPSHOT);
     this.transferThread = background(HostRuntime.Task.TRANSFER);
+    // Not the thread of snapshot transfers, whose throttle would delay the reads.
+    this.readThread = background(HostRuntime.Task.TRANSFER);
     DurableState found = store.takeFound();
-    var raft = new RaftNode(options.id(), options.raft(), found, runtime.random(), nowNanos());
+    List<Entry> landmarks = store.landmarks();
+    var raft =
+        new RaftNode(options.id(), options.raft(), found, landmarks, runtime.random(), nowNanos());
     this.pump = new EffectPump(raft, this);
     this.requests = new PendingClientRequests(pump::input, this::leader);
     SnapshotStore snapshots = store.snapshots();
@@ -120,28 +128,40 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<RaftEnv
             transferThread,
             runtime.throttle(rate),
             this::transmit,
-            events);
+            events,
+            compactor);
+    this.evictedSender =
+        new EvictedEntrySender(options, raft, store, readThread, this::transmit, this::nowNanos);
     this.receiver = new SnapshotReceiver(pump, snapshots, transferThread, this::transmit, events);
+    HostedState state = machine.hosted();
+    Runnable resumeLater = () -> backlogAlarm.setNoLaterThan(nowNanos());
     this.application =
         new StateMachineDriver(
-            machine.hosted(),
+            state,
             raft.log().lastIndex(),
+            new ApplyBacklog(store, readThread, options.logCacheBytes() / 4, resumeLater),
             snapshots,
             snapshotThread,
             requests,
             compactor,
             events,
-            () -> backlogAlarm.setNoLaterThan(nowNanos()));
+            resumeLater);
+    this.limits = new LogLimits(options, raft, store.durable(), application::logBytes, events);
+    this.upgrade = new LogicUpgrade(options, state, raft, events);
     this.transport =
         new NettyTransport<>(
             wiring,
             new NettyTransport.Settings(
                 options.address(), options.cluster(), options.links(), options.maxFrameBytes()),
-            new RaftCodec(),
+            new VersionedCodec(),
             this,
             this::fail);
     membershipChanged(raft.configuration());
-    runtime.recovered(found);
+    if (landmarks.isEmpty()) {
+      runtime.recovered(found);
+    } else {
+      runtime.recoveredPartly(found, () -> store.whole(found));
+    }
     // Here and not on the event loop, because a logger's first line takes long.
     events.started(raft);
   }
@@ -194,12 +214,16 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<RaftEnv
   private void submit(List<Request> batch) {
     if (!stopped) {
       events.proposed(batch.size());
-      stopOnError(() -> requests.take(batch));
+      stopOnError(() -> requests.take(leading ? admit(batch) : batch));
     }
     if (stopped) {
       // Also if processing this batch stopped the member; failing a request twice is harmless.
       reject(batch);
     }
+  }
+
+  private List<Request> admit(List<Request> batch) {
+    return limits.admit(upgrade.admit(batch));
   }
 
   /** Fails requests that arrive after the member has stopped. */
@@ -211,12 +235,18 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<RaftEnv
   }
 
   @Override
-  public void received(String from, RaftEnvelope envelope) {
+  public void received(String from, VersionedCodec.Versioned received) {
+    RaftEnvelope envelope = received.envelope();
     if (stopped || !envelope.to().equals(options.id())) {
       return;
     }
     addresses.putIfAbsent(envelope.from(), from);
-    stopOnError(() -> dispatch(envelope.from(), envelope.message()));
+    stopOnError(
+        () -> {
+          if (upgrade.accepts(envelope.from(), received.version())) {
+            dispatch(envelope.from(), envelope.message());
+          }
+        });
   }
 
   private void dispatch(MemberId from, Message message) {
@@ -224,7 +254,7 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<RaftEnv
       receiver.received(from, chunk);
     } else if (message instanceof Message.SnapshotReply reply) {
       sender.replied(from, reply);
-    } else {
+    } else if (!(message instanceof Message.AppendRequest append) || limits.admits(append)) {
       pump.input(new Input.Received(from, message));
       if (message instanceof Message.Heartbeat heartbeat) {
         checkLogComplete(from, heartbeat);
@@ -286,9 +316,12 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<RaftEnv
     }
     if (leading) {
       events.followers(pump.raft());
+      upgrade.upkeep().ifPresent(proposal -> requests.take(List.of(proposal)));
     }
     sender.endObsolete();
+    evictedSender.dropIdle();
     compactor.compactIfDue();
+    application.snapshotIfUrgent();
   }
 
   // ---- Effects
@@ -328,6 +361,9 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<RaftEnv
   public void send(MemberId to, Message message) {
     if (message instanceof Message.SnapshotChunk) {
       sender.requested(to);
+    } else if (message instanceof Message.AppendRequest append
+        && evictedSender.lacksEntries(append)) {
+      evictedSender.send(to, append);
     } else if (!(message instanceof Message.SnapshotReply)) {
       // The core's replies count the bytes of a snapshot without data.
       transmit(to, message);
@@ -337,7 +373,8 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<RaftEnv
   private void transmit(MemberId to, Message message) {
     String address = addresses.get(to);
     if (address != null) {
-      transport.send(address, new RaftEnvelope(options.id(), to, message));
+      var envelope = new RaftEnvelope(options.id(), to, message);
+      transport.send(address, new VersionedCodec.Versioned(envelope, upgrade.ownVersion()));
     }
   }
 
@@ -367,6 +404,7 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<RaftEnv
   @Override
   public void wakeAt(long deadlineNanos) {
     alarm.setNoLaterThan(deadlineNanos);
+    limits.evict();
     if (gathers) {
       group.inFlight(nowNanos(), requests.inFlight());
       groupAlarm.setNoLaterThan(group.deadlineNanos());
@@ -439,6 +477,7 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<RaftEnv
   private synchronized void closeFiles() {
     snapshotThread.close();
     transferThread.close();
+    readThread.close();
     logThread.close();
     store.close();
   }

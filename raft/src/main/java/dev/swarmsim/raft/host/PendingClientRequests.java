@@ -74,6 +74,7 @@ final class PendingClientRequests {
         switch (request) {
           case Request.Propose proposal -> new Input.Propose(number, proposal.command());
           case Request.Place(var input, var result) -> input.apply(number);
+          case Request.Upgraded(var proposal) -> new Input.Propose(number, proposal.command());
           case Request.Read read -> new Input.Read(number);
           case Request.Transfer(var to, var result) -> new Input.TransferLeadership(number, to);
         });
@@ -87,6 +88,8 @@ final class PendingClientRequests {
             appended.accepted(first.index() + i, first.term(), result);
         case Request.Place(var input, var result) ->
             appended.accepted(first.index() + i, first.term(), result);
+        case Request.Upgraded(var proposal) ->
+            appended.accepted(first.index() + i, first.term(), proposal.answer());
         case Request.Read read -> throw new IllegalStateException("a read was appended to the log");
         case Request.Transfer transfer ->
             throw new IllegalStateException("a transfer was appended to the log");

@@ -43,7 +43,11 @@ public abstract sealed class RaftException extends RuntimeException {
     private final Effect.Refusal reason;
 
     Refused(Effect.Refusal reason) {
-      super("rejected: " + words(reason), null);
+      this(reason, words(reason));
+    }
+
+    Refused(Effect.Refusal reason, String why) {
+      super("rejected: " + why, null);
       this.reason = reason;
     }
 

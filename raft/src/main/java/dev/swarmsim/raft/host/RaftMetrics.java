@@ -22,6 +22,11 @@ public interface RaftMetrics {
   /** Called for each batch of applied entries. */
   default void applied(int count, long lastIndex) {}
 
+  /**
+   * Called when a snapshot has replaced the entries up to this index, which now counts as applied.
+   */
+  default void restored(long lastIndex) {}
+
   /** Called when a batch of writes is durable, with the time it took. */
   default void written(int writes, long nanos) {}
 

@@ -129,6 +129,17 @@ public final class RaftServer implements AutoCloseable {
   }
 
   /**
+   * Like {@link #propose}, for a command that needs {@link HostedState#supportedVersion} on all
+   * members. Until they have it, the command is dropped and the result is empty. Internal: not a
+   * supported API.
+   */
+  public CompletableFuture<ByteString> proposeIfSupported(ByteString command) {
+    var result = new CompletableFuture<ByteString>();
+    requests.post(new Request.Upgraded(new Request.Propose(command, result)));
+    return result;
+  }
+
+  /**
    * Performs a linearizable read: it sees every command that completed on any member before this
    * call. Works on any member that has a leader.
    *

@@ -17,6 +17,9 @@ import java.util.Objects;
  */
 public final class RaftServerOptions {
   private static final long DEFAULT_SNAPSHOT_EVERY_BYTES = 64L << 20;
+  private static final long DEFAULT_MAX_LOG_BYTES = 16L << 30;
+  private static final long DEFAULT_MAX_RESULT_BYTES = 32L << 20;
+  private static final int DEFAULT_MAX_CLIENT_CONNECTIONS = 4096;
 
   /** The settings that the record has, validated by it. Later settings are fields beside it. */
   private final RaftSettings settings;
@@ -24,6 +27,11 @@ public final class RaftServerOptions {
   private final long snapshotEveryBytes;
   private final long catchUpBytes;
   private final long snapshotBytesPerSecond;
+  private final long logCacheBytes;
+  private final long maxLogBytes;
+  private final long maxResultBytes;
+  private final long maxClientBytes;
+  private final int maxClientConnections;
   private final System.Logger logger;
 
   /**
@@ -34,6 +42,11 @@ public final class RaftServerOptions {
     snapshotEveryBytes = Long.MAX_VALUE;
     catchUpBytes = Runtime.getRuntime().maxMemory() / 4;
     snapshotBytesPerSecond = Long.MAX_VALUE;
+    logCacheBytes = Runtime.getRuntime().maxMemory() / 8;
+    maxLogBytes = Long.MAX_VALUE;
+    maxResultBytes = DEFAULT_MAX_RESULT_BYTES;
+    maxClientBytes = Math.max(16L << 20, Runtime.getRuntime().maxMemory() / 8);
+    maxClientConnections = DEFAULT_MAX_CLIENT_CONNECTIONS;
     logger = System.getLogger("dev.swarmsim.raft");
   }
 
@@ -42,6 +55,11 @@ public final class RaftServerOptions {
     snapshotEveryBytes = atLeast(1, builder.snapshotEveryBytes, "snapshotEveryBytes");
     catchUpBytes = atLeast(0, builder.catchUpBytes, "catchUpBytes");
     snapshotBytesPerSecond = atLeast(1, builder.snapshotBytesPerSecond, "snapshotBytesPerSecond");
+    logCacheBytes = atLeast(1, builder.logCacheBytes, "logCacheBytes");
+    maxLogBytes = atLeast(1, builder.maxLogBytes, "maxLogBytes");
+    maxResultBytes = atLeast(1, builder.maxResultBytes, "maxResultBytes");
+    maxClientBytes = atLeast(1 << 20, builder.maxClientBytes, "maxClientBytes");
+    maxClientConnections = (int) atLeast(1, builder.maxClientConnections, "maxClientConnections");
     logger = Objects.requireNonNull(builder.logger, "logger");
   }
 
@@ -54,7 +72,15 @@ public final class RaftServerOptions {
   }
 
   private static Builder builder(RaftSettings settings) {
-    return settings.toOptions().but().snapshotEveryBytes(DEFAULT_SNAPSHOT_EVERY_BYTES);
+    return settings
+        .toOptions()
+        .but()
+        .snapshotEveryBytes(DEFAULT_SNAPSHOT_EVERY_BYTES)
+        .catchUpBytes(Long.MAX_VALUE)
+        .maxLogBytes(
+            settings.storage() instanceof Storage.Memory
+                ? Runtime.getRuntime().maxMemory() / 3
+                : DEFAULT_MAX_LOG_BYTES);
   }
 
   /**
@@ -143,9 +169,41 @@ public final class RaftServerOptions {
     return snapshotBytesPerSecond;
   }
 
+  /** Returns the value of {@link Builder#logCacheBytes}. */
+  public long logCacheBytes() {
+    return logCacheBytes;
+  }
+
+  /** Returns the value of {@link Builder#maxLogBytes}. */
+  public long maxLogBytes() {
+    return maxLogBytes;
+  }
+
+  /** Returns the value of {@link Builder#maxResultBytes}. */
+  public long maxResultBytes() {
+    return maxResultBytes;
+  }
+
+  /** Returns the value of {@link Builder#maxClientBytes}. */
+  public long maxClientBytes() {
+    return maxClientBytes;
+  }
+
+  /** Returns the value of {@link Builder#maxClientConnections}. */
+  public int maxClientConnections() {
+    return maxClientConnections;
+  }
+
   /** Returns the value of {@link Builder#logger}. */
   public System.Logger logger() {
     return logger;
+  }
+
+  /**
+   * Returns the size of the log at which a follower is left behind, before proposals would fail.
+   */
+  long effectiveCatchUpBytes() {
+    return Math.min(catchUpBytes, maxLogBytes - maxLogBytes / 4);
   }
 
   /** Returns the shortest election timeout. */
@@ -164,6 +222,11 @@ public final class RaftServerOptions {
     private long snapshotEveryBytes;
     private long catchUpBytes;
     private long snapshotBytesPerSecond;
+    private long logCacheBytes;
+    private long maxLogBytes;
+    private long maxResultBytes;
+    private long maxClientBytes;
+    private int maxClientConnections;
     private System.Logger logger;
 
     private Builder(RaftServerOptions from) {
@@ -176,6 +239,11 @@ public final class RaftServerOptions {
       snapshotEveryBytes = from.snapshotEveryBytes();
       catchUpBytes = from.catchUpBytes();
       snapshotBytesPerSecond = from.snapshotBytesPerSecond();
+      logCacheBytes = from.logCacheBytes();
+      maxLogBytes = from.maxLogBytes();
+      maxResultBytes = from.maxResultBytes();
+      maxClientBytes = from.maxClientBytes();
+      maxClientConnections = from.maxClientConnections();
       logger = from.logger();
     }
 
@@ -214,8 +282,7 @@ public final class RaftServerOptions {
 
     /**
      * Sets the bytes of applied commands after which a snapshot is taken, even before {@link
-     * #snapshotEveryEntries}: at least 1, by default 64 MiB. The log after the latest snapshot is
-     * in the heap.
+     * #snapshotEveryEntries}: at least 1, by default 64 MiB.
      */
     public Builder snapshotEveryBytes(long value) {
       snapshotEveryBytes = value;
@@ -223,9 +290,9 @@ public final class RaftServerOptions {
     }
 
     /**
-     * Sets how large a leader lets its log grow in the heap while a follower that responds still
-     * needs it, for example during a snapshot transfer. At least 0, by default a quarter of the
-     * maximum heap.
+     * Sets how large a leader lets its log grow while a follower that responds still needs it, for
+     * example during a snapshot transfer. At least 0. Three quarters of {@link #maxLogBytes} are
+     * the default, and the most that takes effect.
      */
     public Builder catchUpBytes(long value) {
       catchUpBytes = value;
@@ -238,6 +305,56 @@ public final class RaftServerOptions {
      */
     public Builder snapshotBytesPerSecond(long value) {
       snapshotBytesPerSecond = value;
+      return this;
+    }
+
+    /**
+     * Sets how much of the log a member keeps in the heap, counting 100 bytes more for each entry.
+     * Older entries are read from disk when they are needed. A leader rejects proposals while this
+     * much is not applied yet. At least 1, by default an eighth of the maximum heap.
+     */
+    public Builder logCacheBytes(long value) {
+      logCacheBytes = value;
+      return this;
+    }
+
+    /**
+     * Sets the size of the log after the latest snapshot at which a leader rejects proposals and a
+     * follower takes no entries, counting 100 bytes more for each entry. A snapshot begins at half
+     * of it. At least 1, by default 16 GiB, and with {@link Storage.Memory} a third of the maximum
+     * heap.
+     */
+    public Builder maxLogBytes(long value) {
+      maxLogBytes = value;
+      return this;
+    }
+
+    /**
+     * Sets the limit of the results that all client sessions cache, beyond which the oldest are
+     * dropped. The leader's value is logged and then holds on all members. At least 1, by default
+     * 32 MiB.
+     */
+    public Builder maxResultBytes(long value) {
+      maxResultBytes = value;
+      return this;
+    }
+
+    /**
+     * Sets the limit of the requests and responses that a client port holds for all its
+     * connections. At least 1 MiB, by default an eighth of the maximum heap, but no less than 16
+     * MiB.
+     */
+    public Builder maxClientBytes(long value) {
+      maxClientBytes = value;
+      return this;
+    }
+
+    /**
+     * Sets the number of connections on a client port beyond which the one that was idle longest is
+     * closed. At least 1, by default 4,096.
+     */
+    public Builder maxClientConnections(int value) {
+      maxClientConnections = value;
       return this;
     }
 

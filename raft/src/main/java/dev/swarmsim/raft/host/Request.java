@@ -12,8 +12,11 @@ sealed interface Request {
   /** Replicates a command. */
   record Propose(ByteString command, CompletableFuture<ByteString> answer) implements Request {}
 
+  /** Replicates a command of new logic, or completes without it while a member lacks that logic. */
+  record Upgraded(Propose proposal) implements Request {}
+
   /**
-   * Appends an entry other than a command, such as a membership change.
+   * Appends an entry other than a client's command, such as a membership change.
    *
    * @param input creates the input from the request number
    */
@@ -30,6 +33,7 @@ sealed interface Request {
   default void fail(RaftException why) {
     switch (this) {
       case Propose(var command, var result) -> result.completeExceptionally(why);
+      case Upgraded(var proposal) -> proposal.fail(why);
       case Place(var input, var result) -> result.completeExceptionally(why);
       case Read(var query, var failed) -> failed.accept(why);
       case Transfer(var to, var result) -> result.completeExceptionally(why);

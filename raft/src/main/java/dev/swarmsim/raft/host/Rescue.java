@@ -66,8 +66,11 @@ public final class Rescue {
 
   private static LogPosition forceNewCluster(Disk disk, Member self) {
     var opened =
-        WriteAheadLog.openWithoutSnapshotData(
-            disk, LogStore.DIRECTORY, WriteAheadLog.Options.DEFAULT);
+        WriteAheadLog.openWithCache(
+            disk,
+            LogStore.DIRECTORY,
+            WriteAheadLog.Options.DEFAULT,
+            WriteAheadLog.TOOL_CACHE_BYTES);
     try {
       DurableState found = opened.state();
       if (found.equals(DurableState.EMPTY)) {

@@ -6,6 +6,7 @@ import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.Message;
 import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.raft.storage.CorruptLogException;
 import dev.swarmsim.raft.storage.SnapshotStore;
 import dev.swarmsim.raft.storage.StoredSnapshot;
 import java.util.List;
@@ -22,6 +23,9 @@ import java.util.function.IntConsumer;
  * follower has acknowledged it. This class only moves the bytes and acknowledges nothing, so Raft's
  * safety does not depend on it. A follower that asks for the end of the data gets an empty last
  * chunk, which its core answers with the acknowledgement.
+ *
+ * <p>A follower that asks for the start after it got the end has found a wrong checksum. The file
+ * is then verified, and replaced if it is damaged.
  */
 final class SnapshotSender {
   private final RaftServerOptions options;
@@ -31,6 +35,7 @@ final class SnapshotSender {
   private final IntConsumer throttle;
   private final BiConsumer<MemberId, Message> network;
   private final MemberEvents events;
+  private final LogCompactor compactor;
   private final SortedMap<MemberId, Transfer> transfers = new TreeMap<>();
 
   SnapshotSender(
@@ -40,7 +45,9 @@ final class SnapshotSender {
       Background thread,
       IntConsumer throttle,
       BiConsumer<MemberId, Message> network,
-      MemberEvents events) {
+      MemberEvents events,
+      LogCompactor compactor) {
+    this.compactor = compactor;
     this.options = options;
     this.raft = raft;
     this.snapshots = snapshots;
@@ -58,7 +65,7 @@ final class SnapshotSender {
       if (events.nowNanos() - transfer.sentNanos >= options.electionTimeoutNanos()) {
         transfer.send();
       }
-    } else if (needsSnapshot(to)) {
+    } else if (needsSnapshot(to) && !compactor.damaged()) {
       transfer = new Transfer(to);
       transfers.put(to, transfer);
       events.sending(to, transfer.last.index());
@@ -109,6 +116,9 @@ final class SnapshotSender {
     /** Confined to the transfer thread; null before the first chunk. */
     private StoredSnapshot file;
 
+    /** Confined to the transfer thread. */
+    private boolean readToEnd;
+
     Transfer(MemberId to) {
       this.to = to;
     }
@@ -126,19 +136,36 @@ final class SnapshotSender {
       long from = offset;
       thread.run(
           () -> {
-            Message.SnapshotChunk chunk = read(from);
-            return () -> () -> sendIfWanted(from, chunk);
+            try {
+              Message.SnapshotChunk chunk = read(from);
+              return () -> () -> sendIfWanted(from, chunk);
+            } catch (CorruptLogException damage) {
+              return () -> () -> damaged(damage);
+            }
           },
           this::isCurrent);
     }
 
+    private void damaged(CorruptLogException damage) {
+      events.damagedSnapshot(damage);
+      stop();
+      compactor.replaceDamaged();
+    }
+
     private Message.SnapshotChunk read(long requested) {
+      if (requested == 0 && readToEnd) {
+        readToEnd = false;
+        try (StoredSnapshot again = snapshots.open(last)) {
+          again.verify();
+        }
+      }
       if (file == null) {
         file = snapshots.open(last);
       }
       long from = Math.min(requested, file.size());
       ByteString data = file.read(from, options.raft().snapshotChunkBytes());
       throttle.accept(data.size());
+      readToEnd |= from + data.size() == file.size();
       return new Message.SnapshotChunk(
           term,
           last,

@@ -9,7 +9,6 @@ import dev.swarmsim.raft.Snapshot;
 import dev.swarmsim.raft.storage.SnapshotStore;
 import dev.swarmsim.raft.storage.StoredSnapshot;
 import java.io.InputStream;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 
@@ -31,11 +30,7 @@ final class StateMachineDriver {
   private final Runnable resumeLater;
   private final long storedIndex;
 
-  /** {@link Effect.Apply} and {@link Effect.ReadReady}. */
-  private final ArrayDeque<Effect> backlog = new ArrayDeque<>();
-
-  /** How many entries at the head of the backlog are applied. */
-  private int appliedOfHead;
+  private final ApplyBacklog backlog;
 
   /** The snapshot that is being restored, or null. The snapshot thread gives up any other. */
   private volatile LogPosition restoring;
@@ -53,6 +48,7 @@ final class StateMachineDriver {
   StateMachineDriver(
       HostedState state,
       long lastIndex,
+      ApplyBacklog backlog,
       SnapshotStore snapshots,
       Background thread,
       PendingClientRequests requests,
@@ -60,6 +56,7 @@ final class StateMachineDriver {
       MemberEvents events,
       Runnable resumeLater) {
     this.state = state;
+    this.backlog = backlog;
     this.snapshots = snapshots;
     this.thread = thread;
     this.requests = requests;
@@ -78,10 +75,25 @@ final class StateMachineDriver {
     return applied.index();
   }
 
-  /** Performs an {@link Effect.Apply} or {@link Effect.ReadReady} after all earlier ones. */
-  void add(Effect effect) {
-    backlog.add(effect);
-    if (backlog.size() == 1) {
+  /** Returns the size of the log after the snapshot that the core has handed over. */
+  long logBytes() {
+    return compactor.logBytes() + backlog.bytes();
+  }
+
+  /** Applies entries after all earlier work. */
+  void add(Effect.Apply apply) {
+    boolean idle = backlog.isEmpty();
+    backlog.add(apply.entries());
+    if (idle) {
+      resume();
+    }
+  }
+
+  /** Serves a read after all earlier work. */
+  void add(Effect.ReadReady ready) {
+    boolean idle = backlog.isEmpty();
+    backlog.add(ready);
+    if (idle) {
       resume();
     }
   }
@@ -94,24 +106,36 @@ final class StateMachineDriver {
         resumeLater.run();
         return;
       }
-      if (backlog.getFirst() instanceof Effect.Apply(List<Entry> entries)) {
-        int from = appliedOfHead;
-        int to = Math.min(entries.size(), from + left);
-        left -= to - from;
-        appliedOfHead = to == entries.size() ? 0 : to;
-        if (to == entries.size()) {
-          backlog.removeFirst();
-        }
-        apply(entries, from, to);
+      ApplyBacklog.Item next = backlog.take(left).orElse(null);
+      if (next instanceof ApplyBacklog.Held(List<Entry> entries)) {
+        left -= entries.size();
+        apply(entries);
+      } else if (next instanceof ApplyBacklog.Read(Effect.ReadReady ready)) {
+        requests.readReady(ready);
       } else {
-        requests.readReady((Effect.ReadReady) backlog.removeFirst());
+        return;
       }
     }
   }
 
-  private void apply(List<Entry> entries, int from, int to) {
+  /** Begins a snapshot that cannot wait for further entries. */
+  void snapshotIfUrgent() {
+    if (restoring == null && compactor.snapshotUrgent()) {
+      snapshot();
+    }
+  }
+
+  private void snapshot() {
+    // Before storedIndex, the state has more than the applied entries. And the checkpoint repeats
+    // all entries after the snapshot in one record, so they must fit into the heap.
+    if (applied.index() >= storedIndex && !backlog.hasStoredAfter(applied.index())) {
+      compactor.write(applied, configuration, state.capture());
+    }
+  }
+
+  private void apply(List<Entry> entries) {
     long bytes = 0;
-    for (int i = from; i < to; i++) {
+    for (int i = 0; i < entries.size(); i++) {
       Entry entry = entries.get(i);
       ByteString result = ByteString.EMPTY;
       if (entry.payload() instanceof Entry.Command(ByteString command)) {
@@ -126,12 +150,11 @@ final class StateMachineDriver {
       }
       requests.applied(entry, result);
     }
-    applied = entries.get(to - 1).position();
-    events.applied(to - from, applied.index());
-    compactor.applied(to - from, bytes);
-    // Before that, the state has more than the applied entries.
-    if (applied.index() >= storedIndex && compactor.snapshotDue()) {
-      compactor.write(applied, configuration, state.capture());
+    applied = entries.getLast().position();
+    events.applied(entries.size(), applied.index());
+    compactor.applied(entries.size(), bytes);
+    if (compactor.snapshotDue()) {
+      snapshot();
     }
   }
 
@@ -140,8 +163,7 @@ final class StateMachineDriver {
    */
   void restore(Snapshot snapshot) {
     LogPosition last = snapshot.last();
-    backlog.removeIf(Effect.Apply.class::isInstance);
-    appliedOfHead = 0;
+    backlog.restartAfter(last.index());
     restoring = last;
     compactor.restart();
     long startNanos = events.nowNanos();
@@ -173,6 +195,7 @@ final class StateMachineDriver {
     applied = snapshot.last();
     configuration = snapshot.configuration();
     requests.restored(applied.index());
+    events.restoredThrough(applied.index());
     if (applied.index() > storedIndex) {
       events.snapshotRestored(applied.index(), bytes, startNanos);
     }

@@ -11,7 +11,9 @@
  * <p>{@code MemberHost} owns one member. {@code StateMachineDriver} applies and restores, {@code
  * LogCompactor} writes snapshots, {@code SnapshotSender} and {@code SnapshotReceiver} transfer
  * them, and {@code MemberEvents} logs and reports metrics. Their file work runs on the threads of a
- * {@link dev.swarmsim.raft.host.HostRuntime}.
+ * {@link dev.swarmsim.raft.host.HostRuntime}. {@code LogLimits} bounds the log; {@code
+ * EvictedEntrySender} and {@code ApplyBacklog} read what has left the heap. {@code LogicUpgrade}
+ * delays new replicated logic until all members have it.
  *
  * <p>Supported API: {@code CannotListenException}, {@code FollowerLag}, {@code LocalGroup}, {@code
  * LostLogException}, {@code RaftException}, {@code RaftMetrics}, {@code RaftServer}, {@code

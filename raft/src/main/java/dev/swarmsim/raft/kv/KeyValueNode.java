@@ -1,5 +1,6 @@
 package dev.swarmsim.raft.kv;
 
+import com.google.protobuf.ByteString;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.client.RaftService;
 import dev.swarmsim.raft.host.RaftServer;
@@ -53,7 +54,11 @@ public final class KeyValueNode implements AutoCloseable {
             wiring,
             server,
             RaftService.openWith(
-                wiring.wiring(), clientAddress, new LineProtocol(), requests::execute));
+                server,
+                clientAddress,
+                new LineProtocol(),
+                requests::execute,
+                ByteString.copyFromUtf8("ok")));
       } catch (RuntimeException | Error e) {
         server.close();
         throw e;

@@ -12,9 +12,13 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.LineBasedFrameDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /** The store's requests and responses as lines of text; the package documentation lists them. */
 final class LineProtocol implements ClientProtocol {
+  private static final String CLOSE = "close ";
+
   @Override
   public int maxRequestBytes() {
     return 1 << 20;
@@ -74,6 +78,21 @@ final class LineProtocol implements ClientProtocol {
                   ? inSession(line)
                   : new SessionCommand.Alone(command(line)));
     };
+  }
+
+  @Override
+  public Optional<byte[]> encodeClose(long session) {
+    return Optional.of(LineCodec.bytes(CLOSE + session));
+  }
+
+  @Override
+  public OptionalLong decodeClose(byte[] frame) {
+    String start =
+        new String(frame, 0, Math.min(frame.length, CLOSE.length()), StandardCharsets.UTF_8);
+    return start.equals(CLOSE)
+        ? OptionalLong.of(
+            number(new String(frame, StandardCharsets.UTF_8).substring(CLOSE.length()).trim()))
+        : OptionalLong.empty();
   }
 
   private static SessionCommand inSession(String line) {

@@ -22,6 +22,7 @@
  * create KEY VALUE       ok | differs        (sets KEY if there is none)
  * open                   session S           (begins a session)
  * in S N U COMMAND       as COMMAND          (write N of session S; U: lowest pending number)
+ * close S                ok                  (ends a session)
  * add ID=HOST:PORT/HOST:PORT    ok           (a member that waits to be added, see raft-node --join)
  * remove ID              ok
  * status                 status ID ROLE term T leader L commit C applied A

@@ -86,6 +86,11 @@ public final class MicrometerMetrics implements RaftMetrics {
   }
 
   @Override
+  public void restored(long lastIndex) {
+    appliedIndex.lazySet(lastIndex);
+  }
+
+  @Override
   public void batchCommitted(int count, long nanos) {
     committed.increment(count);
     commits.record(nanos, TimeUnit.NANOSECONDS);

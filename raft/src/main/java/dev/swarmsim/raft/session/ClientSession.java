@@ -3,6 +3,7 @@ package dev.swarmsim.raft.session;
 import com.google.protobuf.ByteString;
 import dev.swarmsim.raft.session.wire.WireKeptAnswer;
 import dev.swarmsim.raft.session.wire.WireSession;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -13,10 +14,12 @@ final class ClientSession {
   private final long id;
 
   /**
-   * A result is empty if a state machine with its own disk applied the command before a restart.
+   * A result is empty if it was dropped, or if a state machine with its own disk applied the
+   * command before a restart. Which are empty may differ between members, but the keys may not.
    */
   private final SortedMap<Long, Optional<ByteString>> results = new TreeMap<>();
 
+  private long resultBytes;
   private long lastUsed;
   private long lowestUnanswered = 1;
 
@@ -35,6 +38,35 @@ final class ClientSession {
     return lastUsed;
   }
 
+  /** Returns the number of commands that are known as applied, with or without their results. */
+  int commands() {
+    return results.size();
+  }
+
+  long resultBytes() {
+    return resultBytes;
+  }
+
+  /** Forgets the oldest command, and so rejects it and all with lower numbers from now on. */
+  void settleOldest() {
+    settleBelow(results.firstKey() + 1);
+  }
+
+  /** Drops the oldest results until that many bytes are free. Their commands stay known. */
+  void dropResults(long bytes) {
+    long goal = Math.max(0, resultBytes - bytes);
+    for (Map.Entry<Long, Optional<ByteString>> cached : results.entrySet()) {
+      if (resultBytes <= goal) {
+        return;
+      }
+      resultBytes -= size(cached.setValue(Optional.empty()));
+    }
+  }
+
+  private static int size(Optional<ByteString> result) {
+    return result.isPresent() ? result.get().size() : 0;
+  }
+
   SessionAnswer apply(
       long index,
       SessionCommand.InSession command,
@@ -46,9 +78,15 @@ final class ClientSession {
       return new SessionAnswer.Settled(command.sequence());
     }
     Optional<ByteString> result =
-        results.computeIfAbsent(command.sequence(), unknown -> apply.get());
+        results.computeIfAbsent(
+            command.sequence(),
+            unknown -> {
+              Optional<ByteString> first = apply.get();
+              resultBytes += size(first);
+              return first;
+            });
     if (results.size() > maxResults) {
-      settleBelow(results.firstKey() + 1);
+      settleOldest();
     }
     return result.isPresent()
         ? new SessionAnswer.Done(result.get())
@@ -60,7 +98,9 @@ final class ClientSession {
    */
   private void settleBelow(long sequence) {
     lowestUnanswered = Math.max(lowestUnanswered, sequence);
-    results.headMap(lowestUnanswered).clear();
+    while (!results.isEmpty() && results.firstKey() < lowestUnanswered) {
+      resultBytes -= size(results.remove(results.firstKey()));
+    }
   }
 
   WireSession toWire() {
@@ -89,6 +129,7 @@ final class ClientSession {
                 session.results.put(
                     kept.getSequence(),
                     kept.getLost() ? Optional.empty() : Optional.of(kept.getAnswer())));
+    session.resultBytes = session.results.values().stream().mapToLong(ClientSession::size).sum();
     return session;
   }
 }

@@ -16,7 +16,7 @@ public sealed interface SessionAnswer {
   record Expired(long session) implements SessionAnswer {}
 
   /**
-   * The result is no longer cached: the client released it or exceeded the cache limit, or a state
+   * The result is no longer cached: the client released it, the cache reached a limit, or a state
    * machine with its own disk has restarted. The command was not applied now, but may have been
    * earlier.
    */

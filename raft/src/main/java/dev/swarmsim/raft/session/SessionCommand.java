@@ -71,6 +71,8 @@ public sealed interface SessionCommand {
         yield new InSession(
             in.getSession(), in.getSequence(), in.getLowestUnanswered(), in.getCommand());
       }
+      case UPKEEP ->
+          throw new IllegalArgumentException("invalid session command: only a leader logs upkeep");
       case KIND_NOT_SET ->
           throw new IllegalArgumentException("invalid session command: it is empty");
     };

@@ -64,6 +64,16 @@ public final class SessionMachine implements StateMachine {
     table.restore(snapshot);
   }
 
+  /** Returns the number of open sessions. Call it on the event loop, as in a read. */
+  public int openSessions() {
+    return table.openSessions();
+  }
+
+  /** Returns the estimated heap of the cached results. Call it on the event loop, as in a read. */
+  public long cachedResultBytes() {
+    return table.cachedBytes();
+  }
+
   /** Returns this machine as a member runs it. Internal: not a supported API. */
   @Override
   public HostedState hosted() {

@@ -9,8 +9,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -23,11 +21,14 @@ import java.util.function.Supplier;
  */
 final class SessionTable implements HostedState {
   private static final int STREAMED = 0;
+  private static final long NO_LIMIT = 0;
 
   private final HostedState application;
   private final int maxSessions;
-  private final SortedMap<Long, ClientSession> sessions = new TreeMap<>();
-  private final SortedMap<Long, ClientSession> byLastUse = new TreeMap<>();
+  private OpenSessions sessions = new OpenSessions();
+
+  /** From the latest {@link SessionUpkeep}. */
+  private long maxResultBytes = NO_LIMIT;
 
   SessionTable(HostedState application, int maxSessions) {
     this.application = application;
@@ -59,7 +60,9 @@ final class SessionTable implements HostedState {
       decoded = SessionCommand.decode(command);
     } catch (IllegalArgumentException e) {
       // A client's invalid command must not stop the members.
-      return new SessionAnswer.Malformed(e.getMessage());
+      return SessionUpkeep.decode(command)
+          .map(this::applyUpkeep)
+          .orElseGet(() -> new SessionAnswer.Malformed(e.getMessage()));
     }
     return switch (decoded) {
       case SessionCommand.Open() -> open(index);
@@ -69,38 +72,69 @@ final class SessionTable implements HostedState {
     };
   }
 
+  private SessionAnswer applyUpkeep(SessionUpkeep upkeep) {
+    maxResultBytes = upkeep.maxResultBytes();
+    sessions.find(upkeep.closeSession()).ifPresent(sessions::remove);
+    sessions.trimTo(maxResultBytes);
+    return new SessionAnswer.Done(ByteString.EMPTY);
+  }
+
+  @Override
+  public int supportedVersion() {
+    return SessionUpkeep.VERSION;
+  }
+
+  @Override
+  public int requiredVersion() {
+    return maxResultBytes == NO_LIMIT ? 0 : SessionUpkeep.VERSION;
+  }
+
+  /** Asks for the limit only when it is near, so that an upgrade can be undone until then. */
+  @Override
+  public Optional<ByteString> upkeep(long limit) {
+    boolean due =
+        maxResultBytes == NO_LIMIT ? sessions.cachedBytes() > limit / 4 : maxResultBytes != limit;
+    return due ? Optional.of(new SessionUpkeep(limit, 0).encode()) : Optional.empty();
+  }
+
+  int openSessions() {
+    return sessions.size();
+  }
+
+  long cachedBytes() {
+    return sessions.cachedBytes();
+  }
+
   /**
    * Opens a session whose id is the log index, evicting the least recently used one if necessary.
    */
   private SessionAnswer open(long index) {
     while (sessions.size() >= maxSessions) {
-      sessions.remove(byLastUse.remove(byLastUse.firstKey()).id());
+      sessions.removeLeastRecentlyUsed();
     }
-    add(new ClientSession(index));
+    sessions.add(new ClientSession(index));
     return new SessionAnswer.Opened(index);
-  }
-
-  private void add(ClientSession session) {
-    sessions.put(session.id(), session);
-    byLastUse.put(session.lastUsed(), session);
   }
 
   private SessionAnswer inSession(
       long index, SessionCommand.InSession command, Supplier<Optional<ByteString>> apply) {
-    ClientSession session = sessions.get(command.session());
+    ClientSession session = sessions.find(command.session()).orElse(null);
     if (session == null) {
       return new SessionAnswer.Expired(command.session());
     }
-    byLastUse.remove(session.lastUsed());
+    sessions.untrack(session);
     SessionAnswer result = session.apply(index, command, SessionMachine.MAX_CACHED_RESULTS, apply);
-    byLastUse.put(session.lastUsed(), session);
+    sessions.track(session);
+    if (maxResultBytes != NO_LIMIT) {
+      sessions.trimTo(maxResultBytes);
+    }
     return result;
   }
 
   @Override
   public SnapshotWriter capture() {
-    var wire = WireSessions.newBuilder();
-    sessions.values().forEach(session -> wire.addSessions(session.toWire()));
+    var wire = WireSessions.newBuilder().setMaxResultBytes(maxResultBytes);
+    sessions.all().forEach(session -> wire.addSessions(session.toWire()));
     SnapshotWriter state = application.capture();
     if (streams()) {
       return out -> {
@@ -136,9 +170,9 @@ final class SessionTable implements HostedState {
     InputStream state = first == STREAMED ? source : wire.getApplication().newInput();
     Runnable rest = stored ? application.reload(state) : application.load(state);
     return () -> {
-      sessions.clear();
-      byLastUse.clear();
-      wire.getSessionsList().forEach(one -> add(ClientSession.fromWire(one)));
+      sessions = new OpenSessions();
+      maxResultBytes = wire.getMaxResultBytes();
+      wire.getSessionsList().forEach(one -> sessions.add(ClientSession.fromWire(one)));
       rest.run();
     };
   }

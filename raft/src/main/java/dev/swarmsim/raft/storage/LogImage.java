@@ -4,7 +4,9 @@ import dev.swarmsim.raft.DurableState;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.HardState;
+import dev.swarmsim.raft.LogOutline;
 import dev.swarmsim.raft.LogPosition;
+import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.raft.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,11 +15,56 @@ import java.util.Optional;
 /**
  * In-memory state that results from the records so far. Writing and recovery share this class, so
  * they interpret records identically.
+ *
+ * <p>With {@link StoredEntries}, it evicts committed entries that exceed a size, and reads them
+ * again if a checkpoint needs them.
  */
 final class LogImage {
   private HardState hardState = HardState.INITIAL;
   private LogPosition snapshot = LogPosition.ORIGIN;
   private final List<Entry> tail = new ArrayList<>();
+  private final Optional<StoredEntries> stored;
+  private final long cacheBytes;
+
+  /** The entries between the snapshot and the tail. */
+  private final LogOutline evicted = new LogOutline();
+
+  private long tailIndex = 1;
+  private long tailBytes;
+
+  /** Creates an empty image; a cache of {@link Long#MAX_VALUE} bytes keeps all entries. */
+  LogImage(Disk disk, String directory, long cacheBytes) {
+    this.cacheBytes = cacheBytes;
+    this.stored =
+        cacheBytes == Long.MAX_VALUE
+            ? Optional.empty()
+            : Optional.of(new StoredEntries(disk, directory));
+  }
+
+  Optional<StoredEntries> stored() {
+    return stored;
+  }
+
+  List<Entry> landmarks() {
+    return evicted.landmarks();
+  }
+
+  /** Evicts entries if the cache is full, but never the last committed one. All must be written. */
+  void evict() {
+    if (tailBytes <= cacheBytes) {
+      return;
+    }
+    long end = Math.min(hardState.commit(), lastIndex());
+    int count = 0;
+    // Down to half, because each call moves the rest of the list.
+    while (tailBytes > cacheBytes / 2 && tailIndex + count < end) {
+      Entry entry = tail.get(count++);
+      evicted.add(entry);
+      tailBytes -= RaftNode.heapBytes(entry);
+    }
+    tail.subList(0, count).clear();
+    tailIndex += count;
+  }
 
   /** Returns the position of the snapshot before the entries, or the origin if there is none. */
   LogPosition snapshot() {
@@ -30,7 +77,7 @@ final class LogImage {
 
   /** Returns the index of the last entry, or the snapshot's if there is none. */
   long lastIndex() {
-    return snapshot.index() + tail.size();
+    return tailIndex - 1 + tail.size();
   }
 
   /**
@@ -59,15 +106,26 @@ final class LogImage {
 
   /** Returns a record with the full state, which makes earlier segments unnecessary. */
   RecordBody checkpoint() {
-    return new RecordBody(Optional.of(hardState), tail, Optional.of(snapshot));
+    return new RecordBody(
+        Optional.of(hardState), entriesAfter(snapshot.index()), Optional.of(snapshot));
   }
 
   /** Returns a record with the full state after a snapshot of an entry that the log holds. */
   RecordBody provisionalCheckpoint(LogPosition last) {
-    List<Entry> after = tail.subList((int) (last.index() - snapshot.index()), tail.size());
+    List<Entry> after = entriesAfter(last.index());
     return new RecordBody(Optional.of(hardState), after, Optional.empty(), Optional.of(last));
   }
 
+  private List<Entry> entriesAfter(long index) {
+    if (index + 1 >= tailIndex) {
+      return tail.subList((int) (index + 1 - tailIndex), tail.size());
+    }
+    var all = new ArrayList<>(stored.orElseThrow().read(index + 1, tailIndex - 1, Long.MAX_VALUE));
+    all.addAll(tail);
+    return all;
+  }
+
+  /** Returns the state, without the evicted entries. */
   DurableState state(Optional<Snapshot> loaded) {
     return new DurableState(hardState, loaded, tail);
   }
@@ -82,6 +140,7 @@ final class LogImage {
       dropFrom(entries.get(0).index());
       for (int i = 0; i < entries.size(); i++) {
         tail.add(entries.get(i));
+        tailBytes += RaftNode.heapBytes(entries.get(i));
       }
     }
   }
@@ -89,19 +148,33 @@ final class LogImage {
   private void startFrom(LogPosition last) {
     // Keep the entries after the snapshot only if the log matches its last entry (§7); otherwise
     // they belong to a diverged history.
-    if (holds(last)) {
-      tail.subList(0, (int) (last.index() - snapshot.index())).clear();
+    boolean matches = holds(last);
+    if (matches && last.index() + 1 < tailIndex) {
+      evicted.dropBefore(last.index() + 1);
     } else {
-      tail.clear();
+      remove(0, matches ? (int) (last.index() + 1 - tailIndex) : tail.size());
+      evicted.clear();
+      tailIndex = last.index() + 1;
     }
     snapshot = last;
+    stored.ifPresent(entries -> entries.dropThrough(last.index()));
   }
 
   private void dropFrom(long index) {
-    long keep = index - snapshot.index() - 1;
-    if (keep < tail.size()) {
-      tail.subList((int) keep, tail.size()).clear();
+    if (index <= lastIndex()) {
+      remove((int) Math.max(0, index - tailIndex), tail.size());
+      // A provisional checkpoint repeats entries, which may be evicted.
+      evicted.truncateFrom(index);
+      tailIndex = Math.min(tailIndex, index);
     }
+  }
+
+  private void remove(int from, int to) {
+    List<Entry> removed = tail.subList(from, to);
+    for (int i = 0; i < removed.size(); i++) {
+      tailBytes -= RaftNode.heapBytes(removed.get(i));
+    }
+    removed.clear();
   }
 
   private void check(Optional<LogPosition> newSnapshot, List<Entry> entries) {
@@ -114,7 +187,7 @@ final class LogImage {
       return;
     }
     long first = entries.get(0).index();
-    long last = holds(start) ? snapshot.index() + tail.size() : start.index();
+    long last = holds(start) ? lastIndex() : start.index();
     if (first <= start.index() || first > last + 1) {
       throw new IllegalArgumentException(
           "entry %d does not continue a log from %d to %d"
@@ -134,7 +207,11 @@ final class LogImage {
     if (position.equals(snapshot)) {
       return true;
     }
-    long at = position.index() - snapshot.index() - 1;
-    return at >= 0 && at < tail.size() && tail.get((int) at).term() == position.term();
+    long index = position.index();
+    if (index <= snapshot.index() || index > lastIndex()) {
+      return false;
+    }
+    return position.term()
+        == (index < tailIndex ? evicted.termAt(index) : tail.get((int) (index - tailIndex)).term());
   }
 }

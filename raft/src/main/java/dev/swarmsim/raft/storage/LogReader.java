@@ -18,25 +18,48 @@ final class LogReader {
   private final Disk disk;
   private final String directory;
   private final SnapshotStore snapshots;
-  private final LogImage image = new LogImage();
+  private final long cacheBytes;
+  private final LogImage image;
   private final List<Segment> segments = new ArrayList<>();
 
-  /** A segment to replay. */
-  record Segment(String name, long firstSequence, long fileBytes, SegmentFormat.Content content) {
+  /**
+   * A segment to replay.
+   *
+   * @param kept its content, unless the later segments fill the cache
+   */
+  record Segment(
+      String name,
+      long firstSequence,
+      long fileBytes,
+      int records,
+      boolean beginsWithCheckpoint,
+      Optional<LogPosition> provisional,
+      Optional<SegmentFormat.Content> kept) {
     long nextSequence() {
-      return firstSequence + content.records().size();
+      return firstSequence + records;
     }
 
-    private boolean beginsWithCheckpoint() {
-      return !content.records().isEmpty() && content.records().getFirst().isCheckpoint();
+    /** Returns the content, which the last segment always has. */
+    SegmentFormat.Content content() {
+      return kept.orElseThrow();
     }
 
-    private Optional<LogPosition> provisional() {
-      return content.records().stream().findFirst().flatMap(StoredRecord::provisional);
+    private Segment withoutContent() {
+      return new Segment(
+          name,
+          firstSequence,
+          fileBytes,
+          records,
+          beginsWithCheckpoint,
+          provisional,
+          Optional.empty());
     }
   }
 
-  LogReader(Disk disk, String directory) {
+  /** Creates a reader that keeps about {@code cacheBytes} of entries, and reads the rest twice. */
+  LogReader(Disk disk, String directory, long cacheBytes) {
+    this.cacheBytes = cacheBytes;
+    this.image = new LogImage(disk, directory, cacheBytes);
     this.disk = disk;
     this.directory = directory;
     this.snapshots = new SnapshotStore(disk, directory);
@@ -68,6 +91,7 @@ final class LogReader {
   }
 
   private void collect(List<String> names) {
+    long bytes = 0;
     for (String name : names.reversed()) {
       Segment segment = segment(name);
       segment
@@ -75,7 +99,9 @@ final class LogReader {
           .broken()
           .ifPresent(broken -> requireTornTail(name, broken, segments.isEmpty()));
       requireTrimmed(segment, segments.isEmpty());
-      segments.addFirst(segment);
+      bytes += segment.fileBytes();
+      segments.addFirst(
+          segments.isEmpty() || bytes <= cacheBytes / 2 ? segment : segment.withoutContent());
       if (segment.beginsWithCheckpoint()
           || segment.provisional().filter(snapshots::has).isPresent()) {
         return;
@@ -86,7 +112,16 @@ final class LogReader {
   private Segment segment(String name) {
     long first = SegmentFormat.firstSequence(name);
     byte[] bytes = disk.read(path(name));
-    return new Segment(name, first, bytes.length, SegmentFormat.read(path(name), first, bytes));
+    SegmentFormat.Content content = SegmentFormat.read(path(name), first, bytes);
+    Optional<StoredRecord> head = content.records().stream().findFirst();
+    return new Segment(
+        name,
+        first,
+        bytes.length,
+        content.records().size(),
+        head.filter(StoredRecord::isCheckpoint).isPresent(),
+        head.flatMap(StoredRecord::provisional),
+        Optional.of(content));
   }
 
   private void requireTornTail(String name, SegmentFormat.Break broken, boolean last) {
@@ -144,11 +179,27 @@ final class LogReader {
   }
 
   private void replay(Segment segment) {
-    for (StoredRecord stored : segment.content().records()) {
+    SegmentFormat.Content content =
+        segment.kept().orElseGet(() -> segment(segment.name()).content());
+    if (content.records().size() != segment.records()) {
+      throw new CorruptLogException(
+          path(segment.name()), content.validBytes(), "the segment changed between two reads");
+    }
+    for (StoredRecord stored : content.records()) {
       try {
         // Only the first record can depend on a snapshot; a later provisional one repeats the log.
         boolean first = stored.sequence() == segments.getFirst().firstSequence();
-        image.apply(first ? stored.body().confirmed() : stored.body());
+        RecordBody body = first ? stored.body().confirmed() : stored.body();
+        image.apply(body);
+        if (image.stored().isPresent()) {
+          long end = stored.offset() + SegmentFormat.RECORD_HEADER_BYTES + stored.lengthBytes();
+          image
+              .stored()
+              .get()
+              .add(
+                  segment.firstSequence(), stored.sequence(), stored.offset(), end, body.entries());
+          image.evict();
+        }
       } catch (IllegalArgumentException e) {
         throw new CorruptLogException(
             path(segment.name()),

@@ -123,6 +123,34 @@ final class SegmentFormat {
   }
 
   /**
+   * Reads adjacent records that were intact when they were written or recovered.
+   *
+   * @param offset the position of the bytes in their segment
+   * @throws CorruptLogException if one is damaged
+   */
+  static List<StoredRecord> readPart(
+      String path, long firstSequence, long sequence, long offset, byte[] bytes) {
+    var part = ByteBuffer.wrap(bytes);
+    var records = new ArrayList<StoredRecord>();
+    int at = 0;
+    while (at < bytes.length) {
+      long expected = sequence + records.size();
+      int start = at + RECORD_HEADER_BYTES;
+      int length = start < bytes.length ? part.getInt(at) : 0;
+      if (length <= 0
+          || length > bytes.length - start
+          || part.getLong(at + 8) != expected
+          || part.getInt(at + 4)
+              != checksum(firstSequence, offset + at, expected, bytes, start, length)) {
+        throw new CorruptLogException(path, offset + at, "record " + expected + " is damaged");
+      }
+      records.add(new StoredRecord(path, at, expected, bytes, length));
+      at = start + length;
+    }
+    return records;
+  }
+
+  /**
    * Handles an invalid header. It is synced before any record, so it is torn only if none follows.
    */
   private static Content withoutHeader(String path, int used) {

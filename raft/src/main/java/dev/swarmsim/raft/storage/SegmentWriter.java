@@ -1,6 +1,7 @@
 package dev.swarmsim.raft.storage;
 
 import dev.swarmsim.raft.codec.FieldWriter;
+import java.util.Optional;
 
 /**
  * Appends records to the newest segment.
@@ -27,6 +28,7 @@ final class SegmentWriter {
   private final Disk disk;
   private final String directory;
   private final long segmentBytes;
+  private final Optional<StoredEntries> stored;
   private DiskFile file;
   private long firstSequence;
   private long nextSequence;
@@ -35,7 +37,8 @@ final class SegmentWriter {
   private boolean unsynced;
   private FieldWriter buffer = new FieldWriter(0);
 
-  SegmentWriter(Disk disk, String directory, long segmentBytes) {
+  SegmentWriter(Disk disk, String directory, long segmentBytes, Optional<StoredEntries> stored) {
+    this.stored = stored;
     this.disk = disk;
     this.directory = directory;
     this.segmentBytes = segmentBytes;
@@ -100,6 +103,9 @@ final class SegmentWriter {
     }
     if (buffer.array().length > KEPT_BUFFER_BYTES) {
       buffer = new FieldWriter(0);
+    }
+    if (stored.isPresent()) {
+      stored.get().add(firstSequence, nextSequence, offset, end, body.entries());
     }
     fileBytes = newFileBytes;
     offset = end;

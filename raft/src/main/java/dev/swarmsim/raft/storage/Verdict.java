@@ -78,7 +78,7 @@ public sealed interface Verdict {
    * @throws DiskException if the disk fails or a running member deletes a file during the check
    */
   static Verdict of(Disk disk, String directory) {
-    var reader = new LogReader(disk, directory);
+    var reader = new LogReader(disk, directory, WriteAheadLog.TOOL_CACHE_BYTES);
     try {
       // The snapshot is read only to validate it.
       var unused = reader.read(false);
@@ -89,8 +89,7 @@ public sealed interface Verdict {
       return new Absent();
     }
     LogReader.Segment last = reader.segments().getLast();
-    long records =
-        reader.segments().stream().mapToLong(each -> each.content().records().size()).sum();
+    long records = reader.segments().stream().mapToLong(LogReader.Segment::records).sum();
     LogImage image = reader.image();
     return new Accepted(
         reader.segments().size(),

@@ -2,6 +2,7 @@ package dev.swarmsim.raft.storage;
 
 import dev.swarmsim.raft.DurableState;
 import dev.swarmsim.raft.Effect;
+import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.Snapshot;
 import java.util.ArrayList;
@@ -34,9 +35,13 @@ import java.util.Optional;
  * <p>Limits of recovery: damage to the last record that looks like a torn write is truncated as one
  * ({@link BrokenRecord}), and deletion of the newest segment is not detected.
  *
- * <p>Not thread-safe. Keeps the entries after the snapshot in memory.
+ * <p>Not thread-safe. Keeps the entries after the snapshot in memory, unless it is opened with
+ * {@link #openWithCache}.
  */
 public final class WriteAheadLog implements AutoCloseable {
+  /** A cache for tools, which open a log of any size and need only its end. */
+  public static final long TOOL_CACHE_BYTES = 4L << 20;
+
   private final Disk disk;
   private final String directory;
   private final LogImage image;
@@ -83,7 +88,7 @@ public final class WriteAheadLog implements AutoCloseable {
     this.disk = disk;
     this.directory = directory;
     this.image = image;
-    this.segments = new SegmentWriter(disk, directory, options.segmentBytes());
+    this.segments = new SegmentWriter(disk, directory, options.segmentBytes(), image.stored());
   }
 
   /**
@@ -94,7 +99,7 @@ public final class WriteAheadLog implements AutoCloseable {
    * @throws DiskException if the disk fails
    */
   public static Opened open(Disk disk, String directory, Options options) {
-    return open(disk, directory, options, true);
+    return open(disk, directory, options, true, Long.MAX_VALUE);
   }
 
   /**
@@ -103,12 +108,36 @@ public final class WriteAheadLog implements AutoCloseable {
    * and the host deletes older ones once that write is durable.
    */
   public static Opened openWithoutSnapshotData(Disk disk, String directory, Options options) {
-    return open(disk, directory, options, false);
+    return open(disk, directory, options, false, Long.MAX_VALUE);
   }
 
-  private static Opened open(Disk disk, String directory, Options options, boolean ownsSnapshots) {
+  /**
+   * Like {@link #openWithoutSnapshotData}, but keeps only about {@code cacheBytes} of committed
+   * entries in memory. The recovered state lacks the older ones: {@link #landmarks} outlines them,
+   * and {@link #stored} reads them.
+   */
+  public static Opened openWithCache(
+      Disk disk, String directory, Options options, long cacheBytes) {
+    return open(disk, directory, options, false, Math.min(cacheBytes, Long.MAX_VALUE - 1));
+  }
+
+  /**
+   * Returns the {@link dev.swarmsim.raft.LogOutline#landmarks} of the entries that are not in
+   * memory.
+   */
+  public List<Entry> landmarks() {
+    return image.landmarks();
+  }
+
+  /** Returns the reader of a log that was opened with a cache. Any thread may use it. */
+  public StoredEntries stored() {
+    return image.stored().orElseThrow();
+  }
+
+  private static Opened open(
+      Disk disk, String directory, Options options, boolean ownsSnapshots, long cacheBytes) {
     disk.createDirectory(directory);
-    var reader = new LogReader(disk, directory);
+    var reader = new LogReader(disk, directory, cacheBytes);
     var snapshot = reader.read(ownsSnapshots);
     var log = new WriteAheadLog(disk, directory, options, reader.image(), ownsSnapshots);
     if (reader.segments().isEmpty()) {
@@ -120,8 +149,7 @@ public final class WriteAheadLog implements AutoCloseable {
     log.segments.resume(last);
     List<String> removed = log.removeUnneeded(reader.segments().getFirst().name(), true);
     long cutBytes = last.content().usedBytes() - last.content().validBytes();
-    long records =
-        reader.segments().stream().mapToLong(each -> each.content().records().size()).sum();
+    long records = reader.segments().stream().mapToLong(LogReader.Segment::records).sum();
     var recovery =
         new Recovery(
             reader.segments().size(),
@@ -268,6 +296,7 @@ public final class WriteAheadLog implements AutoCloseable {
       undurableCheckpoint = Optional.of(segments.name());
     }
     batch.clear();
+    image.evict();
   }
 
   private void syncRecord() {

@@ -19,6 +19,11 @@ final class NodeProcesses implements AutoCloseable {
   private final Process[] processes = new Process[SIZE];
 
   NodeProcesses(Path directory) throws IOException {
+    this(directory, "");
+  }
+
+  /** Starts the nodes with these entries, each with its separator, before their class path. */
+  NodeProcesses(Path directory, String library) throws IOException {
     this.directory = directory;
     for (int i = 0; i < SIZE; i++) {
       String client = LoopbackPorts.freeAddress();
@@ -26,7 +31,7 @@ final class NodeProcesses implements AutoCloseable {
       members.add("%d=%s/%s".formatted(i + 1, LoopbackPorts.freeAddress(), client));
     }
     for (int i = 0; i < SIZE; i++) {
-      start(i);
+      start(i, library);
     }
   }
 
@@ -35,10 +40,14 @@ final class NodeProcesses implements AutoCloseable {
   }
 
   void start(int node) throws IOException {
+    start(node, "");
+  }
+
+  void start(int node, String library) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx128m", "-cp"));
-    command.add(System.getProperty("java.class.path"));
+    command.add(library + System.getProperty("java.class.path"));
     command.add(KeyValueProcess.class.getName());
     command.add(Integer.toString(node + 1));
     command.add(directory.resolve("node-" + (node + 1)).toString());
@@ -95,7 +104,7 @@ final class NodeProcesses implements AutoCloseable {
     return leader;
   }
 
-  private Path log(int node) {
+  Path log(int node) {
     return directory.resolve("node-%d.log".formatted(node + 1));
   }
 

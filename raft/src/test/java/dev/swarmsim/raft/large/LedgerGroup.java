@@ -26,14 +26,27 @@ final class LedgerGroup implements AutoCloseable {
   private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   private final Path directory;
-  private final LargeStateRun.Sizes sizes;
+  private final Class<?> main;
+  private final List<String> jvmOptions;
+  private final List<Long> settings;
   private final List<String> addresses = new ArrayList<>();
   private final Map<Integer, Process> processes = new TreeMap<>();
   private final Queue<String> lines = new ConcurrentLinkedQueue<>();
 
   LedgerGroup(Path directory, LargeStateRun.Sizes sizes) {
+    this(
+        directory,
+        LedgerProcess.class,
+        sizes.jvmOptions(),
+        List.of(sizes.snapshotEveryBytes(), sizes.snapshotBytesPerSecond()));
+  }
+
+  /** Prepares members of another program, which takes its settings after the id and directory. */
+  LedgerGroup(Path directory, Class<?> main, List<String> jvmOptions, List<Long> settings) {
     this.directory = directory;
-    this.sizes = sizes;
+    this.main = main;
+    this.jvmOptions = jvmOptions;
+    this.settings = settings;
     for (int id = 1; id <= SIZE; id++) {
       addresses.add(LoopbackPorts.freeAddress() + "/" + LoopbackPorts.freeAddress());
     }
@@ -53,14 +66,13 @@ final class LedgerGroup implements AutoCloseable {
   void start(int id) throws IOException {
     var command = new ArrayList<String>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(sizes.jvmOptions());
+    command.addAll(jvmOptions);
     command.addAll(
         List.of(
             "--enable-native-access=ALL-UNNAMED",
             "-Djava.util.logging.SimpleFormatter.format=%5$s%6$s%n"));
-    command.addAll(
-        List.of("-cp", System.getProperty("java.class.path"), LedgerProcess.class.getName()));
-    Stream.of(id, directory(id), sizes.snapshotEveryBytes(), sizes.snapshotBytesPerSecond())
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+    Stream.concat(Stream.of(id, directory(id)), settings.stream())
         .forEach(value -> command.add(value.toString()));
     command.addAll(addresses);
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -82,6 +94,21 @@ final class LedgerGroup implements AutoCloseable {
   /** Ends a process as {@code kill -9} does. */
   void kill(int id) {
     processes.remove(id).destroyForcibly().onExit().join();
+  }
+
+  /** Sends a signal, such as {@code STOP}, to a member. */
+  void signal(int id, String signal) throws IOException, InterruptedException {
+    if (new ProcessBuilder("kill", "-" + signal, Long.toString(processes.get(id).pid()))
+            .start()
+            .waitFor()
+        != 0) {
+      throw new AssertionError("cannot send %s to member %d".formatted(signal, id));
+    }
+  }
+
+  /** Returns what the members have printed, each line after its member's id and a colon. */
+  List<String> lines() {
+    return List.copyOf(lines);
   }
 
   /** Gives an order to a member, and returns whether it succeeded. */

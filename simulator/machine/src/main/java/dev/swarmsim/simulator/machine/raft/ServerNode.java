@@ -1,5 +1,8 @@
 package dev.swarmsim.simulator.machine.raft;
 
+import dev.swarmsim.raft.Effect;
+import dev.swarmsim.raft.Input;
+import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.raft.host.RaftMetrics;
 import dev.swarmsim.raft.host.RaftServer;
 import dev.swarmsim.raft.host.RaftServerOptions;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.concurrent.CompletableFuture;
+import java.util.logging.Level;
 
 /**
  * Runs the library's {@link RaftServer} on a machine, with its own log, snapshots and transport.
@@ -30,6 +34,22 @@ public final class ServerNode implements NodeSoftware {
 
     /** Creates the state machine for one start of the member. */
     StateMachine machine();
+
+    /**
+     * Returns whether the machine has a member; one that gets it later needs {@link
+     * #restartFailed}.
+     */
+    default boolean isInstalled() {
+      return true;
+    }
+
+    /** Returns the longest time that a job of the snapshot thread waits. */
+    default long maxSnapshotDelayNanos() {
+      return SimulatedRuntime.MAX_SNAPSHOT_DELAY_NANOS;
+    }
+
+    /** Called after each step of the member's core, before its effects are performed. */
+    default void stepped(RaftNode raft, Input input, List<Effect> effects) {}
 
     /** Called on the member's event loop once it runs. */
     default void started(RaftServer server) {}
@@ -95,7 +115,7 @@ public final class ServerNode implements NodeSoftware {
 
   @Override
   public boolean hasFailed() {
-    return process != null && server == null;
+    return process != null && server == null && application.isInstalled();
   }
 
   @Override
@@ -107,7 +127,7 @@ public final class ServerNode implements NodeSoftware {
   }
 
   private void open() {
-    if (server != null) {
+    if (server != null || !application.isInstalled()) {
       return;
     }
     var stops =
@@ -122,7 +142,7 @@ public final class ServerNode implements NodeSoftware {
     try {
       server =
           RaftServer.startIn(
-              new SimulatedRuntime(infrastructure, name, process, checks),
+              new SimulatedRuntime(infrastructure, name, process, checks, application),
               options.metrics(stops).logger(new RunLogger()).build(),
               application.machine(),
               ((NettyWires) infrastructure.wires()).wiring(process.gate()));

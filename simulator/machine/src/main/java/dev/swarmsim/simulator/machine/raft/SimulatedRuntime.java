@@ -23,17 +23,23 @@ import java.util.random.RandomGenerator;
  */
 final class SimulatedRuntime implements HostRuntime {
   /** Longest wait of a snapshot's job, so that commands are applied between capture and write. */
-  private static final long MAX_SNAPSHOT_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+  static final long MAX_SNAPSHOT_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final Infrastructure infrastructure;
   private final String machine;
   private final SimProcess process;
   private final SimDisk disk;
   private final RaftChecks checks;
+  private final ServerNode.Application application;
   private final RandomGenerator delays;
 
   SimulatedRuntime(
-      Infrastructure infrastructure, String machine, SimProcess process, RaftChecks checks) {
+      Infrastructure infrastructure,
+      String machine,
+      SimProcess process,
+      RaftChecks checks,
+      ServerNode.Application application) {
+    this.application = application;
     this.infrastructure = infrastructure;
     this.machine = machine;
     this.process = process;
@@ -69,9 +75,15 @@ final class SimulatedRuntime implements HostRuntime {
   }
 
   @Override
+  public void recoveredPartly(DurableState found, Supplier<DurableState> whole) {
+    recovered(whole.get());
+  }
+
+  @Override
   public void stepped(RaftNode raft, Input input, List<Effect> effects) {
     RaftTrace.stepped(infrastructure.trace(), infrastructure.nowNanos(), machine, raft, input);
     checks.stepped(new RaftStep(infrastructure.nowNanos(), machine, raft, input, effects));
+    application.stepped(raft, input, effects);
   }
 
   private final class Jobs implements DiskThread {
@@ -101,7 +113,8 @@ final class SimulatedRuntime implements HostRuntime {
 
     private void begin() {
       process.afterVirtual(
-          task == Task.SNAPSHOT ? delays.nextLong(MAX_SNAPSHOT_DELAY_NANOS) : 0, this::write);
+          task == Task.SNAPSHOT ? delays.nextLong(application.maxSnapshotDelayNanos()) : 0,
+          this::write);
     }
 
     private void write() {

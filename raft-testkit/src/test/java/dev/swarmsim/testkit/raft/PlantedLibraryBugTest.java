@@ -1,0 +1,141 @@
+package dev.swarmsim.testkit.raft;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.File;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The group finds bugs in the library itself. Each test changes one line of the library's source,
+ * compiles it, and runs a group with that class, so the library needs no switch for its bugs.
+ */
+@Tag("slow")
+class PlantedLibraryBugTest {
+  private static final Path SOURCES = Path.of("../raft/src/main/java/dev/swarmsim/raft");
+
+  @TempDir private Path classes;
+
+  @Test
+  void readingAnEntryThatALaterRecordReplacedIsFound() throws Exception {
+    String found =
+        plant(
+            "storage/StoredEntries.java",
+            "Math.min(span.lastIndex(), first - 1)",
+            "span.lastIndex()",
+            GroupOperation.SLOW_SNAPSHOTS);
+
+    assertTrue(found.startsWith("state-machine-safety: "), found);
+  }
+
+  @Test
+  void closeThatOnlyForgetsTheCommandsOfASessionIsFound() throws Exception {
+    String found =
+        plant(
+            "session/SessionTable.java",
+            "ifPresent(sessions::remove)",
+            "ifPresent(old -> { sessions.remove(old); sessions.add(new ClientSession(old.id()));"
+                + " })",
+            GroupOperation.CLOSE_CLIENTS);
+
+    assertTrue(found.startsWith("sessions-end: "), found);
+  }
+
+  @Test
+  void closedSessionThatALateRetryOpensAgainIsFound() throws Exception {
+    String found =
+        plant(
+            "session/SessionTable.java",
+            "find(command.session()).orElse(null)",
+            "find(command.session()).orElseGet(() -> new ClientSession(command.session()))",
+            GroupOperation.CLOSE_CLIENTS);
+
+    assertTrue(found.startsWith("applied-once: "), found);
+  }
+
+  @Test
+  void cacheThatEvictsNothingIsFound() throws Exception {
+    String found =
+        plant(
+            "host/LogLimits.java",
+            "durable ? Long.MAX_VALUE",
+            "durable ? 0",
+            GroupOperation.SLOW_SNAPSHOTS);
+
+    assertTrue(found.startsWith("retained-bytes: "), found);
+  }
+
+  @Test
+  void fullLogThatAcceptsCommandsIsFound() throws Exception {
+    String found =
+        plant(
+            "host/LogLimits.java",
+            "Math.min(inCache, inLog)",
+            "inCache",
+            GroupOperation.SLOW_SNAPSHOTS);
+
+    assertTrue(found.startsWith("retained-bytes: "), found);
+  }
+
+  /** Returns the message of the failure. */
+  private String plant(String file, String correct, String wrong, GroupOperation operation)
+      throws Exception {
+    String source = Files.readString(SOURCES.resolve(file));
+    assertTrue(source.contains(correct), file + " no longer has " + correct);
+    Path changed =
+        Files.writeString(
+            classes.resolve(Path.of(file).getFileName()), source.replace(correct, wrong));
+    String classPath = System.getProperty("java.class.path");
+    assertEquals(
+        0,
+        ToolProvider.getSystemJavaCompiler()
+            .run(
+                null,
+                null,
+                null,
+                "-proc:none",
+                "-cp",
+                classPath,
+                "-d",
+                classes.toString(),
+                changed.toString()));
+    var urls = new ArrayList<>(List.of(classes.toUri().toURL()));
+    for (String entry : classPath.split(File.pathSeparator, -1)) {
+      urls.add(Path.of(entry).toUri().toURL());
+    }
+    try (var loader =
+        new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+      return (String)
+          loader
+              .loadClass(Search.class.getName())
+              .getMethod("failure", String.class)
+              .invoke(null, operation.name());
+    }
+  }
+
+  /** Runs in the class loader that has the bug. */
+  public static final class Search {
+    private Search() {}
+
+    public static String failure(String operation) {
+      try {
+        return "not found in "
+            + SimulatedGroup.of(3, Sum::new)
+                .operations(GroupOperation.valueOf(operation))
+                .seeds(200)
+                .check();
+      } catch (GroupFailure failure) {
+        return failure.getMessage();
+      }
+    }
+  }
+}

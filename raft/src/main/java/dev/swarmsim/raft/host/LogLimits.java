@@ -1,0 +1,109 @@
+package dev.swarmsim.raft.host;
+
+import dev.swarmsim.raft.Effect;
+import dev.swarmsim.raft.Message;
+import dev.swarmsim.raft.RaftNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * Keeps a member's log within {@code logCacheBytes} in the heap and {@code maxLogBytes} in all. It
+ * evicts what it can, and otherwise lets no more commands in.
+ */
+final class LogLimits {
+  private final RaftServerOptions options;
+  private final RaftNode raft;
+  private final boolean durable;
+  private final LongSupplier handedOverBytes;
+  private final MemberEvents events;
+
+  /**
+   * Creates the limits of a member.
+   *
+   * @param handedOverBytes the size of the entries after the snapshot that the core counts as
+   *     applied
+   */
+  LogLimits(
+      RaftServerOptions options,
+      RaftNode raft,
+      boolean durable,
+      LongSupplier handedOverBytes,
+      MemberEvents events) {
+    this.options = options;
+    this.raft = raft;
+    this.durable = durable;
+    this.handedOverBytes = handedOverBytes;
+    this.events = events;
+  }
+
+  /** Evicts entries from a full cache. Call it between steps. */
+  void evict() {
+    if (raft.cachedBytes() > options.logCacheBytes()) {
+      raft.evict(
+          options.logCacheBytes(),
+          durable ? Long.MAX_VALUE : raft.log().snapshotPosition().index());
+    }
+  }
+
+  /**
+   * Fails a leader's proposals from the first that finds no room, and returns the other requests.
+   */
+  List<Request> admit(List<Request> batch) {
+    long inCache = options.logCacheBytes() - raft.unappliedBytes();
+    long inLog = options.maxLogBytes() - raft.unappliedBytes() - handedOverBytes.getAsLong();
+    long room = Math.min(inCache, inLog);
+    int fitting = 0;
+    // A command may exceed the room that is left, or a large one could wait for ever.
+    while (fitting < batch.size() && room > 0) {
+      room -= bytes(batch.get(fitting++));
+    }
+    if (fitting == batch.size()) {
+      return batch;
+    }
+    var admitted = new ArrayList<>(batch.subList(0, fitting));
+    for (Request request : batch.subList(fitting, batch.size())) {
+      if (bytes(request) > 0) {
+        request.fail(rejection(inLog <= inCache));
+      } else {
+        admitted.add(request);
+      }
+    }
+    return admitted;
+  }
+
+  /** Returns what a request adds to the log; 0 for one that a full log does not reject. */
+  private static long bytes(Request request) {
+    return switch (request) {
+      case Request.Propose proposal -> (long) RaftNode.ENTRY_HEAP_BYTES + proposal.command().size();
+      case Request.Upgraded(var proposal) -> bytes(proposal);
+      case Request.Place place -> 0;
+      case Request.Read read -> 0;
+      case Request.Transfer transfer -> 0;
+    };
+  }
+
+  private RaftException rejection(boolean logFull) {
+    if (logFull) {
+      events.logFull();
+    }
+    return new RaftException.Refused(
+        Effect.Refusal.TOO_MANY_UNCOMMITTED,
+        logFull
+            ? "the log has reached maxLogBytes; retry when a snapshot is complete"
+            : "the commands in progress fill logCacheBytes; retry when some have completed");
+  }
+
+  /**
+   * Returns whether a follower takes an append; the leader repeats one that is dropped. Only
+   * committed entries count, because no snapshot can free the others.
+   */
+  boolean admits(Message.AppendRequest append) {
+    boolean full =
+        !append.entries().isEmpty() && handedOverBytes.getAsLong() >= options.maxLogBytes();
+    if (full) {
+      events.logFull();
+    }
+    return !full;
+  }
+}
