@@ -40,7 +40,7 @@ final class ConnectionBudget {
 
   void opened(ServedConnection connection) {
     if (connections.size() >= maxConnections) {
-      closeIdlest();
+      connections.getFirst().close();
     }
     connections.add(connection);
   }
@@ -57,8 +57,9 @@ final class ConnectionBudget {
     waiting.remove(connection);
   }
 
-  void closeIdlest() {
-    if (!connections.isEmpty()) {
+  /** Closes the idlest quarter of the connections, so that the log can still open its files. */
+  void shed() {
+    for (int left = connections.size() / 4; left > 0 && !connections.isEmpty(); left--) {
       connections.getFirst().close();
     }
   }

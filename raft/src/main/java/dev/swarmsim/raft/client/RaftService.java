@@ -196,7 +196,7 @@ public final class RaftService implements AutoCloseable {
       ChannelConfig config = context.channel().config();
       if (config.isAutoRead()) {
         config.setAutoRead(false);
-        budget.closeIdlest();
+        budget.shed();
         var unused =
             wiring
                 .loop()

@@ -1,6 +1,7 @@
 package dev.swarmsim.raft.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -14,6 +15,8 @@ import dev.swarmsim.raft.host.Storage;
 import dev.swarmsim.raft.kv.KeyValueMachine;
 import dev.swarmsim.raft.session.SessionMachine;
 import dev.swarmsim.raft.transport.HostPort;
+import dev.swarmsim.raft.transport.Wiring;
+import io.netty.channel.ServerChannel;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -157,6 +160,32 @@ class ClientPortTest {
 
     assertServes();
     assertEquals(Optional.empty(), server.status().failure());
+  }
+
+  @Test
+  void failedAcceptPausesThePortForAWhile() throws Exception {
+    Wiring real = server.wiring();
+    ServerChannel port = real.serverChannel().newChannel();
+    var wiring =
+        new Wiring(real.loop(), real.clientChannel(), () -> port, real.address(), real.allocator());
+    service.close();
+    service =
+        RaftService.openWith(
+            wiring,
+            self.name(),
+            new BinaryProtocol("test"),
+            new RequestExecutor(server, query -> query)::execute);
+
+    var accepts =
+        real.loop()
+            .submit(
+                () -> {
+                  port.pipeline().fireExceptionCaught(new IOException("Too many open files"));
+                  return port.config().isAutoRead();
+                });
+
+    assertFalse(accepts.get());
+    assertServes();
   }
 
   private void assertServes() throws Exception {
