@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.raft.RaftConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,26 @@ class GroupOperationTest {
             .model(new SumModel());
 
     assertDoesNotThrow(group.operations(GroupOperation.values()).seeds(SEEDS)::check);
+  }
+
+  /**
+   * With this seed, a power cut leaves a follower's log full and its state ahead of its commit
+   * index.
+   */
+  @ParameterizedTest
+  @ValueSource(longs = 11)
+  void followerThatCannotSnapshotYetTakesEntriesIntoAFullLog(long seed) {
+    var group = SimulatedGroup.ofStored(3, ArrayList<String>::new, Journal::new);
+
+    assertDoesNotThrow(group.operations(GroupOperation.values()).seed(seed)::check);
+  }
+
+  @Test
+  void entriesFromDiskArriveInManyMessages() {
+    var raft = RaftConfig.local().but().maxMessageBytes(250).maxInflight(4).build();
+    var group = SimulatedGroup.of(3, Sum::new).raft(raft).snapshotEveryEntries(1000);
+
+    assertDoesNotThrow(group.operations(GroupOperation.SLOW_SNAPSHOTS).seeds(SEEDS)::check);
   }
 
   @Test

@@ -5,6 +5,7 @@ import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.Message;
 import dev.swarmsim.raft.RaftNode;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -13,21 +14,14 @@ import java.util.function.LongSupplier;
 
 /**
  * Sends a follower the entries that a leader has evicted from its heap. The core asks for them with
- * an append without entries, and this class adds them from the disk.
+ * an append without entries, and again after each acknowledgement. This class adds them from the
+ * disk, and after the first acknowledgement keeps {@code maxInflightBytes} under way.
  *
  * <p>Evicted entries are committed and never change, so such an append is correct however late it
  * is sent. The core repeats its request until the follower replies, so any may be ignored.
  */
 final class EvictedEntrySender {
-  private static final class Follower {
-    /** Read and not sent yet, because one record of the log may fill many messages. */
-    private List<Entry> ahead = List.of();
-
-    private boolean reading;
-    private long sentTerm;
-    private LogPosition sentAfter = LogPosition.ORIGIN;
-    private long sentNanos;
-  }
+  private record InFlight(long lastIndex, long bytes) {}
 
   private final RaftServerOptions options;
   private final RaftNode raft;
@@ -35,7 +29,7 @@ final class EvictedEntrySender {
   private final Background thread;
   private final BiConsumer<MemberId, Message> network;
   private final LongSupplier clock;
-  private final SortedMap<MemberId, Follower> followers = new TreeMap<>();
+  private final SortedMap<MemberId, Transfer> transfers = new TreeMap<>();
 
   EvictedEntrySender(
       RaftServerOptions options,
@@ -60,61 +54,120 @@ final class EvictedEntrySender {
         && previous >= raft.log().snapshotPosition().index();
   }
 
-  /** Adds entries to an append and sends it, unless an equal one is under way. */
+  /** Sends the entries that an append lacks, unless they are under way. */
   void send(MemberId to, Message.AppendRequest append) {
-    Follower follower = followers.computeIfAbsent(to, id -> new Follower());
-    boolean repeated =
-        append.term() == follower.sentTerm
-            && append.previous().equals(follower.sentAfter)
-            && isRecent(follower);
-    if (follower.reading || repeated) {
-      return;
+    Transfer transfer = transfers.get(to);
+    if (transfer != null && transfer.isContinuedBy(append)) {
+      transfer.acknowledge(append);
+    } else if (transfer == null || !transfer.reading) {
+      transfer = new Transfer(to, append);
+      transfers.put(to, transfer);
     }
-    long from = append.previous().index() + 1;
-    List<Entry> ahead = follower.ahead;
-    if (!ahead.isEmpty() && ahead.getFirst().index() == from) {
-      send(to, follower, append, ahead);
-      return;
-    }
-    follower.reading = true;
-    follower.ahead = List.of();
-    // Also beyond the evicted entries, so that the follower does not trail the eviction for ever.
-    long through = raft.appliedIndex();
-    thread.run(
-        () -> {
-          List<Entry> entries = store.read(from, through, options.raft().maxMessageBytes());
-          return () -> () -> send(to, follower, append, entries);
-        });
-  }
-
-  private void send(
-      MemberId to, Follower follower, Message.AppendRequest append, List<Entry> entries) {
-    follower.reading = false;
-    if (entries.isEmpty()) {
-      return; // A snapshot has replaced them, and the core sends that next.
-    }
-    int count = 1;
-    long bytes = RaftNode.heapBytes(entries.getFirst());
-    while (count < entries.size()
-        && bytes + RaftNode.heapBytes(entries.get(count)) <= options.raft().maxMessageBytes()) {
-      bytes += RaftNode.heapBytes(entries.get(count++));
-    }
-    follower.ahead = count == entries.size() ? List.of() : entries.subList(count, entries.size());
-    follower.sentTerm = append.term();
-    follower.sentAfter = append.previous();
-    follower.sentNanos = clock.getAsLong();
-    network.accept(
-        to,
-        new Message.AppendRequest(
-            append.term(), append.previous(), entries.subList(0, count), append.commit()));
+    transfer.advance();
   }
 
   /** Frees the entries of followers that have stopped asking. */
   void dropIdle() {
-    followers.values().removeIf(follower -> !follower.reading && !isRecent(follower));
+    transfers.values().removeIf(transfer -> !transfer.reading && !transfer.isRecent());
   }
 
-  private boolean isRecent(Follower follower) {
-    return clock.getAsLong() - follower.sentNanos < options.electionTimeoutNanos();
+  private final class Transfer {
+    private final MemberId to;
+    private final ArrayDeque<InFlight> inFlight = new ArrayDeque<>();
+    private Message.AppendRequest request;
+    private LogPosition sent;
+    private long progressNanos = clock.getAsLong();
+    private boolean matches;
+    private boolean reading;
+
+    /** Read and not sent yet, because one record of the log may fill many messages. */
+    private List<Entry> ahead = List.of();
+
+    Transfer(MemberId to, Message.AppendRequest request) {
+      this.to = to;
+      this.request = request;
+      this.sent = request.previous();
+    }
+
+    /** Without progress for an election timeout, the messages in flight count as lost. */
+    boolean isRecent() {
+      return clock.getAsLong() - progressNanos < options.electionTimeoutNanos();
+    }
+
+    boolean isContinuedBy(Message.AppendRequest next) {
+      long index = next.previous().index();
+      long before = request.previous().index();
+      return next.term() == request.term()
+          && (index == before ? isRecent() : index > before && index <= sent.index());
+    }
+
+    void acknowledge(Message.AppendRequest next) {
+      request = next;
+      while (!inFlight.isEmpty() && inFlight.getFirst().lastIndex() <= next.previous().index()) {
+        inFlight.removeFirst();
+        matches = true;
+        progressNanos = clock.getAsLong();
+      }
+    }
+
+    void advance() {
+      while (!reading && hasRoom() && raft.term() == request.term()) {
+        if (!ahead.isEmpty()) {
+          sendNext();
+        } else if (sent.index() < raft.appliedIndex()) {
+          read();
+        } else {
+          return;
+        }
+      }
+    }
+
+    private boolean hasRoom() {
+      return inFlight.isEmpty()
+          || (matches
+              && inFlight.size() < options.raft().maxInflight()
+              && inFlight.stream().mapToLong(InFlight::bytes).sum()
+                  < options.raft().maxInflightBytes());
+    }
+
+    private void read() {
+      reading = true;
+      long from = sent.index() + 1;
+      // Also beyond the evicted entries, so that the follower does not trail the eviction for ever.
+      long through = raft.appliedIndex();
+      thread.run(
+          () -> {
+            List<Entry> entries = store.read(from, through, options.raft().maxMessageBytes());
+            return () -> () -> loaded(entries);
+          });
+    }
+
+    /** There are no entries if a snapshot has replaced them, which the core then sends. */
+    private void loaded(List<Entry> entries) {
+      reading = false;
+      ahead = entries;
+      if (inFlight.isEmpty()) {
+        progressNanos = clock.getAsLong();
+      }
+      if (!entries.isEmpty()) {
+        advance();
+      }
+    }
+
+    private void sendNext() {
+      int count = 1;
+      long bytes = RaftNode.heapBytes(ahead.getFirst());
+      while (count < ahead.size()
+          && bytes + RaftNode.heapBytes(ahead.get(count)) <= options.raft().maxMessageBytes()) {
+        bytes += RaftNode.heapBytes(ahead.get(count++));
+      }
+      var append =
+          new Message.AppendRequest(
+              request.term(), sent, ahead.subList(0, count), request.commit());
+      sent = append.entries().getLast().position();
+      ahead = count == ahead.size() ? List.of() : ahead.subList(count, ahead.size());
+      inFlight.add(new InFlight(sent.index(), bytes));
+      network.accept(to, append);
+    }
   }
 }

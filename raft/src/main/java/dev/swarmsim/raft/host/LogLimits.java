@@ -5,7 +5,6 @@ import dev.swarmsim.raft.Message;
 import dev.swarmsim.raft.RaftNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongSupplier;
 
 /**
  * Keeps a member's log within {@code logCacheBytes} in the heap and {@code maxLogBytes} in all. It
@@ -15,25 +14,19 @@ final class LogLimits {
   private final RaftServerOptions options;
   private final RaftNode raft;
   private final boolean durable;
-  private final LongSupplier handedOverBytes;
+  private final StateMachineDriver application;
   private final MemberEvents events;
 
-  /**
-   * Creates the limits of a member.
-   *
-   * @param handedOverBytes the size of the entries after the snapshot that the core counts as
-   *     applied
-   */
   LogLimits(
       RaftServerOptions options,
       RaftNode raft,
       boolean durable,
-      LongSupplier handedOverBytes,
+      StateMachineDriver application,
       MemberEvents events) {
     this.options = options;
     this.raft = raft;
     this.durable = durable;
-    this.handedOverBytes = handedOverBytes;
+    this.application = application;
     this.events = events;
   }
 
@@ -51,7 +44,7 @@ final class LogLimits {
    */
   List<Request> admit(List<Request> batch) {
     long inCache = options.logCacheBytes() - raft.unappliedBytes();
-    long inLog = options.maxLogBytes() - raft.unappliedBytes() - handedOverBytes.getAsLong();
+    long inLog = options.maxLogBytes() - raft.unappliedBytes() - application.logBytes();
     long room = Math.min(inCache, inLog);
     int fitting = 0;
     // A command may exceed the room that is left, or a large one could wait for ever.
@@ -96,11 +89,15 @@ final class LogLimits {
 
   /**
    * Returns whether a follower takes an append; the leader repeats one that is dropped. Only
-   * committed entries count, because no snapshot can free the others.
+   * committed entries count, because no snapshot can free the others. A state machine with its own
+   * disk may be ahead of the recovered commit index; it has no snapshot until an append raises
+   * that.
    */
   boolean admits(Message.AppendRequest append) {
     boolean full =
-        !append.entries().isEmpty() && handedOverBytes.getAsLong() >= options.maxLogBytes();
+        !append.entries().isEmpty()
+            && application.logBytes() >= options.maxLogBytes()
+            && raft.commitIndex() >= application.storedIndex();
     if (full) {
       events.logFull();
     }

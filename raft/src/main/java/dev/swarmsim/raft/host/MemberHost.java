@@ -146,7 +146,7 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
             compactor,
             events,
             resumeLater);
-    this.limits = new LogLimits(options, raft, store.durable(), application::logBytes, events);
+    this.limits = new LogLimits(options, raft, store.durable(), application, events);
     this.upgrade = new LogicUpgrade(options, state, raft, events);
     this.transport =
         new NettyTransport<>(

@@ -71,6 +71,11 @@ final class StateMachineDriver {
     }
   }
 
+  /** Returns the index of the state that the machine found on its own disk, or 0. */
+  long storedIndex() {
+    return storedIndex;
+  }
+
   long appliedIndex() {
     return applied.index();
   }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.RaftConfig;
 import dev.swarmsim.raft.client.RaftService;
 import dev.swarmsim.raft.host.RaftServer;
 import dev.swarmsim.raft.host.RaftServerOptions;
@@ -73,9 +74,11 @@ final class SoakProcess implements StreamingStateMachine {
                 LedgerProcess.CLUSTER,
                 Configuration.of(members),
                 new Storage.Files(Path.of(arguments[1])))
+            // A transfer sends one chunk in each round trip, which is long on a busy machine.
+            .raft(RaftConfig.local().but().snapshotChunkBytes(3 << 20).build())
             .snapshotEveryEntries(Integer.MAX_VALUE)
             .snapshotEveryBytes(machine.ballastBytes / 2)
-            .maxLogBytes(2 * machine.ballastBytes)
+            .maxLogBytes(3 * machine.ballastBytes)
             .snapshotBytesPerSecond(50L << 20);
     var sessions = new SessionMachine(machine);
     var orders = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
