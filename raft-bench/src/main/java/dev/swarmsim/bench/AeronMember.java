@@ -1,6 +1,5 @@
 package dev.swarmsim.bench;
 
-import dev.swarmsim.raft.host.LoopbackPorts;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.aeron.archive.Archive;
@@ -20,9 +19,7 @@ import java.io.IOException;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -46,7 +43,7 @@ import org.agrona.concurrent.YieldingIdleStrategy;
  * <p>Commands enter through shared memory, and a result is not sent back but passed on by the
  * leader's service, so that Aeron does no more than the others.
  */
-final class AeronGroup implements MeasuredGroup {
+final class AeronMember implements MeasuredMember {
   /** Aeron's own benchmarks use this for socket buffers and the receiver's window. */
   private static final int WINDOW_BYTES = 2 << 20;
 
@@ -59,33 +56,36 @@ final class AeronGroup implements MeasuredGroup {
 
   private final Queue<CompletableFuture<Void>> results = new ConcurrentLinkedQueue<>();
   private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
-  private final AeronCluster client;
+  private final Service service;
 
-  AeronGroup(TrialSetup setup) throws Exception {
+  /** Null until this member leads. */
+  private AeronCluster client;
+
+  AeronMember(TrialSetup setup) throws IOException {
     // Ingress, consensus, log, catch-up and archive.
-    List<List<String>> endpoints =
-        Stream.generate(() -> Stream.generate(LoopbackPorts::freeAddress).limit(5).toList())
-            .limit(MEMBERS)
-            .toList();
     String members =
         IntStream.range(0, MEMBERS)
-            .mapToObj(i -> i + "," + String.join(",", endpoints.get(i)))
+            .mapToObj(i -> i + "," + String.join(",", setup.addresses(i)))
             .collect(Collectors.joining("|"));
-    var services = new ArrayList<Service>();
-    for (int i = 0; i < MEMBERS; i++) {
-      String driver = startDriver(setup, setup.scratch().resolve("driver" + i));
-      startArchive(setup, driver, setup.directory("archive", i), endpoints.get(i).getLast());
-      services.add(new Service(driver, setup.states().get(i)));
-      startMember(setup, i, members, services.get(i));
+    String driver = startDriver(setup, setup.scratch().resolve("driver" + setup.index()));
+    startArchive(
+        setup, driver, setup.directory("archive"), setup.addresses(setup.index()).getLast());
+    service = new Service(driver, setup.state());
+    startMember(setup, setup.index(), members, service);
+  }
+
+  @Override
+  public boolean leads() {
+    if (service.leads && client == null) {
+      client =
+          AeronCluster.connect(
+              new AeronCluster.Context()
+                  .aeronDirectoryName(service.driver)
+                  .ingressChannel("aeron:ipc?term-length=16m")
+                  .egressChannel(LOCAL_CONTROL)
+                  .isIngressExclusive(true));
     }
-    Service leader = TrialSetup.awaitLeader(services, service -> service.leads);
-    client =
-        AeronCluster.connect(
-            new AeronCluster.Context()
-                .aeronDirectoryName(leader.driver)
-                .ingressChannel("aeron:ipc?term-length=16m")
-                .egressChannel(LOCAL_CONTROL)
-                .isIngressExclusive(true));
+    return service.leads;
   }
 
   @Override
@@ -101,7 +101,7 @@ final class AeronGroup implements MeasuredGroup {
 
   /**
    * Returns whichever had the higher throughput on two cores. Spinning would starve the other
-   * eleven threads.
+   * eleven threads of the three members.
    */
   private static IdleStrategy idle(TrialSetup setup) {
     return setup.synced() && setup.commandBytes() > 4096
@@ -140,12 +140,12 @@ final class AeronGroup implements MeasuredGroup {
                 .threadingMode(ArchiveThreadingMode.SHARED)
                 .idleStrategySupplier(() -> idle(setup))
                 .errorHandler(Throwable::printStackTrace));
-    GroupThreads.repeat("purge", () -> purge(directory));
+    MemberThreads.repeat("purge", () -> purge(directory));
   }
 
   private static void startMember(TrialSetup setup, int id, String members, Service service)
       throws IOException {
-    Path directory = setup.directory("cluster", id);
+    Path directory = setup.directory("cluster");
     var archive =
         new AeronArchive.Context()
             .aeronDirectoryName(service.driver)
@@ -222,7 +222,7 @@ final class AeronGroup implements MeasuredGroup {
     public void onSessionMessage(
         ClientSession session, long time, DirectBuffer in, int offset, int length, Header header) {
       state.apply(in.getLong(offset, ByteOrder.BIG_ENDIAN), length);
-      if (leads) {
+      if (leads && !results.isEmpty()) {
         results.remove().complete(null);
       }
     }

@@ -1,185 +1,170 @@
 package dev.swarmsim.bench;
 
-import static java.nio.file.StandardOpenOption.CREATE_NEW;
-import static java.nio.file.StandardOpenOption.WRITE;
-
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Path;
-import java.util.ArrayDeque;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 
 /**
- * Not Raft: a fixed primary that sends one batch at a time to two backups, and completes it when
- * two of the three have it. It has no elections, checksums or repair, keeps no command, and
- * overwrites its log, so it shows what blocking Java can reach with the same pattern.
+ * Not Raft: a fixed primary that streams commands to two {@link BareBackup}s, and completes each
+ * when two of the three have it. It has no elections, framing, checksums or repair, keeps no
+ * command, and overwrites its log.
+ *
+ * <p>A command is copied once, into a ring outside the heap, from which sockets and log are
+ * written. One thread serves both sockets and never waits for a batch; another writes the log.
  */
-final class BarePrimary implements MeasuredGroup {
-  /** The slower backup's queue would otherwise fill the heap. */
-  private static final int MAX_LAG_BYTES = 16 << 20;
+final class BarePrimary implements MeasuredMember {
+  /** Also the most by which the slower backup lags. */
+  private static final int RING_BYTES = 16 << 20;
 
-  private record Waiting(ByteBuffer command, CompletableFuture<Void> result) {}
+  private final int commandBytes;
+  private final CommandDigest state;
+  private final ByteBuffer ring;
+  private final CompletableFuture<?>[] results;
+  private final Selector selector = Selector.open();
+  private final List<Backup> backups = new ArrayList<>();
+  private final AtomicBoolean selecting = new AtomicBoolean();
 
-  private final TrialSetup setup;
-  private final Feed incoming = new Feed();
-
-  // Guarded by this.
-  private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
-  private final long[] stored = new long[MEMBERS];
+  // Positions in the stream of all commands, in bytes.
+  private volatile long proposed;
+  private volatile long logged;
+  private volatile long freed;
   private long committed;
-  private long sent;
 
-  BarePrimary(TrialSetup setup) throws IOException {
-    this.setup = setup;
-    var feeds = new ArrayList<Feed>();
-    if (setup.synced()) {
-      var log = new RingLog(setup.directory().resolve("primary"));
-      var feed = new Feed();
-      feeds.add(feed);
-      GroupThreads.repeat(
-          "log",
-          () -> {
-            List<byte[]> batch = feed.take();
-            log.append(batch);
-            acknowledge(0, batch.size());
-          });
-    } else {
-      stored[0] = Long.MAX_VALUE;
-    }
+  private volatile Thread logThread;
+
+  BarePrimary(TrialSetup setup) throws IOException, InterruptedException {
+    commandBytes = setup.commandBytes();
+    state = setup.state();
+    results = new CompletableFuture<?>[RING_BYTES / commandBytes];
+    ring = ByteBuffer.allocateDirect(results.length * commandBytes);
     for (int backup = 1; backup < MEMBERS; backup++) {
-      feeds.add(startBackup(backup));
+      backups.add(new Backup(Link.connect(setup.port(backup))));
     }
-    GroupThreads.repeat(
-        "batch",
-        () -> {
-          List<byte[]> batch = incoming.take();
-          feeds.forEach(feed -> feed.addAll(batch));
-          awaitCommit(batch.size());
-        });
+    if (setup.synced()) {
+      var log = new RingLog(setup.directory("member"));
+      MemberThreads.repeat("log", () -> writeLog(log));
+    } else {
+      logged = Long.MAX_VALUE;
+    }
+    MemberThreads.repeat("network", this::serve);
   }
 
   @Override
-  public synchronized CompletionStage<?> propose(byte[] command) {
+  public boolean leads() {
+    return true;
+  }
+
+  @Override
+  public CompletionStage<?> propose(byte[] command) {
+    long at = proposed;
+    while (at + commandBytes - freed > ring.capacity()) {
+      LockSupport.parkNanos(50_000);
+    }
     var result = new CompletableFuture<Void>();
-    waiting.add(new Waiting(ByteBuffer.wrap(command), result));
-    incoming.addAll(List.of(command));
+    int offset = (int) (at % ring.capacity());
+    results[offset / commandBytes] = result;
+    ring.put(offset, command);
+    proposed = at + commandBytes;
+    wakeNetwork();
+    if (logged == at) {
+      LockSupport.unpark(logThread);
+    }
     return result;
   }
 
-  private Feed startBackup(int id) throws IOException {
-    var feed = new Feed();
-    var sockets = SocketPair.open();
-    RingLog log = setup.synced() ? new RingLog(setup.directory().resolve("backup" + id)) : null;
-    GroupThreads.repeat(
-        "send" + id,
-        () -> {
-          List<byte[]> batch = feed.take();
-          sockets.near().out().writeInt(batch.size());
-          for (byte[] command : batch) {
-            sockets.near().out().writeInt(command.length);
-            sockets.near().out().write(command);
-          }
-          sockets.near().out().flush();
-        });
-    GroupThreads.repeat(
-        "backup" + id,
-        () -> {
-          var batch = new ArrayList<byte[]>();
-          for (int left = sockets.far().in().readInt(); left > 0; left--) {
-            batch.add(new byte[sockets.far().in().readInt()]);
-            sockets.far().in().readFully(batch.getLast());
-          }
-          if (log != null) {
-            log.append(batch);
-          }
-          batch.forEach(command -> setup.states().get(id).apply(ByteBuffer.wrap(command)));
-          sockets.far().out().writeInt(batch.size());
-          sockets.far().out().flush();
-        });
-    GroupThreads.repeat("acknowledge" + id, () -> acknowledge(id, sockets.near().in().readInt()));
-    return feed;
-  }
-
-  private synchronized void awaitCommit(int commands) throws InterruptedException {
-    sent += commands;
-    long maxLag = MAX_LAG_BYTES / setup.commandBytes();
-    while (committed < sent || sent - Math.min(stored[1], stored[2]) > maxLag) {
-      wait();
+  private void wakeNetwork() {
+    if (selecting.get() && selecting.compareAndSet(true, false)) {
+      selector.wakeup();
     }
   }
 
-  private void acknowledge(int member, int commands) {
-    var done = new ArrayList<Waiting>();
-    synchronized (this) {
-      stored[member] += commands;
-      long median =
-          Math.max(
-              Math.min(stored[0], stored[1]), Math.min(Math.max(stored[0], stored[1]), stored[2]));
-      for (; committed < median; committed++) {
-        done.add(waiting.remove());
-        setup.states().getFirst().apply(done.getLast().command());
-      }
-      if (committed == sent) {
-        notifyAll();
-      }
-    }
-    done.forEach(one -> one.result().complete(null));
+  /** Returns the commands from a position on, as far as they are adjacent in the ring. */
+  private ByteBuffer slice(long from, long to) {
+    int offset = (int) (from % ring.capacity());
+    return ring.slice(offset, (int) Math.min(to - from, ring.capacity() - offset));
   }
 
-  /** A queue whose consumer takes all that it holds. */
-  private static final class Feed {
-    private List<byte[]> queue = new ArrayList<>();
-
-    synchronized void addAll(List<byte[]> commands) {
-      if (queue.isEmpty()) {
-        notifyAll();
-      }
-      queue.addAll(commands);
+  private void writeLog(RingLog log) throws IOException {
+    logThread = Thread.currentThread();
+    long end = proposed;
+    if (end == logged) {
+      LockSupport.park();
+      return;
     }
-
-    synchronized List<byte[]> take() throws InterruptedException {
-      while (queue.isEmpty()) {
-        wait();
-      }
-      List<byte[]> taken = queue;
-      queue = new ArrayList<>();
-      return taken;
+    for (long at = logged; at < end; ) {
+      at += log.write(slice(at, end));
     }
+    log.sync();
+    logged = end;
+    wakeNetwork();
   }
 
-  /** A file of 64 MiB that is allocated once and then overwritten, so no sync changes metadata. */
-  private static final class RingLog {
-    private static final int BYTES = 64 << 20;
+  private void serve() throws IOException {
+    long seenProposed = proposed;
+    long seenLogged = logged;
+    for (Backup backup : backups) {
+      backup.send(seenProposed);
+    }
+    long slower = Math.min(backups.getFirst().stored, backups.getLast().stored);
+    long faster = Math.max(backups.getFirst().stored, backups.getLast().stored);
+    for (long median = Math.clamp(seenLogged, slower, faster);
+        committed < median;
+        committed += commandBytes) {
+      int offset = (int) (committed % ring.capacity());
+      state.apply(ring.getLong(offset), commandBytes);
+      results[offset / commandBytes].complete(null);
+    }
+    freed = Math.min(seenLogged, slower);
+    selecting.set(true);
+    if (proposed == seenProposed && logged == seenLogged) {
+      selector.select();
+    } else {
+      selector.selectNow();
+    }
+    selecting.set(false);
+    for (SelectionKey key : selector.selectedKeys()) {
+      ((Backup) key.attachment()).receive();
+    }
+    selector.selectedKeys().clear();
+  }
 
-    private final FileChannel file;
-    private ByteBuffer buffer = ByteBuffer.allocateDirect(1 << 20);
+  private final class Backup {
+    private final SocketChannel socket;
+    private final SelectionKey key;
+    private final ByteBuffer acknowledgements = ByteBuffer.allocateDirect(4096);
+    private long sent;
+    private long stored;
 
-    RingLog(Path path) throws IOException {
-      file = FileChannel.open(path, CREATE_NEW, WRITE);
-      while (file.position() < BYTES) {
-        file.write(buffer.clear());
-      }
-      file.force(true);
+    Backup(SocketChannel socket) throws IOException {
+      this.socket = socket;
+      this.key = socket.configureBlocking(false).register(selector, SelectionKey.OP_READ, this);
     }
 
-    void append(List<byte[]> batch) throws IOException {
-      int bytes = batch.size() * (Integer.BYTES + batch.getFirst().length);
-      if (buffer.capacity() < bytes) {
-        buffer = ByteBuffer.allocateDirect(2 * bytes);
+    void send(long end) throws IOException {
+      if (sent < end) {
+        sent += socket.write(slice(sent, end));
       }
-      buffer.clear();
-      batch.forEach(command -> buffer.putInt(command.length).put(command));
-      if (file.position() + bytes > BYTES) {
-        file.position(0);
+      key.interestOps(
+          sent < end ? SelectionKey.OP_READ | SelectionKey.OP_WRITE : SelectionKey.OP_READ);
+    }
+
+    void receive() throws IOException {
+      if (key.isReadable() && socket.read(acknowledgements) < 0) {
+        throw new EOFException("a backup has ended");
       }
-      for (buffer.flip(); buffer.hasRemaining(); ) {
-        file.write(buffer);
+      for (acknowledgements.flip(); acknowledgements.remaining() >= Long.BYTES; ) {
+        stored = acknowledgements.getLong();
       }
-      file.force(false);
+      acknowledgements.compact();
     }
   }
 }

@@ -1,30 +1,24 @@
 package dev.swarmsim.bench;
 
-import dev.swarmsim.bench.ClosedLoop.Result;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Runs the trials and prints their tables. {@code scripts/bench-raft} describes the arguments. */
 public final class Comparison {
   private static final List<String> JVM_OPTIONS =
       List.of(
-          "-Xms2g",
-          "-Xmx2g",
+          "-Xms1g",
+          "-Xmx1g",
           "-XX:+AlwaysPreTouch",
           "-XX:+IgnoreUnrecognizedVMOptions", // The next exists only on Linux.
           "-XX:+UseTransparentHugePages",
@@ -36,6 +30,8 @@ public final class Comparison {
           "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
           "-Djava.net.preferIPv4Stack=true",
           "-Dagrona.disable.bounds.checks=true");
+  private static final String WARM_UP = "in-flight 256";
+  private static final long SETTLE_MILLIS = 500;
   private static final String NUMBER = "[1-9][0-9]{0,5}";
   private static final Path DISK = Path.of(System.getProperty("bench.disk"));
   private static final Path MEMORY =
@@ -46,8 +42,7 @@ public final class Comparison {
 
   private final Map<String, Option> options = new TreeMap<>();
 
-  /** The results of each round, by table and subject. */
-  private final Map<String, Map<String, List<Result>>> tables = new LinkedHashMap<>();
+  private final Tables tables = new Tables();
 
   private boolean failed;
 
@@ -58,9 +53,10 @@ public final class Comparison {
     options.put("storage", new Option("synced,memory", list("synced|memory"), "synced,memory"));
     options.put("bytes", new Option("100,16384", list("[1-9][0-9]{1,5}"), "10 to 999999"));
     options.put("in-flight", new Option("256,1", list("[1-9][0-9]{0,3}"), "1 to 9999"));
-    options.put("warm-up", new Option("7", NUMBER, "whole seconds"));
-    options.put("seconds", new Option("3", NUMBER, "whole seconds"));
-    options.put("rounds", new Option("1", NUMBER, "a positive number"));
+    options.put("warm-up", new Option("30", NUMBER, "whole seconds"));
+    options.put("rate", new Option("1000", list(NUMBER), "commands a second"));
+    options.put("seconds", new Option("5", NUMBER, "whole seconds"));
+    options.put("rounds", new Option("5", NUMBER, "a positive number"));
   }
 
   /** Exits with 1 if a trial failed, and with 2 for a wrong argument. */
@@ -78,7 +74,7 @@ public final class Comparison {
       }
     }
     comparison.run();
-    comparison.tables.forEach(Comparison::print);
+    comparison.tables.print();
     System.exit(comparison.failed ? 1 : 0);
   }
 
@@ -103,63 +99,57 @@ public final class Comparison {
     return List.of(options.get(key).values().split(","));
   }
 
-  private void run() throws IOException, InterruptedException {
-    for (int round = 0; round < Integer.parseInt(values("rounds").getFirst()); round++) {
+  private void run() throws IOException {
+    for (int round = 0; round < number("rounds"); round++) {
       for (String storage : values("storage")) {
         for (String bytes : values("bytes")) {
           for (String subject : values("subjects")) {
-            System.err.printf("%s, %s, %s bytes%n", subject, storage, bytes);
-            List<Result> results = trial(subject, storage, bytes);
-            for (int i = 0; i < results.size(); i++) {
-              String title =
-                  "%s, %s bytes, %s in flight"
-                      .formatted(storage, bytes, values("in-flight").get(i));
-              tables
-                  .computeIfAbsent(title, key -> new LinkedHashMap<>())
-                  .computeIfAbsent(subject, key -> new ArrayList<>())
-                  .add(results.get(i));
-            }
+            System.err.printf("round %d: %s, %s, %s bytes%n", round + 1, subject, storage, bytes);
+            trial(Subject.valueOf(subject.toUpperCase(Locale.ROOT)), storage, bytes);
           }
         }
       }
     }
   }
 
-  /** Returns no results if the trial fails, and then prints the end of its output. */
-  private List<Result> trial(String subject, String storage, String bytes)
-      throws IOException, InterruptedException {
-    Path logs = Files.createTempDirectory(storage.equals("synced") ? DISK : MEMORY, "bench-raft");
-    Path scratch = Files.createTempDirectory(MEMORY, "bench-raft");
-    Path results = scratch.resolve("results");
-    Path output = scratch.resolve("output");
-    var arguments = new ArrayList<>(List.of("" + logs, "" + scratch, "" + results));
-    arguments.addAll(List.of(subject, storage, bytes));
-    Stream.of("warm-up", "seconds", "in-flight").map(this::values).forEach(arguments::addAll);
-    Process process =
-        java(subject.equals(Subject.SWARMSIM.toString()), SubjectTrial.class, arguments)
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    // Also after Ctrl-C: the logs take gigabytes, some of them in memory.
-    var cleaner = new Thread(() -> clean(process, logs, scratch));
-    Runtime.getRuntime().addShutdownHook(cleaner);
-    long seconds =
-        Long.parseLong(values("warm-up").getFirst())
-            + values("in-flight").size() * Long.parseLong(values("seconds").getFirst());
-    boolean passed = process.waitFor(seconds + 120, TimeUnit.SECONDS) && process.exitValue() == 0;
-    List<Result> found = passed ? SubjectTrial.read(results) : List.of();
-    if (!passed) {
-      failed = true;
-      List<String> lines = Files.readAllLines(output);
-      System.out.printf("%s failed (%s, %s bytes)%n", subject, storage, bytes);
-      lines.subList(Math.max(0, lines.size() - 30), lines.size()).forEach(System.err::println);
-    }
-    clean(process, logs, scratch);
-    Runtime.getRuntime().removeShutdownHook(cleaner);
-    return found;
+  private long number(String key) {
+    return Long.parseLong(values(key).getFirst());
   }
 
-  private static ProcessBuilder java(boolean ours, Class<?> main, List<String> arguments) {
+  /** Adds no results if the members end with a wrong state, or the trial fails before. */
+  private void trial(Subject subject, String storage, String bytes) throws IOException {
+    try (var trial = new Trial(storage.equals("synced") ? DISK : MEMORY, MEMORY)) {
+      try {
+        trial.start(subject, storage, bytes);
+        var unused = trial.measure(WARM_UP, 1000 * number("warm-up"));
+        var results = new LinkedHashMap<String, Trial.Measurement>();
+        for (String kind : List.of("in-flight", "rate")) {
+          for (String value : values(kind)) {
+            // A follower that lags from the previous load would seem to keep up with this one.
+            trial.verify();
+            unused = trial.measure(kind + " " + value, SETTLE_MILLIS);
+            String title =
+                "%s, %s bytes, %s %s"
+                    .formatted(
+                        storage, bytes, value, kind.equals("rate") ? "a second" : "in flight");
+            results.put(title, trial.measure(kind + " " + value, 1000 * number("seconds")));
+          }
+        }
+        trial.verify();
+        results.forEach((title, result) -> tables.add(title, subject.toString(), result));
+        if (subject.elects()) {
+          tables.addFailover(subject.toString(), trial.killLeader());
+        }
+      } catch (Exception e) {
+        failed = true;
+        System.out.printf("%s failed (%s, %s bytes): %s%n", subject, storage, bytes, e);
+        trial.printOutput();
+      }
+    }
+  }
+
+  /** Prepares a JVM with the class path of our library, or with that of the others. */
+  static ProcessBuilder java(boolean ours, Class<?> main, List<String> arguments) {
     var command = new ArrayList<String>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(JVM_OPTIONS);
@@ -167,44 +157,5 @@ public final class Comparison {
     command.add(main.getName());
     command.addAll(arguments);
     return new ProcessBuilder(command);
-  }
-
-  private static synchronized void clean(Process process, Path... directories) {
-    var unused = process.destroyForcibly().onExit().join();
-    for (Path directory : Stream.of(directories).filter(Files::exists).toList()) {
-      try (Stream<Path> paths = Files.walk(directory)) {
-        for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(path);
-        }
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
-  }
-
-  private static void print(String title, Map<String, List<Result>> rows) {
-    var first = rows.entrySet().iterator().next();
-    System.out.printf(
-        "%n| %s | each second | ratio to %s | p50 µs | p99 µs | CPU µs each | slowest member"
-            + " applied | other load, cores |%n|%s%n",
-        title, first.getKey(), " --- |".repeat(8));
-    rows.forEach(
-        (subject, rounds) ->
-            System.out.printf(
-                Locale.ROOT,
-                "| %s | %,.0f | %.2f | %,.0f | %,.0f | %.1f | %.0f %% | %.2f |%n",
-                subject,
-                median(rounds, Result::perSecond),
-                median(rounds, Result::perSecond) / median(first.getValue(), Result::perSecond),
-                median(rounds, Result::p50Micros),
-                median(rounds, Result::p99Micros),
-                median(rounds, Result::cpuMicros),
-                100 * median(rounds, Result::appliedShare),
-                median(rounds, Result::otherCores)));
-  }
-
-  private static double median(List<Result> rounds, ToDoubleFunction<Result> figure) {
-    double[] sorted = rounds.stream().mapToDouble(figure).sorted().toArray();
-    return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
   }
 }

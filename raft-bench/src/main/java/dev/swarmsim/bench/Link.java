@@ -5,27 +5,39 @@ import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.StandardSocketOptions;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.util.concurrent.TimeUnit;
 
-/** Both ends of a blocking TCP connection on the loopback interface. */
-record SocketPair(End near, End far) {
+/** The buffered streams of a blocking TCP connection on the loopback interface. */
+record Link(DataInputStream in, DataOutputStream out) {
   private static final int BUFFER_BYTES = 64 << 10;
 
-  /** The buffered streams of one socket. */
-  record End(DataInputStream in, DataOutputStream out) {}
+  static ServerSocketChannel listen(int port) throws IOException {
+    return ServerSocketChannel.open()
+        .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+  }
 
-  static SocketPair open() throws IOException {
-    try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      var near = new Socket(server.getInetAddress(), server.getLocalPort());
-      return new SocketPair(end(near), end(server.accept()));
+  /** Connects as soon as the other process listens. */
+  static SocketChannel connect(int port) throws IOException, InterruptedException {
+    while (true) {
+      try {
+        return SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
+            .setOption(StandardSocketOptions.TCP_NODELAY, true);
+      } catch (ConnectException notYet) {
+        TimeUnit.MILLISECONDS.sleep(20);
+      }
     }
   }
 
-  private static End end(Socket socket) throws IOException {
-    socket.setTcpNoDelay(true);
-    return new End(
+  static Link of(SocketChannel channel) throws IOException {
+    Socket socket = channel.socket();
+    return new Link(
         new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES)),
         new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), BUFFER_BYTES)));
   }

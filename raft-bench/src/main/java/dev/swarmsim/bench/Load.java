@@ -1,107 +1,118 @@
 package dev.swarmsim.bench;
 
-import com.sun.management.OperatingSystemMXBean;
-import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.util.Random;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.IntStream;
+import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
-/** Keeps a number of commands in flight at a group's leader, from the calling thread. */
-final class ClosedLoop {
+/** Proposes commands to the leader in this process, from the calling thread. */
+final class Load {
   private static final int PATIENCE_SECONDS = 20;
-  private static final OperatingSystemMXBean SYSTEM =
-      ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
 
-  /**
-   * A measurement.
-   *
-   * @param cpuMicros CPU time of the whole JVM for each command
-   * @param appliedShare share of the commands that the slowest member has applied. If it is fed
-   *     with snapshots instead, which are tiny here, the group does less work
-   * @param otherCores cores that other processes and the kernel's own threads used meanwhile
-   */
-  record Result(
-      double perSecond,
-      double p50Micros,
-      double p99Micros,
-      double cpuMicros,
-      double appliedShare,
-      double otherCores) {}
+  /** At a fixed rate, a backlog beyond this waits here; that counts as latency too. */
+  private static final int MAX_IN_FLIGHT = 1024;
 
-  private final MeasuredGroup group;
-  private final TrialSetup setup;
+  /** What the leader saw. */
+  record Result(double commands, double seconds, double p50Micros, double p99Micros) {
+    double perSecond() {
+      return commands / seconds;
+    }
+  }
+
+  private final MeasuredMember leader;
   private final byte[] template;
   private final CommandDigest expected = new CommandDigest();
   private long proposed;
   private volatile Throwable failure;
 
-  ClosedLoop(MeasuredGroup group, TrialSetup setup) {
-    this.group = group;
-    this.setup = setup;
+  Load(MeasuredMember leader, int commandBytes) {
+    this.leader = leader;
     // Random bytes, so that no store gains from compression.
-    this.template = new byte[setup.commandBytes()];
+    this.template = new byte[commandBytes];
     new Random(1).nextBytes(template);
   }
 
-  /** Proposes commands for a time, and waits for all of them. Fails if any command does. */
-  Result run(int inFlight, long millis) throws Exception {
-    var latencies = new Recorder(TimeUnit.MINUTES.toNanos(1), 2);
+  /** Returns the state of a member that has applied each command once, in order. */
+  long expectedState() {
+    return expected.snapshot();
+  }
+
+  /** Keeps a number of commands in flight for a time. Fails if any command does. */
+  Result closedLoop(int inFlight, long millis) throws Exception {
+    return run(inFlight, 0, millis);
+  }
+
+  /**
+   * Proposes at a fixed rate. Latency counts from the time at which a command was due, so a stall
+   * counts for every command that it delays.
+   */
+  Result fixedRate(int perSecond, long millis) throws Exception {
+    return run(MAX_IN_FLIGHT, perSecond, millis);
+  }
+
+  private Result run(int inFlight, int perSecond, long millis) throws Exception {
+    var latencies = new Recorder(TimeUnit.HOURS.toNanos(1), 2);
     var permits = new Semaphore(inFlight);
-    long[] applied = setup.states().stream().mapToLong(CommandDigest::applied).toArray();
-    var unusedLoad = otherCores();
-    long cpuNanos = SYSTEM.getProcessCpuTime();
     long startNanos = System.nanoTime();
     long endNanos = startNanos + TimeUnit.MILLISECONDS.toNanos(millis);
-    for (long nowNanos = startNanos; nowNanos < endNanos; ) {
+    long count = 0;
+    for (long lastNanos = startNanos; lastNanos < endNanos; count++) {
       acquire(permits, 1);
       byte[] command = template.clone();
       ByteBuffer.wrap(command).putLong(++proposed);
       expected.apply(proposed, command.length);
-      long sentNanos = System.nanoTime();
+      long dueNanos =
+          perSecond == 0
+              ? System.nanoTime()
+              : await(startNanos + TimeUnit.SECONDS.toNanos(count) / perSecond);
       var unused =
-          group
+          leader
               .propose(command)
               .whenComplete(
                   (result, error) -> {
                     if (error != null) {
                       failure = error;
                     }
-                    latencies.recordValue(System.nanoTime() - sentNanos);
+                    latencies.recordValue(System.nanoTime() - dueNanos);
                     permits.release();
                   });
-      nowNanos = sentNanos;
+      lastNanos = dueNanos;
     }
     acquire(permits, inFlight);
     long nanos = System.nanoTime() - startNanos;
     Histogram all = latencies.getIntervalHistogram();
-    long slowest =
-        IntStream.range(0, applied.length)
-            .mapToLong(i -> setup.states().get(i).applied() - applied[i])
-            .min()
-            .orElseThrow();
     return new Result(
-        all.getTotalCount() * 1e9 / nanos,
+        (double) count,
+        nanos / 1e9,
         all.getValueAtPercentile(50) / 1e3,
-        all.getValueAtPercentile(99) / 1e3,
-        (SYSTEM.getProcessCpuTime() - cpuNanos) / 1e3 / all.getTotalCount(),
-        Math.min(1, (double) slowest / all.getTotalCount()),
-        otherCores());
+        all.getValueAtPercentile(99) / 1e3);
   }
 
-  /** Waits until every member has applied each command once, in the order of the proposals. */
-  void verify() throws InterruptedException, TimeoutException {
-    long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-    while (setup.states().stream().anyMatch(state -> state.snapshot() != expected.snapshot())) {
-      if (System.nanoTime() > endNanos) {
-        throw new TimeoutException("a member has not applied exactly the proposed commands");
+  /** Waits until this member leads and has committed a command. */
+  void takeOver() throws Exception {
+    while (true) {
+      try {
+        if (leader.leads()) {
+          leader.propose(template.clone()).toCompletableFuture().get(1, TimeUnit.SECONDS);
+          return;
+        }
+      } catch (ExecutionException | TimeoutException notYet) {
+        // A new leader may reject its first commands.
       }
-      TimeUnit.MILLISECONDS.sleep(10);
+      TimeUnit.MILLISECONDS.sleep(2);
     }
+  }
+
+  private static long await(long dueNanos) {
+    while (System.nanoTime() < dueNanos) {
+      LockSupport.parkNanos(dueNanos - System.nanoTime());
+    }
+    return dueNanos;
   }
 
   private void acquire(Semaphore permits, int count) throws InterruptedException, TimeoutException {
@@ -111,11 +122,5 @@ final class ClosedLoop {
     if (failure != null) {
       throw new IllegalStateException("a command failed: " + failure, failure);
     }
-  }
-
-  /** Returns the average since the last call. */
-  private static double otherCores() {
-    double share = SYSTEM.getCpuLoad() - SYSTEM.getProcessCpuLoad();
-    return Math.max(0, share) * SYSTEM.getAvailableProcessors();
   }
 }

@@ -2,14 +2,17 @@ package dev.swarmsim.bench;
 
 import java.util.concurrent.CompletionStage;
 
-/** Three members of one implementation, with a leader. They end with their JVM. */
-interface MeasuredGroup {
+/** One of the three members of an implementation. It ends with its JVM. */
+interface MeasuredMember {
   int MEMBERS = 3;
 
+  /** Returns whether this member leads and takes commands. */
+  boolean leads() throws Exception;
+
   /**
-   * Passes a command to the leader. Only one thread calls this.
+   * Passes a command to this member, which must lead. Only one thread calls this.
    *
-   * @return completes when the leader has committed and applied the command
+   * @return completes when it has committed and applied the command
    */
   CompletionStage<?> propose(byte[] command) throws Exception;
 }

@@ -1,26 +1,23 @@
 package dev.swarmsim.bench;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
- * Measures one subject with one storage and command size, in a JVM of its own.
+ * One member of a {@link Trial}, in a JVM of its own. It takes orders from its standard input, and
+ * ends when that is closed. Each gets one line on standard output; the libraries print to standard
+ * error.
  *
- * <p>Arguments: log directory, scratch directory, result file, subject, storage, bytes, warm-up in
- * seconds, measurement in seconds, and the numbers of commands in flight.
+ * <p>Arguments: subject, index, ports, log directory, scratch directory, storage, bytes.
  */
-public final class SubjectTrial {
-  private static final int WARM_UP_IN_FLIGHT = 256;
-  private static final long SETTLE_MILLIS = 500;
+public final class MemberProcess {
+  private MemberProcess() {}
 
-  private SubjectTrial() {}
-
-  /** Exits explicitly, because the groups are not closed. */
+  /** Exits explicitly, because the member is not closed. */
   public static void main(String[] arguments) {
     try {
       run(arguments);
@@ -32,38 +29,49 @@ public final class SubjectTrial {
   }
 
   private static void run(String[] arguments) throws Exception {
+    PrintStream replies = System.out;
+    System.setOut(System.err);
     var setup =
         new TrialSetup(
-            Path.of(arguments[0]),
-            Path.of(arguments[1]),
-            arguments[4].equals("synced"),
-            Integer.parseInt(arguments[5]));
-    var loop =
-        new ClosedLoop(Subject.valueOf(arguments[3].toUpperCase(Locale.ROOT)).start(setup), setup);
-    var unused = loop.run(WARM_UP_IN_FLIGHT, 1000 * Long.parseLong(arguments[6]));
-    var lines = new ArrayList<String>();
-    for (String inFlight : Arrays.copyOfRange(arguments, 8, arguments.length)) {
-      unused = loop.run(Integer.parseInt(inFlight), SETTLE_MILLIS);
-      var result = loop.run(Integer.parseInt(inFlight), 1000 * Long.parseLong(arguments[7]));
-      lines.add(
-          "%s %s %s %s %s %s"
-              .formatted(
-                  result.perSecond(),
-                  result.p50Micros(),
-                  result.p99Micros(),
-                  result.cpuMicros(),
-                  result.appliedShare(),
-                  result.otherCores()));
+            Integer.parseInt(arguments[1]),
+            Stream.of(arguments[2].split(",", -1)).map(Integer::valueOf).toList(),
+            Path.of(arguments[3]),
+            Path.of(arguments[4]),
+            arguments[5].equals("synced"),
+            Integer.parseInt(arguments[6]),
+            new CommandDigest());
+    MeasuredMember member = Subject.valueOf(arguments[0]).start(setup);
+    var load = new Load(member, setup.commandBytes());
+    var orders = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+    for (String order = orders.readLine(); order != null; order = orders.readLine()) {
+      String[] words = order.split(" ", -1);
+      Object reply =
+          switch (words[0]) {
+            case "leads" -> member.leads();
+            case "in-flight" ->
+                line(load.closedLoop(Integer.parseInt(words[1]), Long.parseLong(words[2])));
+            case "rate" ->
+                line(load.fixedRate(Integer.parseInt(words[1]), Long.parseLong(words[2])));
+            case "applied" -> setup.state().applied();
+            case "state" -> setup.state().snapshot();
+            case "expected" -> load.expectedState();
+            case "take-over" -> {
+              load.takeOver();
+              yield "done";
+            }
+            default -> throw new IllegalArgumentException("unknown order " + order);
+          };
+      replies.println(reply);
     }
-    loop.verify();
-    Files.write(Path.of(arguments[2]), lines);
   }
 
-  /** Reads a result file: one result for each number in flight. */
-  static List<ClosedLoop.Result> read(Path file) throws IOException {
-    return Files.readAllLines(file).stream()
-        .map(line -> Arrays.stream(line.split(" ")).mapToDouble(Double::parseDouble).toArray())
-        .map(v -> new ClosedLoop.Result(v[0], v[1], v[2], v[3], v[4], v[5]))
-        .toList();
+  private static String line(Load.Result result) {
+    return result.commands()
+        + " "
+        + result.seconds()
+        + " "
+        + result.p50Micros()
+        + " "
+        + result.p99Micros();
   }
 }

@@ -1,13 +1,13 @@
 package dev.swarmsim.bench;
 
-/** Starts the threads of a group. An error in one ends the trial. */
-final class GroupThreads {
+/** Starts the threads of a member. An error in one ends the trial. */
+final class MemberThreads {
   /** Work that may fail. */
   interface Step {
     void run() throws Exception;
   }
 
-  private GroupThreads() {}
+  private MemberThreads() {}
 
   /** Repeats a step on a new thread until the JVM ends. */
   static void repeat(String name, Step step) {

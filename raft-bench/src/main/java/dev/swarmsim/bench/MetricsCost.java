@@ -3,9 +3,11 @@ package dev.swarmsim.bench;
 import dev.swarmsim.raft.host.FollowerLag;
 import dev.swarmsim.raft.host.RaftMetrics;
 import dev.swarmsim.raft.metrics.MicrometerMetrics;
+import dev.swarmsim.raft.transport.TcpWiring;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -14,13 +16,15 @@ import java.util.logging.Logger;
 
 /**
  * Measures what logging and Micrometer cost. They are switched on and off in short turns in one
- * group in memory, because two groups differ by more than that cost.
+ * group in memory, whose members share a process and a thread, because two groups differ by more
+ * than that cost.
  */
 public final class MetricsCost implements RaftMetrics {
   private static final int WARM_UP_TURNS = 100;
   private static final int TURNS = 301;
   private static final long TURN_MILLIS = 25;
   private static final int IN_FLIGHT = 256;
+  private static final int COMMAND_BYTES = 100;
   private static final Logger LOGGER = Logger.getLogger("dev.swarmsim.raft");
   private static volatile boolean observed;
 
@@ -31,15 +35,32 @@ public final class MetricsCost implements RaftMetrics {
 
   /** The argument is a directory, which a group in memory does not use. */
   public static void main(String[] arguments) throws Exception {
-    var setup = new TrialSetup(Path.of(arguments[0]), Path.of(arguments[0]), false, 100);
-    var loop = new ClosedLoop(new SwarmsimGroup(setup, MetricsCost::new), setup);
+    Path directory = Path.of(arguments[0]);
+    List<Integer> ports = TrialSetup.freePorts();
+    var wiring = new TcpWiring();
+    var members = new ArrayList<SwarmsimMember>();
+    var states = new ArrayList<CommandDigest>();
+    for (int i = 0; i < MeasuredMember.MEMBERS; i++) {
+      states.add(new CommandDigest());
+      var setup =
+          new TrialSetup(i, ports, directory, directory, false, COMMAND_BYTES, states.getLast());
+      members.add(new SwarmsimMember(setup, new MetricsCost(), wiring));
+    }
+    Trial.await("no member leads", () -> members.stream().anyMatch(SwarmsimMember::leads));
+    var loop =
+        new Load(
+            members.stream().filter(SwarmsimMember::leads).findFirst().orElseThrow(),
+            COMMAND_BYTES);
+
     double[] ratios = new double[TURNS];
     for (int turn = -WARM_UP_TURNS; turn < TURNS; turn++) {
       boolean observedFirst = turn % 2 == 0;
       double ratio = perSecond(loop, observedFirst) / perSecond(loop, !observedFirst);
       ratios[Math.max(0, turn)] = observedFirst ? ratio : 1 / ratio;
     }
-    loop.verify();
+    Trial.await(
+        "the members differ",
+        () -> states.stream().allMatch(state -> state.snapshot() == loop.expectedState()));
     Arrays.sort(ratios);
     System.out.printf(
         Locale.ROOT,
@@ -52,10 +73,10 @@ public final class MetricsCost implements RaftMetrics {
     System.exit(0);
   }
 
-  private static double perSecond(ClosedLoop loop, boolean observe) throws Exception {
+  private static double perSecond(Load loop, boolean observe) throws Exception {
     observed = observe;
     LOGGER.setLevel(observe ? Level.INFO : Level.OFF);
-    return loop.run(IN_FLIGHT, TURN_MILLIS).perSecond();
+    return loop.closedLoop(IN_FLIGHT, TURN_MILLIS).perSecond();
   }
 
   private RaftMetrics target() {

@@ -1,6 +1,6 @@
 package dev.swarmsim.bench;
 
-import dev.swarmsim.bench.MicroRaftGroup.Endpoint;
+import dev.swarmsim.bench.MicroRaftMember.Endpoint;
 import io.microraft.RaftEndpoint;
 import io.microraft.model.RaftModelFactory;
 import io.microraft.model.impl.DefaultRaftModelFactory;
@@ -25,7 +25,8 @@ import java.util.ArrayList;
 
 /**
  * Encodes MicroRaft's messages and stored objects: entries and their acknowledgements as plain
- * numbers, and the rare others with Java's serialization. It reads only what this process wrote.
+ * numbers, and the rare others with Java's serialization. It reads only what the members of its
+ * trial wrote.
  */
 final class MicroRaftCodec implements RaftStoreSerializer {
   static final RaftModelFactory MODELS = new DefaultRaftModelFactory();
@@ -75,7 +76,7 @@ final class MicroRaftCodec implements RaftStoreSerializer {
     if (kind == APPENDED) {
       return MODELS
           .createAppendEntriesSuccessResponseBuilder()
-          .setGroupId(MicroRaftGroup.GROUP)
+          .setGroupId(MicroRaftMember.GROUP)
           .setSender(sender)
           .setTerm(term)
           .setLastLogIndex(in.readLong())
@@ -86,7 +87,7 @@ final class MicroRaftCodec implements RaftStoreSerializer {
     var request =
         MODELS
             .createAppendEntriesRequestBuilder()
-            .setGroupId(MicroRaftGroup.GROUP)
+            .setGroupId(MicroRaftMember.GROUP)
             .setSender(sender)
             .setTerm(term)
             .setPreviousLogTerm(in.readInt())

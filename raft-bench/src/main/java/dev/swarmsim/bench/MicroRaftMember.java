@@ -9,10 +9,11 @@ import io.microraft.persistence.RaftStore;
 import io.microraft.statemachine.StateMachine;
 import io.microraft.store.sqlite.RaftSqliteStore;
 import io.microraft.transport.Transport;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.Serializable;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import java.nio.channels.ServerSocketChannel;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ import java.util.stream.IntStream;
  * MicroRaft with its SQLite store or without one. It has no transport, so it gets a plain one: a
  * socket and two threads for each direction between two members.
  */
-final class MicroRaftGroup implements MeasuredGroup {
+final class MicroRaftMember implements MeasuredMember {
   /** A member's index. */
   record Endpoint(int index) implements RaftEndpoint, Serializable {
     @Override
@@ -37,9 +38,9 @@ final class MicroRaftGroup implements MeasuredGroup {
 
   static final String GROUP = "bench";
 
-  private final RaftNode leader;
+  private final RaftNode node;
 
-  MicroRaftGroup(TrialSetup setup) throws Exception {
+  MicroRaftMember(TrialSetup setup) throws Exception {
     List<RaftEndpoint> endpoints =
         IntStream.range(0, MEMBERS).<RaftEndpoint>mapToObj(Endpoint::new).toList();
     // The SQLite store writes a batch in hexadecimal into one statement, which is limited to 1 MB.
@@ -50,58 +51,72 @@ final class MicroRaftGroup implements MeasuredGroup {
             .setAppendEntriesRequestBatchSize(batch)
             .setCommitCountToTakeSnapshot(setup.snapshotEveryCommands())
             .build();
-    var members = new ArrayList<RaftNode>();
-    var transports = new ArrayList<Outboxes>();
-    for (int i = 0; i < MEMBERS; i++) {
-      RaftStore store =
-          setup.synced()
-              ? RaftSqliteStore.create(
-                  setup.directory("member", i).resolve("raft.db").toFile(),
-                  MicroRaftCodec.MODELS,
-                  new MicroRaftCodec())
-              : new NopRaftStore();
-      transports.add(new Outboxes(new HashMap<>()));
-      members.add(
-          RaftNode.newBuilder()
-              .setGroupId(GROUP)
-              .setLocalEndpoint(endpoints.get(i))
-              .setInitialGroupMembers(endpoints)
-              .setConfig(config)
-              .setTransport(transports.get(i))
-              .setStateMachine(new Machine(setup.states().get(i)))
-              .setStore(store)
-              .build());
-    }
-    for (int from = 0; from < MEMBERS; from++) {
-      for (int to = 0; to < MEMBERS; to++) {
-        if (from != to) {
-          transports.get(from).queues().put(endpoints.get(to), connect(members.get(to)));
-        }
+    RaftStore store =
+        setup.synced()
+            ? RaftSqliteStore.create(
+                setup.directory("member").resolve("raft.db").toFile(),
+                MicroRaftCodec.MODELS,
+                new MicroRaftCodec())
+            : new NopRaftStore();
+    var queues = new HashMap<RaftEndpoint, BlockingQueue<RaftMessage>>();
+    for (int to = 0; to < MEMBERS; to++) {
+      if (to != setup.index()) {
+        queues.put(endpoints.get(to), sendTo(setup.port(to)));
       }
     }
-    members.forEach(member -> member.start().join());
-    leader =
-        TrialSetup.awaitLeader(
-            members,
-            member -> member.getLocalEndpoint().equals(member.getTerm().getLeaderEndpoint()));
+    node =
+        RaftNode.newBuilder()
+            .setGroupId(GROUP)
+            .setLocalEndpoint(endpoints.get(setup.index()))
+            .setInitialGroupMembers(endpoints)
+            .setConfig(config)
+            .setTransport(new Outboxes(queues))
+            .setStateMachine(new Machine(setup.state()))
+            .setStore(store)
+            .build();
+    node.start().join();
+    ServerSocketChannel port = Link.listen(setup.port(setup.index()));
+    for (int peer = 1; peer < MEMBERS; peer++) {
+      MemberThreads.repeat("receive", () -> receive(Link.of(port.accept())));
+    }
+  }
+
+  @Override
+  public boolean leads() {
+    return node.getLocalEndpoint().equals(node.getTerm().getLeaderEndpoint());
   }
 
   @Override
   public CompletionStage<?> propose(byte[] command) {
-    return leader.replicate(command);
+    return node.replicate(command);
   }
 
-  private static BlockingQueue<RaftMessage> connect(RaftNode to) throws IOException {
+  private void receive(Link link) {
+    try {
+      while (true) {
+        node.handle(MicroRaftCodec.read(link.in()));
+      }
+    } catch (IOException killed) {
+      // The peer does not return.
+    }
+  }
+
+  private static BlockingQueue<RaftMessage> sendTo(int port) {
     var queue = new LinkedBlockingQueue<RaftMessage>();
-    var sockets = SocketPair.open();
-    GroupThreads.repeat("receive", () -> to.handle(MicroRaftCodec.read(sockets.far().in())));
-    GroupThreads.repeat(
+    MemberThreads.repeat(
         "send",
         () -> {
-          for (RaftMessage next = queue.take(); next != null; next = queue.poll()) {
-            MicroRaftCodec.write(next, sockets.near().out());
+          try {
+            DataOutputStream out = Link.of(Link.connect(port)).out();
+            while (true) {
+              for (RaftMessage next = queue.take(); next != null; next = queue.poll()) {
+                MicroRaftCodec.write(next, out);
+              }
+              out.flush();
+            }
+          } catch (IOException killed) {
+            queue.clear();
           }
-          sockets.near().out().flush();
         });
     return queue;
   }

@@ -1,15 +1,13 @@
 package dev.swarmsim.bench;
 
-import dev.swarmsim.raft.host.LoopbackPorts;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.protocol.ClientId;
@@ -29,45 +27,42 @@ import org.apache.ratis.util.TimeDuration;
  * Apache Ratis over gRPC, with its segmented log and no snapshots. Its log in memory would keep all
  * commands in the heap, so that is the segmented one on a file system in memory.
  */
-final class RatisGroup implements MeasuredGroup {
-  private final RaftGroupId groupId = RaftGroupId.randomId();
+final class RatisMember implements MeasuredMember {
+  private final RaftGroupId groupId = RaftGroupId.valueOf(new UUID(1, 1));
   private final ClientId client = ClientId.randomId();
-  private final RaftServer leader;
+  private final RaftServer server;
   private long calls;
 
-  RatisGroup(TrialSetup setup) throws Exception {
-    List<Integer> ports = Stream.generate(LoopbackPorts::free).limit(MEMBERS).toList();
+  RatisMember(TrialSetup setup) throws Exception {
     List<RaftPeer> peers =
         IntStream.range(0, MEMBERS)
             .mapToObj(
                 i ->
                     RaftPeer.newBuilder()
                         .setId("m" + i)
-                        .setAddress("127.0.0.1:" + ports.get(i))
+                        .setAddress(setup.addresses(i).getFirst())
                         .build())
             .toList();
-    var members = new ArrayList<RaftServer.Division>();
-    for (int i = 0; i < MEMBERS; i++) {
-      var properties = new RaftProperties();
-      RaftServerConfigKeys.setStorageDir(
-          properties, List.of(setup.directory("member", i).toFile()));
-      // Under this load, the default of 150 ms leads to elections.
-      RaftServerConfigKeys.Rpc.setTimeoutMin(properties, TimeDuration.valueOf(1, TimeUnit.SECONDS));
-      RaftServerConfigKeys.Rpc.setTimeoutMax(properties, TimeDuration.valueOf(2, TimeUnit.SECONDS));
-      GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");
-      GrpcConfigKeys.Server.setPort(properties, ports.get(i));
-      RaftServer server =
-          RaftServer.newBuilder()
-              .setGroup(RaftGroup.valueOf(groupId, peers))
-              .setProperties(properties)
-              .setServerId(peers.get(i).getId())
-              .setStateMachine(new Machine(setup.states().get(i)))
-              .build();
-      server.start();
-      members.add(server.getDivision(groupId));
-    }
-    leader =
-        TrialSetup.awaitLeader(members, member -> member.getInfo().isLeaderReady()).getRaftServer();
+    var properties = new RaftProperties();
+    RaftServerConfigKeys.setStorageDir(properties, List.of(setup.directory("member").toFile()));
+    // Under this load, the default of 150 ms leads to elections.
+    RaftServerConfigKeys.Rpc.setTimeoutMin(properties, TimeDuration.valueOf(1, TimeUnit.SECONDS));
+    RaftServerConfigKeys.Rpc.setTimeoutMax(properties, TimeDuration.valueOf(2, TimeUnit.SECONDS));
+    GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");
+    GrpcConfigKeys.Server.setPort(properties, setup.port(setup.index()));
+    server =
+        RaftServer.newBuilder()
+            .setGroup(RaftGroup.valueOf(groupId, peers))
+            .setProperties(properties)
+            .setServerId(peers.get(setup.index()).getId())
+            .setStateMachine(new Machine(setup.state()))
+            .build();
+    server.start();
+  }
+
+  @Override
+  public boolean leads() throws IOException {
+    return server.getDivision(groupId).getInfo().isLeaderReady();
   }
 
   @Override
@@ -75,13 +70,13 @@ final class RatisGroup implements MeasuredGroup {
     var request =
         RaftClientRequest.newBuilder()
             .setClientId(client)
-            .setServerId(leader.getId())
+            .setServerId(server.getId())
             .setGroupId(groupId)
             .setCallId(++calls)
             .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(command)))
             .setType(RaftClientRequest.writeRequestType())
             .build();
-    return leader
+    return server
         .submitClientRequestAsync(request)
         .thenAccept(
             reply -> {

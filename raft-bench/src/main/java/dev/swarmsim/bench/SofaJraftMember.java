@@ -9,46 +9,43 @@ import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.option.NodeOptions;
-import dev.swarmsim.raft.host.LoopbackPorts;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /**
  * SOFAJRaft over Bolt, with its RocksDB log and no snapshots. It has no log in memory, so that is
  * an unsynced one on a file system in memory.
  */
-final class SofaJraftGroup implements MeasuredGroup {
-  private final Node leader;
+final class SofaJraftMember implements MeasuredMember {
+  private final Node node;
 
-  SofaJraftGroup(TrialSetup setup) throws Exception {
+  SofaJraftMember(TrialSetup setup) throws Exception {
     // Bolt otherwise writes its own logs into the home directory.
     System.setProperty("logging.path", setup.scratch().toString());
     List<PeerId> peers =
-        Stream.generate(() -> new PeerId("127.0.0.1", LoopbackPorts.free()))
-            .limit(MEMBERS)
-            .toList();
-    var members = new ArrayList<Node>();
-    for (int i = 0; i < MEMBERS; i++) {
-      var options = new NodeOptions();
-      options.setFsm(new Machine(setup.states().get(i)));
-      options.setInitialConf(new Configuration(peers));
-      options.setLogUri(setup.directory("log", i).toString());
-      options.setRaftMetaUri(setup.directory("meta", i).toString());
-      options.setDisableCli(true);
-      options.getRaftOptions().setSync(setup.synced());
-      members.add(new RaftGroupService("bench", peers.get(i), options).start());
-    }
-    leader = TrialSetup.awaitLeader(members, Node::isLeader);
+        IntStream.range(0, MEMBERS).mapToObj(i -> new PeerId("127.0.0.1", setup.port(i))).toList();
+    var options = new NodeOptions();
+    options.setFsm(new Machine(setup.state()));
+    options.setInitialConf(new Configuration(peers));
+    options.setLogUri(setup.directory("log").toString());
+    options.setRaftMetaUri(setup.directory("meta").toString());
+    options.setDisableCli(true);
+    options.getRaftOptions().setSync(setup.synced());
+    node = new RaftGroupService("bench", peers.get(setup.index()), options).start();
+  }
+
+  @Override
+  public boolean leads() {
+    return node.isLeader();
   }
 
   @Override
   public CompletionStage<?> propose(byte[] command) {
     var result = new CompletableFuture<Void>();
-    leader.apply(
+    node.apply(
         new Task(
             ByteBuffer.wrap(command),
             status -> {

@@ -12,17 +12,22 @@ enum Subject {
   RATIS,
   SOFAJRAFT;
 
-  /** Starts a group. Only this subject's library has to be on the class path. */
-  MeasuredGroup start(TrialSetup setup) throws Exception {
+  /** Starts a member. Only this subject's library has to be on the class path. */
+  MeasuredMember start(TrialSetup setup) throws Exception {
     return switch (this) {
-      case SWARMSIM -> new SwarmsimGroup(setup);
-      case BARE -> new BarePrimary(setup);
-      case AERON -> new AeronGroup(setup);
-      case JGROUPS -> new JgroupsGroup(setup);
-      case MICRORAFT -> new MicroRaftGroup(setup);
-      case RATIS -> new RatisGroup(setup);
-      case SOFAJRAFT -> new SofaJraftGroup(setup);
+      case SWARMSIM -> new SwarmsimMember(setup);
+      case BARE -> setup.index() == 0 ? new BarePrimary(setup) : new BareBackup(setup);
+      case AERON -> new AeronMember(setup);
+      case JGROUPS -> new JgroupsMember(setup);
+      case MICRORAFT -> new MicroRaftMember(setup);
+      case RATIS -> new RatisMember(setup);
+      case SOFAJRAFT -> new SofaJraftMember(setup);
     };
+  }
+
+  /** Returns whether another member takes over from a leader that is killed. */
+  boolean elects() {
+    return this != BARE;
   }
 
   @Override

@@ -5,56 +5,47 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
-import dev.swarmsim.raft.RaftConfig;
-import dev.swarmsim.raft.host.LoopbackPorts;
 import dev.swarmsim.raft.host.RaftMetrics;
 import dev.swarmsim.raft.host.RaftServer;
 import dev.swarmsim.raft.host.RaftServerOptions;
 import dev.swarmsim.raft.host.StateMachine;
 import dev.swarmsim.raft.host.Storage;
 import dev.swarmsim.raft.transport.TcpWiring;
-import java.util.ArrayList;
-import java.util.List;
+import java.io.IOException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** Our library with its defaults. The members share one event loop. */
-final class SwarmsimGroup implements MeasuredGroup {
-  private final RaftServer leader;
+/** Our library with its defaults. */
+final class SwarmsimMember implements MeasuredMember {
+  private final RaftServer server;
 
-  SwarmsimGroup(TrialSetup setup) throws Exception {
-    this(setup, () -> RaftMetrics.NONE);
+  SwarmsimMember(TrialSetup setup) throws IOException {
+    this(setup, RaftMetrics.NONE, new TcpWiring());
   }
 
-  SwarmsimGroup(TrialSetup setup, Supplier<RaftMetrics> metrics) throws Exception {
+  SwarmsimMember(TrialSetup setup, RaftMetrics metrics, TcpWiring wiring) throws IOException {
     var founders =
         Configuration.of(
-            IntStream.rangeClosed(1, MEMBERS)
-                .mapToObj(id -> new Member(new MemberId(id), LoopbackPorts.freeAddress(), ""))
+            IntStream.range(0, MEMBERS)
+                .mapToObj(i -> new Member(new MemberId(i + 1), setup.addresses(i).getFirst(), ""))
                 .toList());
-    var wiring = new TcpWiring();
-    List<RaftServer> members = new ArrayList<>();
-    for (int i = 0; i < MEMBERS; i++) {
-      Storage storage =
-          setup.synced() ? new Storage.Files(setup.directory("member", i)) : new Storage.Memory();
-      var options = RaftServerOptions.founder(new MemberId(i + 1), "bench", founders, storage);
-      // As the guide advises for large commands. For small ones, this is the default.
-      options.raft(
-          RaftConfig.local()
-              .but()
-              .entriesForSlowFollowers(setup.snapshotEveryCommands() / 10)
-              .build());
-      options.metrics(metrics.get());
-      members.add(
-          RaftServer.start(options.build(), new Machine(setup.states().get(i)), wiring.wiring()));
-    }
-    leader = TrialSetup.awaitLeader(members, member -> member.status().leads());
+    Storage storage =
+        setup.synced() ? new Storage.Files(setup.directory("member")) : new Storage.Memory();
+    var options =
+        RaftServerOptions.founder(new MemberId(setup.index() + 1), "bench", founders, storage);
+    server =
+        RaftServer.start(
+            options.metrics(metrics).build(), new Machine(setup.state()), wiring.wiring());
+  }
+
+  @Override
+  public boolean leads() {
+    return server.status().leads();
   }
 
   @Override
   public CompletionStage<?> propose(byte[] command) {
-    return leader.propose(UnsafeByteOperations.unsafeWrap(command));
+    return server.propose(UnsafeByteOperations.unsafeWrap(command));
   }
 
   private record Machine(CommandDigest state) implements StateMachine {

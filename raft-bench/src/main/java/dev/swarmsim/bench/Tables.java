@@ -1,0 +1,107 @@
+package dev.swarmsim.bench;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+
+/** The results of all rounds, and their tables in Markdown: the median, and the range. */
+final class Tables {
+  /** A round counts only if every member applied this share of its commands meanwhile. */
+  private static final double MIN_APPLIED_SHARE = 0.9;
+
+  /** With more load from elsewhere, a table has no ratios. */
+  private static final double MAX_OTHER_CORES = 0.25;
+
+  /** By table and subject. */
+  private final Map<String, Map<String, List<Trial.Measurement>>> loads = new LinkedHashMap<>();
+
+  private final Map<String, List<Double>> failovers = new LinkedHashMap<>();
+
+  void add(String title, String subject, Trial.Measurement round) {
+    loads
+        .computeIfAbsent(title, key -> new LinkedHashMap<>())
+        .computeIfAbsent(subject, key -> new ArrayList<>())
+        .add(round);
+  }
+
+  void addFailover(String subject, double millis) {
+    failovers.computeIfAbsent(subject, key -> new ArrayList<>()).add(millis);
+  }
+
+  void print() {
+    loads.forEach(Tables::print);
+    if (!failovers.isEmpty()) {
+      System.out.printf(
+          "%n| after kill -9 of the leader | ms without writes | trials |%n| --- | --- | --- |%n");
+      failovers.forEach(
+          (subject, all) ->
+              System.out.printf(
+                  "| %s | %s | %d |%n", subject, spread(all, millis -> millis), all.size()));
+    }
+  }
+
+  private static void print(String title, Map<String, List<Trial.Measurement>> rows) {
+    String first = rows.keySet().iterator().next();
+    List<Trial.Measurement> reference = counted(rows.get(first));
+    boolean quiet =
+        rows.values().stream()
+            .allMatch(rounds -> median(rounds, Trial.Measurement::otherCores) <= MAX_OTHER_CORES);
+    ToDoubleFunction<Trial.Measurement> perSecond = round -> round.load().perSecond();
+    System.out.printf(
+        "%n| %s | each second | ratio to %s | p50 µs | p99 µs | CPU µs each | rounds that count |"
+            + " other load, cores |%n|%s%n",
+        title, first, " --- |".repeat(8));
+    rows.forEach(
+        (subject, all) -> {
+          List<Trial.Measurement> rounds = counted(all);
+          boolean compared = quiet && !rounds.isEmpty() && !reference.isEmpty();
+          System.out.printf(
+              Locale.ROOT,
+              "| %s | %s | %s | %s | %s | %s | %d of %d | %.2f |%n",
+              subject,
+              spread(rounds, perSecond),
+              compared
+                  ? String.format(
+                      Locale.ROOT, "%.2f", median(rounds, perSecond) / median(reference, perSecond))
+                  : "",
+              spread(rounds, round -> round.load().p50Micros()),
+              spread(rounds, round -> round.load().p99Micros()),
+              rounds.isEmpty()
+                  ? ""
+                  : String.format(
+                      Locale.ROOT, "%.1f", median(rounds, Trial.Measurement::cpuMicros)),
+              rounds.size(),
+              all.size(),
+              median(all, Trial.Measurement::otherCores));
+        });
+    if (!quiet) {
+      System.out.printf(
+          "%nOther processes took more than %s cores, so this table has no ratios.%n",
+          MAX_OTHER_CORES);
+    }
+  }
+
+  private static List<Trial.Measurement> counted(List<Trial.Measurement> rounds) {
+    return rounds.stream().filter(round -> round.appliedShare() >= MIN_APPLIED_SHARE).toList();
+  }
+
+  private static <T> String spread(List<T> rounds, ToDoubleFunction<T> figure) {
+    var all = rounds.stream().mapToDouble(figure).summaryStatistics();
+    return rounds.isEmpty()
+        ? ""
+        : String.format(
+            Locale.ROOT,
+            "%,.0f (%,.0f to %,.0f)",
+            median(rounds, figure),
+            all.getMin(),
+            all.getMax());
+  }
+
+  private static <T> double median(List<T> rounds, ToDoubleFunction<T> figure) {
+    double[] sorted = rounds.stream().mapToDouble(figure).sorted().toArray();
+    return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+  }
+}
