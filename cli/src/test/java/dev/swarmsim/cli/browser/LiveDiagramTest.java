@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.compare.KubernetesPhase;
-import dev.swarmsim.simulator.run.WorldStage;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -166,7 +166,7 @@ class LiveDiagramTest {
       browser.awaitText("[data-node=m3]", "candidate");
       browser.eval("page.step('{heal: all}')");
       browser.awaitText("#notice", "no effect");
-      browser.eval("page.docker('m1', '\"<img src=x>\"')");
+      browser.eval("page.run('docker', 'm1', '\"<img src=x>\"')");
       assertEquals(0L, browser.eval("document.images.length"));
       assertEquals(List.of(), browser.problems());
 
@@ -220,7 +220,7 @@ class LiveDiagramTest {
 
   /** Returns each node's name, Raft role, term and running tasks in the engine. */
   private static List<String> actual(SessionWorld world) {
-    return world.live().submit(WorldStage::nodes).join().stream()
+    return world.live().enter(SimStage::nodes).join().stream()
         .map(
             node ->
                 "%s %s %s %s"

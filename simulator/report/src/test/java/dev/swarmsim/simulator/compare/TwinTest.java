@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.report.DiagramRecorder;
-import dev.swarmsim.simulator.run.Orchestrators;
-import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -34,8 +34,8 @@ class TwinTest {
     var recorder = new DiagramRecorder(0);
     SwarmInput input = SwarmInput.ofRun(scenario, recorder);
     RunResult result =
-        ScenarioRunner.run(scenario, RunOptions.DEFAULT.watchedBy(recorder).watchedBy(input));
-    assertEquals(ScenarioRunner.run(scenario, RunOptions.DEFAULT).traceHash(), result.traceHash());
+        ScenarioRun.run(scenario, RunSettings.DEFAULT.watchedBy(recorder).watchedBy(input));
+    assertEquals(ScenarioRun.run(scenario, RunSettings.DEFAULT).traceHash(), result.traceHash());
     return new Played(input, result);
   }
 
@@ -248,7 +248,7 @@ class TwinTest {
                 cluster: {managers: 3}
                 steps: [{at: 0s, crash: leader, for: 30s}]
                 """);
-    WorldStage stage = WorldStage.open(scenario, RunOptions.DEFAULT.withSeed(SEED));
+    SimStage stage = Orchestrators.open(scenario, RunSettings.DEFAULT.withSeed(SEED), 0);
     var recorder = new DiagramRecorder(stage.beganNanos());
     stage.watchedBy(recorder);
     var twin = new Twin(SwarmInput.attach(scenario, stage, recorder));
@@ -281,7 +281,7 @@ class TwinTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "nfs: down|misses Kubernetes: \"nfs\"",
+        "nfs: down|needs NFS servers",
         "firewall: w1, port: 7946|misses Kubernetes: port 7946 has no counterpart",
         "firewall: m1, port: 6443|misses Kubernetes: port 6443 has no counterpart",
         "die: once|misses Kubernetes: no container of once runs"
@@ -325,8 +325,10 @@ class TwinTest {
   void faultThatMissesBothSidesKeepsTheFigures() throws ScenarioException {
     assertTrue(
         compare(
-                "cluster: {managers: 1, workers: 1}\n"
-                    + "steps: [{at: 9s, crash: w1}, {at: 10s, crash: w1}]\n")
+                """
+                cluster: {managers: 1, workers: 1}
+                steps: [{at: 9s, crash: w1}, {at: 10s, crash: w1}]
+                """)
             .phasesJson()
             .containsKey("figures"));
   }

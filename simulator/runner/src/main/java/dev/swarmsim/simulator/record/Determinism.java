@@ -1,10 +1,11 @@
 package dev.swarmsim.simulator.record;
 
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.Optional;
 
 /**
@@ -39,11 +40,20 @@ public final class Determinism {
    * @param other options of the second run; their observers are ignored
    */
   public static Proof prove(ScenarioSpec scenario, RunOptions options, RunOptions other) {
+    return compare(scenario, options.toSettings(), other.toSettings());
+  }
+
+  /**
+   * Like {@link #prove(ScenarioSpec, RunOptions, RunOptions)}.
+   *
+   * <p>Internal: not a supported API.
+   */
+  public static Proof compare(ScenarioSpec scenario, RunSettings settings, RunSettings other) {
     TraceBuffer first = TraceBuffer.whole();
     TraceBuffer second = TraceBuffer.whole();
-    RunResult one = ScenarioRunner.run(scenario, options.watchedBy(first));
-    RunOptions again = other.but().unwatched().watchedBy(second).build();
-    RunResult two = ScenarioRunner.run(scenario, again);
+    RunResult one = ScenarioRun.run(scenario, settings.watchedBy(first));
+    RunSettings again = other.unwatched().watchedBy(second);
+    RunResult two = ScenarioRun.run(scenario, again);
     return new Proof(one, two, Difference.between(first, second));
   }
 

@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.raft.RaftNode;
-import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.world.MemberFactory;
@@ -48,7 +49,10 @@ class DeterminismTest {
     ScenarioSpec scenario = Samples.read(directory, READS_A_FILE);
 
     Difference found =
-        Determinism.check(scenario, RunOptions.DEFAULT.watchedBy(new Rewriter())).orElseThrow();
+        Determinism.compare(
+                scenario, RunSettings.DEFAULT.watchedBy(new Rewriter()), RunSettings.DEFAULT)
+            .difference()
+            .orElseThrow();
 
     assertTrue(found.exact());
     TraceRecord one = found.one().orElseThrow();
@@ -75,7 +79,7 @@ class DeterminismTest {
   }
 
   /** The second read of the file returns other content. */
-  private final class Rewriter implements Observer {
+  private final class Rewriter implements ClusterObserver {
     @Override
     public void fileRead(String path, String text) {
       try {

@@ -4,11 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.CpuPlatform;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.ScenarioWriter;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -391,7 +392,7 @@ final class EverydayFailuresTest {
       })
   void kubernetesRejectsWhatOnlySwarmSimulates(String rest) {
     String message = error("cluster: {orchestrator: kubernetes, managers: 1, workers: 1" + rest);
-    assertTrue(message.contains("is simulated only for Swarm"), message);
+    assertTrue(message.contains("which the simulated Kubernetes does not have"), message);
   }
 
   @Test
@@ -401,7 +402,8 @@ final class EverydayFailuresTest {
     RunResult result =
         ScenarioRunner.run(scenario.runBy(OrchestratorProfile.KUBERNETES), RunOptions.DEFAULT);
     assertTrue(
-        !result.held() && result.toString().contains("is simulated only for Swarm"),
+        !result.held()
+            && result.toString().contains("which the simulated Kubernetes does not have"),
         result::toString);
   }
 

@@ -9,10 +9,15 @@ import dev.swarmsim.kubernetes.api.ApiResult;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.kube.plugin.KubeCluster;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioParser;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -28,7 +33,7 @@ class KubeStageTest {
   private static final int REPLICAS = 6;
 
   private ScenarioSpec scenario;
-  private KubeStage stage;
+  private SimStage stage;
 
   @Test
   void sameSeedGivesTheSameTrace() throws ScenarioException {
@@ -148,7 +153,8 @@ class KubeStageTest {
             "kube.yaml",
             "{scenario: 1, name: kube, seed: %d, cluster: {managers: 3, workers: 3}}"
                 .formatted(seed));
-    stage = KubeStage.open(scenario, RunOptions.DEFAULT, 0, true);
+    stage =
+        Orchestrators.open(scenario.runBy(OrchestratorProfile.KUBERNETES), RunSettings.DEFAULT, 0);
     Tree labels = Tree.of("app", "web");
     Tree deployment =
         ApiKind.DEPLOYMENT
@@ -184,7 +190,7 @@ class KubeStageTest {
 
   private ApiResult send(ApiRequest request) {
     var result = new CompletableFuture<ApiResult>();
-    stage
+    KubeCluster.of(stage.cluster())
         .software()
         .node("cp1")
         .apiServer()

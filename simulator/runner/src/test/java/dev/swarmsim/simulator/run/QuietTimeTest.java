@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.world.SimWorld;
@@ -259,6 +260,7 @@ final class QuietTimeTest {
                     "cluster: {orchestrator: kubernetes, managers: 1}\n"
                         + "steps: [{at: 1m, skip: 1d}]"));
 
-    assertTrue(rejected.getMessage().contains("skip works only on a swarm"), rejected::getMessage);
+    assertTrue(
+        rejected.getMessage().contains("needs quiet time without writes"), rejected::getMessage);
   }
 }

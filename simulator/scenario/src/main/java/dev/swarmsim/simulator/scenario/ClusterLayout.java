@@ -145,7 +145,12 @@ public final class ClusterLayout {
         .build();
   }
 
-  NodeGroup group(NodePlan.Part part) {
+  /**
+   * Returns the managers, the workers or the spare machines.
+   *
+   * <p>Internal: not a supported API.
+   */
+  public NodeGroup group(NodePlan.Part part) {
     return switch (part) {
       case MANAGER -> managers;
       case WORKER -> workers;
