@@ -22,7 +22,7 @@ import java.util.function.IntConsumer;
  */
 final class LogCompactor {
 
-  /** Time in which a follower can restart and resume the transfer of the same snapshot. */
+  /** Time in which a follower can restart and resume a snapshot or the entries from disk. */
   private static final long RESUME_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /** A snapshot from its capture until the log is compacted. */
@@ -193,7 +193,16 @@ final class LogCompactor {
   private boolean responds(FollowerStatus follower) {
     long silentNanos = events.nowNanos() - follower.heardNanos();
     return silentNanos <= options.electionTimeoutNanos()
-        || (follower.sending() == FollowerStatus.Sending.SNAPSHOT && silentNanos <= RESUME_NANOS);
+        || (catchesUp(follower) && silentNanos <= RESUME_NANOS);
+  }
+
+  /** Such a follower is busy, and one pause must not cost it a further snapshot. */
+  private boolean catchesUp(FollowerStatus follower) {
+    RaftNode raft = pump.raft();
+    boolean needsEvicted =
+        follower.match() >= raft.log().snapshotPosition().index()
+            && follower.match() + 1 < raft.firstCachedIndex();
+    return needsEvicted || follower.sending() == FollowerStatus.Sending.SNAPSHOT;
   }
 
   /** Deletes the snapshots that a durable checkpoint has made unnecessary. */

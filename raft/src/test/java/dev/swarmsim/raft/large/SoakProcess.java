@@ -78,7 +78,7 @@ final class SoakProcess implements StreamingStateMachine {
             .raft(RaftConfig.local().but().snapshotChunkBytes(3 << 20).build())
             .snapshotEveryEntries(Integer.MAX_VALUE)
             .snapshotEveryBytes(machine.ballastBytes / 2)
-            .maxLogBytes(3 * machine.ballastBytes)
+            .maxLogBytes(Math.max(3 * machine.ballastBytes, 3L << 30))
             .snapshotBytesPerSecond(50L << 20);
     var sessions = new SessionMachine(machine);
     var orders = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
