@@ -22,7 +22,7 @@ final class BareBackup implements MeasuredMember {
     this.setup = setup;
     this.log =
         setup.synced() ? Optional.of(new RingLog(setup.directory("member"))) : Optional.empty();
-    ServerSocketChannel port = Link.listen(setup.port(setup.index()));
+    ServerSocketChannel port = SocketStreams.listen(setup.port(setup.index()));
     MemberThreads.repeat(
         "backup", () -> serve(port.accept().setOption(StandardSocketOptions.TCP_NODELAY, true)));
   }

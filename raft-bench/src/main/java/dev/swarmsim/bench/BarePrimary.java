@@ -47,7 +47,7 @@ final class BarePrimary implements MeasuredMember {
     results = new CompletableFuture<?>[RING_BYTES / commandBytes];
     ring = ByteBuffer.allocateDirect(results.length * commandBytes);
     for (int backup = 1; backup < MEMBERS; backup++) {
-      backups.add(new Backup(Link.connect(setup.port(backup))));
+      backups.add(new Backup(SocketStreams.connect(setup.port(backup))));
     }
     if (setup.synced()) {
       var log = new RingLog(setup.directory("member"));

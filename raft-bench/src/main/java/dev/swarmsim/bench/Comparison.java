@@ -118,11 +118,11 @@ public final class Comparison {
 
   /** Adds no results if the members end with a wrong state, or the trial fails before. */
   private void trial(Subject subject, String storage, String bytes) throws IOException {
-    try (var trial = new Trial(storage.equals("synced") ? DISK : MEMORY, MEMORY)) {
+    try (var trial = new GroupTrial(storage.equals("synced") ? DISK : MEMORY, MEMORY)) {
       try {
         trial.start(subject, storage, bytes);
         var unused = trial.measure(WARM_UP, 1000 * number("warm-up"));
-        var results = new LinkedHashMap<String, Trial.Measurement>();
+        var results = new LinkedHashMap<String, GroupTrial.Measurement>();
         for (String kind : List.of("in-flight", "rate")) {
           for (String value : values(kind)) {
             // A follower that lags from the previous load would seem to keep up with this one.

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Three {@link MemberProcess}es of one subject, with one storage and command size. */
-final class Trial implements AutoCloseable {
+final class GroupTrial implements AutoCloseable {
   private static final int PATIENCE_SECONDS = 60;
   private static final int STABLE_MILLIS = 3000;
   private static final int SHOWN_LINES = 30;
@@ -48,7 +48,7 @@ final class Trial implements AutoCloseable {
   private int leader = -1;
 
   /** Creates the directories, of which the second must be in memory. */
-  Trial(Path forLogs, Path forScratch) throws IOException {
+  GroupTrial(Path forLogs, Path forScratch) throws IOException {
     logs = Files.createTempDirectory(forLogs, "bench-raft");
     scratch = Files.createTempDirectory(forScratch, "bench-raft");
     Runtime.getRuntime().addShutdownHook(cleaner);

@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * One member of a {@link Trial}, in a JVM of its own. It takes orders from its standard input, and
- * ends when that is closed. Each gets one line on standard output; the libraries print to standard
- * error.
+ * One member of a {@link GroupTrial}, in a JVM of its own. It takes orders from its standard input,
+ * and ends when that is closed. Each gets one line on standard output; the libraries print to
+ * standard error.
  *
  * <p>Arguments: subject, index, ports, log directory, scratch directory, storage, bytes.
  */

@@ -46,7 +46,7 @@ public final class MetricsCost implements RaftMetrics {
           new TrialSetup(i, ports, directory, directory, false, COMMAND_BYTES, states.getLast());
       members.add(new SwarmsimMember(setup, new MetricsCost(), wiring));
     }
-    Trial.await("no member leads", () -> members.stream().anyMatch(SwarmsimMember::leads));
+    GroupTrial.await("no member leads", () -> members.stream().anyMatch(SwarmsimMember::leads));
     var loop =
         new Load(
             members.stream().filter(SwarmsimMember::leads).findFirst().orElseThrow(),
@@ -58,7 +58,7 @@ public final class MetricsCost implements RaftMetrics {
       double ratio = perSecond(loop, observedFirst) / perSecond(loop, !observedFirst);
       ratios[Math.max(0, turn)] = observedFirst ? ratio : 1 / ratio;
     }
-    Trial.await(
+    GroupTrial.await(
         "the members differ",
         () -> states.stream().allMatch(state -> state.snapshot() == loop.expectedState()));
     Arrays.sort(ratios);

@@ -75,9 +75,9 @@ final class MicroRaftMember implements MeasuredMember {
             .setStore(store)
             .build();
     node.start().join();
-    ServerSocketChannel port = Link.listen(setup.port(setup.index()));
+    ServerSocketChannel port = SocketStreams.listen(setup.port(setup.index()));
     for (int peer = 1; peer < MEMBERS; peer++) {
-      MemberThreads.repeat("receive", () -> receive(Link.of(port.accept())));
+      MemberThreads.repeat("receive", () -> receive(SocketStreams.of(port.accept())));
     }
   }
 
@@ -91,7 +91,7 @@ final class MicroRaftMember implements MeasuredMember {
     return node.replicate(command);
   }
 
-  private void receive(Link link) {
+  private void receive(SocketStreams link) {
     try {
       while (true) {
         node.handle(MicroRaftCodec.read(link.in()));
@@ -107,7 +107,7 @@ final class MicroRaftMember implements MeasuredMember {
         "send",
         () -> {
           try {
-            DataOutputStream out = Link.of(Link.connect(port)).out();
+            DataOutputStream out = SocketStreams.of(SocketStreams.connect(port)).out();
             while (true) {
               for (RaftMessage next = queue.take(); next != null; next = queue.poll()) {
                 MicroRaftCodec.write(next, out);

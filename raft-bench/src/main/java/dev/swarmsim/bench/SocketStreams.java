@@ -15,7 +15,7 @@ import java.nio.channels.SocketChannel;
 import java.util.concurrent.TimeUnit;
 
 /** The buffered streams of a blocking TCP connection on the loopback interface. */
-record Link(DataInputStream in, DataOutputStream out) {
+record SocketStreams(DataInputStream in, DataOutputStream out) {
   private static final int BUFFER_BYTES = 64 << 10;
 
   static ServerSocketChannel listen(int port) throws IOException {
@@ -35,9 +35,9 @@ record Link(DataInputStream in, DataOutputStream out) {
     }
   }
 
-  static Link of(SocketChannel channel) throws IOException {
+  static SocketStreams of(SocketChannel channel) throws IOException {
     Socket socket = channel.socket();
-    return new Link(
+    return new SocketStreams(
         new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES)),
         new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), BUFFER_BYTES)));
   }

@@ -16,11 +16,12 @@ final class Tables {
   private static final double MAX_OTHER_CORES = 0.25;
 
   /** By table and subject. */
-  private final Map<String, Map<String, List<Trial.Measurement>>> loads = new LinkedHashMap<>();
+  private final Map<String, Map<String, List<GroupTrial.Measurement>>> loads =
+      new LinkedHashMap<>();
 
   private final Map<String, List<Double>> failovers = new LinkedHashMap<>();
 
-  void add(String title, String subject, Trial.Measurement round) {
+  void add(String title, String subject, GroupTrial.Measurement round) {
     loads
         .computeIfAbsent(title, key -> new LinkedHashMap<>())
         .computeIfAbsent(subject, key -> new ArrayList<>())
@@ -43,20 +44,21 @@ final class Tables {
     }
   }
 
-  private static void print(String title, Map<String, List<Trial.Measurement>> rows) {
+  private static void print(String title, Map<String, List<GroupTrial.Measurement>> rows) {
     String first = rows.keySet().iterator().next();
-    List<Trial.Measurement> reference = counted(rows.get(first));
+    List<GroupTrial.Measurement> reference = counted(rows.get(first));
     boolean quiet =
         rows.values().stream()
-            .allMatch(rounds -> median(rounds, Trial.Measurement::otherCores) <= MAX_OTHER_CORES);
-    ToDoubleFunction<Trial.Measurement> perSecond = round -> round.load().perSecond();
+            .allMatch(
+                rounds -> median(rounds, GroupTrial.Measurement::otherCores) <= MAX_OTHER_CORES);
+    ToDoubleFunction<GroupTrial.Measurement> perSecond = round -> round.load().perSecond();
     System.out.printf(
         "%n| %s | each second | ratio to %s | p50 µs | p99 µs | CPU µs each | rounds that count |"
             + " other load, cores |%n|%s%n",
         title, first, " --- |".repeat(8));
     rows.forEach(
         (subject, all) -> {
-          List<Trial.Measurement> rounds = counted(all);
+          List<GroupTrial.Measurement> rounds = counted(all);
           boolean compared = quiet && !rounds.isEmpty() && !reference.isEmpty();
           System.out.printf(
               Locale.ROOT,
@@ -72,10 +74,10 @@ final class Tables {
               rounds.isEmpty()
                   ? ""
                   : String.format(
-                      Locale.ROOT, "%.1f", median(rounds, Trial.Measurement::cpuMicros)),
+                      Locale.ROOT, "%.1f", median(rounds, GroupTrial.Measurement::cpuMicros)),
               rounds.size(),
               all.size(),
-              median(all, Trial.Measurement::otherCores));
+              median(all, GroupTrial.Measurement::otherCores));
         });
     if (!quiet) {
       System.out.printf(
@@ -84,7 +86,7 @@ final class Tables {
     }
   }
 
-  private static List<Trial.Measurement> counted(List<Trial.Measurement> rounds) {
+  private static List<GroupTrial.Measurement> counted(List<GroupTrial.Measurement> rounds) {
     return rounds.stream().filter(round -> round.appliedShare() >= MIN_APPLIED_SHARE).toList();
   }
 
