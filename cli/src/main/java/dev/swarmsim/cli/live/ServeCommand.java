@@ -147,9 +147,7 @@ public final class ServeCommand extends CliCommand {
       return serve(world, session, sinceNanos, plan, recorder, notes);
     } finally {
       kube.cleanUp();
-      recorder.close(context.command()).stream()
-          .filter(line -> session.header().kubernetes().isEmpty() || !line.startsWith("report:"))
-          .forEach(this::print);
+      recorder.close(context.command()).forEach(this::print);
     }
   }
 
@@ -184,6 +182,7 @@ public final class ServeCommand extends CliCommand {
         access.forEach(this::print);
         printFaults(cluster, server);
       }
+      print("metrics: http://%s/metrics".formatted(text(server.control())));
       recorder.place().ifPresent(place -> print("record:  " + place));
       session.reached().ifPresent(reached -> print("resumed: " + reached));
       notes.forEach(this::printError);
@@ -244,7 +243,6 @@ public final class ServeCommand extends CliCommand {
     print("");
     print("export DOCKER_HOST=tcp://" + text(addresses.get(cluster.names().getFirst())));
     printFaults(cluster, server);
-    print("metrics: http://%s/metrics".formatted(text(server.control())));
   }
 
   private void printFaults(ClusterLayout cluster, EngineServer server) {
