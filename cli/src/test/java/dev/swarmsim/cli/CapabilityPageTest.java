@@ -20,19 +20,6 @@ import org.junit.jupiter.api.Test;
  * refuse the rest. {@code -Dgolden.rewrite=true} writes it.
  */
 final class CapabilityPageTest {
-  private static final String INTRODUCTION =
-      """
-      # What works on which orchestrator
-
-      <!-- Generated from the declared capabilities by CapabilityPageTest; -Dgolden.rewrite=true rewrites it. -->
-
-      Some commands, steps and keys need a capability that the simulation of only one orchestrator has. The other one rejects them, always in this form:
-
-      ```text
-      %s
-      ```
-      """;
-
   /** The keys and options that need a capability, besides whole commands and steps. */
   private static final Map<Capability, String> OTHER_USES =
       Map.ofEntries(
@@ -61,10 +48,21 @@ final class CapabilityPageTest {
   @Test
   void pageMatchesTheDeclarations() {
     page.append(
-        INTRODUCTION.formatted(
-            OrchestratorProfile.KUBERNETES
-                .refusal(Capability.QUIET_TIME, "\"skip\"")
-                .orElseThrow()));
+        """
+        # What works on which orchestrator
+
+        <!-- Generated from the declared capabilities by CapabilityPageTest; -Dgolden.rewrite=true rewrites it. -->
+
+        Some commands, steps and keys need a capability that the simulation of only one orchestrator has. The other one rejects them, always in this form:
+
+        ```text
+        %s
+        ```
+        """
+            .formatted(
+                OrchestratorProfile.KUBERNETES
+                    .refusal(Capability.QUIET_TIME, "\"skip\"")
+                    .orElseThrow()));
     table(
         "Commands",
         "commands",

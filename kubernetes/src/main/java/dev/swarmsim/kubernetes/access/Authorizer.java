@@ -120,8 +120,8 @@ public record Authorizer(ObjectCache objects) {
   }
 
   /**
-   * Rejects a role or a binding that grants more than its author has, unless the author may {@code
-   * escalate} or {@code bind} that role.
+   * Rejects a role or a binding that grants more than its author has, unless the author has the
+   * verb "escalate" or "bind" for that role.
    */
   public void requireHeld(ApiUser author, ApiKind kind, Tree object) {
     boolean binds = object.has("roleRef");

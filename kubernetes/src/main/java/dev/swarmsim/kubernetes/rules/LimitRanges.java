@@ -236,6 +236,6 @@ public final class LimitRanges implements KindRules {
     return amount == null
         ? Optional.of(".  No " + part + " is specified")
         : Optional.of(", but " + part + " is " + amount)
-            .filter(text -> amount.compareTo(bound) * side > 0);
+            .filter(text -> Integer.signum(amount.compareTo(bound)) == side);
   }
 }

@@ -27,6 +27,18 @@ public record Lesson(
     next = List.copyOf(next);
   }
 
+  /** Returns the texts and actions of a script. This record has no place for the rest. */
+  static Lesson of(LessonScript script) {
+    return new Lesson(
+        script.source(),
+        script.title(),
+        Scenario.of(script.scenario()),
+        script.setup(),
+        script.steps().stream().map(ScriptStep::outline).toList(),
+        script.remember(),
+        script.next());
+  }
+
   /** Returns the lesson's name on the command line. */
   public String name() {
     return scenario.name();

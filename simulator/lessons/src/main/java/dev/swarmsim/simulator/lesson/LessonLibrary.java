@@ -45,6 +45,6 @@ public final class LessonLibrary {
 
   /** Reads the texts and actions of a shipped lesson; {@link #script} reads all. */
   public static Optional<Lesson> named(String name, ScenarioReader reader) {
-    return script(name, reader.parser()).map(LessonScript::outline);
+    return script(name, reader.parser()).map(Lesson::of);
   }
 }

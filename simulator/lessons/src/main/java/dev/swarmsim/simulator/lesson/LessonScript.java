@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.lesson;
 
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 
@@ -56,11 +55,5 @@ public record LessonScript(
     long questions =
         steps.stream().filter(step -> step.options().size() + step.choices().size() > 0).count();
     return Math.max(1, Math.round(words / WORDS_PER_MINUTE + questions * MINUTES_PER_QUESTION));
-  }
-
-  /** Returns the texts and actions as the released record, which has no place for the rest. */
-  Lesson outline() {
-    List<LessonStep> outlined = steps.stream().map(ScriptStep::outline).toList();
-    return new Lesson(source, title, Scenario.of(scenario), setup, outlined, remember, next);
   }
 }
