@@ -53,6 +53,12 @@ class KubernetesRunCommandsTest {
   }
 
   @Test
+  void lastContactOfTheFirstLeaderIsNotInTheFuture() throws IOException {
+    // Its clock was advanced to win the first election. Heartbeats are 100 ms apart.
+    assertShows(inspect("cp1", "15s"), "last contact 0:(14\\.[89]\\d\\d|15\\.000)");
+  }
+
+  @Test
   void inspectShowsThePodsAndContainersOfAWorker() throws IOException {
     String page = inspect("w1", "15s");
 

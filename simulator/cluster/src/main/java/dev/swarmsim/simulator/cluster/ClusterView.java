@@ -102,4 +102,11 @@ public interface ClusterView {
   default List<String> names() {
     return faults().infrastructure().names();
   }
+
+  /**
+   * Returns how far the clock of a node's Raft member is behind its machine's; negative if ahead.
+   */
+  default long droppedNanos(String node) {
+    return 0;
+  }
 }

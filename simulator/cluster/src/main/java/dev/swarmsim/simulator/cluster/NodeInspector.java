@@ -59,7 +59,12 @@ public record NodeInspector(ClusterView view, long originNanos) {
    * Returns the state of a machine's Raft member, without what an orchestrator adds to a leader.
    */
   public RaftPage raft(String node, RaftNode raft) {
-    return raft(view.group(node), raft, raft.role() == Effect.Role.LEADER, 0, List.of());
+    return raft(
+        view.group(node),
+        raft,
+        raft.role() == Effect.Role.LEADER,
+        view.droppedNanos(node),
+        List.of());
   }
 
   private Infrastructure infrastructure() {

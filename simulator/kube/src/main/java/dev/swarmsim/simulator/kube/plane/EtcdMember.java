@@ -153,6 +153,11 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
     return host.raft();
   }
 
+  /** Returns how far the member's clock is behind the machine's; negative if it is ahead. */
+  public long droppedNanos() {
+    return process.nowNanos() - host.nowNanos();
+  }
+
   public RevisionStore store() {
     return store;
   }

@@ -29,6 +29,11 @@ record KubeView(KubeSoftware software, Injectors faults) implements ClusterView 
   static final String GROUP = "etcd 1";
 
   @Override
+  public long droppedNanos(String node) {
+    return software().node(node).startedEtcd().map(EtcdMember::droppedNanos).orElse(0L);
+  }
+
+  @Override
   public boolean holdsMember(String node) {
     return software.controlPlanes().contains(node);
   }
