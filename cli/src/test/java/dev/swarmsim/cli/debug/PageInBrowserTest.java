@@ -32,6 +32,8 @@ class PageInBrowserTest {
       browser.click("rect[data-pick='command:1']");
       browser.awaitText(".lane-details th", "DESIRED STATE");
       browser.press("m");
+      // Without messages the lanes are closer together, from the next frame on.
+      browser.eval("new Promise(drawn => requestAnimationFrame(() => drawn(true)))");
       browser.click("[data-pick^='member:m2'].lane-candidate");
       browser.awaitText(".lane-causes", "without a message from m1");
       browser.awaitText(".lane-details", "does not reply");
