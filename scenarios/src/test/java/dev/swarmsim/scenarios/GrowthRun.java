@@ -74,16 +74,15 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
 
   static GrowthRun measure(Work work, int workers, int tasks) throws ScenarioException {
     var scenario = ScenarioRunner.reader().read("growth", scenario(work, workers, tasks));
-    RunOptions options =
-        switch (work) {
-          case EXPLAINED -> RunOptions.DEFAULT.withChronicle(new Chronicle());
-          case REPORTED, STOPPED -> reported(scenario);
-          default -> RunOptions.DEFAULT;
-        };
     var thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     double seconds = cpuSeconds(thread);
     long bytes = thread.getCurrentThreadAllocatedBytes();
-    RunResult result = ScenarioRunner.run(scenario, options, line -> {});
+    RunResult result =
+        switch (work) {
+          case EXPLAINED -> run(scenario, RunOptions.DEFAULT.withChronicle(new Chronicle()));
+          case REPORTED, STOPPED -> runReported(scenario);
+          default -> run(scenario, RunOptions.DEFAULT);
+        };
     if (!result.held()) {
       throw new IllegalStateException("the run failed: " + result.failure());
     }
@@ -93,19 +92,32 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
         result.traceHash());
   }
 
-  /** Adds the report's recorder by reflection, because 6a13389 has another class. */
-  private static RunOptions reported(Scenario scenario) {
+  private static RunResult run(Scenario scenario, RunOptions options) {
+    return ScenarioRunner.run(scenario, options, line -> {});
+  }
 
-    Class<?> recorder =
-        Class.forName(RunOptions.class.getModule(), "dev.swarmsim.simulator.report.ReportRecorder");
+  /** Runs with the report's recorder, by reflection, because it differs between releases. */
+  private static RunResult runReported(Scenario scenario) {
+    Module module = RunOptions.class.getModule();
+    Class<?> recorder = Class.forName(module, "dev.swarmsim.simulator.report.ReportRecorder");
+    Class<?> runner = Class.forName(module, "dev.swarmsim.simulator.verdict.ScenarioRun");
     try {
+      if (runner != null) {
+        Object spec = Scenario.class.getMethod("toSpec").invoke(scenario);
+        Object plain = RunOptions.class.getMethod("toSettings").invoke(RunOptions.DEFAULT);
+        Object instance = recorder.getConstructor(spec.getClass()).newInstance(spec);
+        Object settings = recorder.getMethod("on", plain.getClass()).invoke(instance, plain);
+        return (RunResult)
+            runner.getMethod("run", spec.getClass(), plain.getClass()).invoke(null, spec, settings);
+      }
       recorder =
           recorder != null
               ? recorder
               : Class.forName("dev.swarmsim.simulator.picture.TimelineRecorder");
       Object instance = recorder.getConstructor(Scenario.class).newInstance(scenario);
-      return (RunOptions)
+      Object options =
           recorder.getMethod("on", RunOptions.class).invoke(instance, RunOptions.DEFAULT);
+      return run(scenario, (RunOptions) options);
     } catch (ReflectiveOperationException e) {
       throw new LinkageError("this checkout has another recorder", e);
     }
