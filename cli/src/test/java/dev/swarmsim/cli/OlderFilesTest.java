@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -291,5 +292,38 @@ class OlderFilesTest {
     assertTrue(rejected.err().contains("if it was not changed, add --same-scenarios"));
     assertEquals(ExitCode.CHECK_FAILED, output.exitCode(), output.err());
     assertTrue(output.out().startsWith("0 runs in "), output.out());
+  }
+
+  @Test
+  void clusterFileStillEqualsItsManifestsWithTheirPrivateValues() throws IOException {
+    Path manifests = directory.resolve("393dc52/manifests.yaml");
+    String[] plan = {"plan", "--on", at("393dc52/small.cluster"), "-f", manifests.toString()};
+
+    var same = shell.type(plan);
+    Files.writeString(manifests, Files.readString(manifests).replace("a private", "a new"));
+    var changed = shell.type(plan);
+
+    assertEquals(0, same.exitCode(), same.out() + same.err());
+    assertEquals(7, changed.exitCode(), changed.out() + changed.err());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "safe FILE w2 --to drain, the budget default/db",
+    "reboots FILE, the budget default/db",
+    "survive FILE, losing w2 leaves default/db 0/1",
+    "check FILE, volume-tied",
+    "diff FILE FILE, No changes"
+  })
+  @Tag("slow")
+  void clusterFileAnswersEachQuestion(String command, String answer) {
+    var result =
+        shell.type(
+            Stream.of(command.split(" "))
+                .map(word -> word.replace("FILE", at("393dc52/small.cluster")))
+                .toArray(String[]::new));
+
+    assertEquals("", result.err());
+    assertTrue(result.out().contains(answer), result.out());
   }
 }

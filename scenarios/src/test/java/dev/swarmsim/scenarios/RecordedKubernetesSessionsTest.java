@@ -37,14 +37,14 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Sessions of Kubernetes that release 078c7a8 recorded resume with every acknowledged write, and
- * with no rejected one. The tests name no generated name, version or trace hash, which another
- * build may change. {@code record.sh} beside the sessions has their commands.
+ * Sessions of Kubernetes that a release recorded resume with every acknowledged write, and with no
+ * rejected one. The tests name no generated name, version or trace hash, which another build may
+ * change. {@code record.sh} beside the sessions has their commands.
  */
 @ParameterizedClass(name = "seed + {0}")
 @ValueSource(ints = {0, 1, 2})
 class RecordedKubernetesSessionsTest {
-  private static final Path RECORDED = Path.of("src/test/resources/recorded/kubernetes-078c7a8");
+  private static final Path RECORDED = Path.of("src/test/resources/recorded");
   private static final String CORE = "/api/v1/namespaces/default/";
   private static final String DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments/";
 
@@ -62,7 +62,7 @@ class RecordedKubernetesSessionsTest {
 
   @Test
   void drainedNodeStaysEmptyAndDeletedPodsStayGone() throws Exception {
-    resume("drain");
+    resume("078c7a8", "drain");
 
     assertTrue(get("/api/v1/nodes/w1").flag("spec.unschedulable"));
     assertFalse(get("/api/v1/nodes/w2").flag("spec.unschedulable"));
@@ -80,7 +80,7 @@ class RecordedKubernetesSessionsTest {
 
   @Test
   void editsAreKeptAndInvalidOrStaleOnesAreNot() throws Exception {
-    resume("edit");
+    resume("078c7a8", "edit");
 
     assertEquals(2, get(DEPLOYMENTS + "web").number("spec.replicas"));
     assertEquals(2, get(DEPLOYMENTS + "web").number("status.availableReplicas"));
@@ -93,7 +93,7 @@ class RecordedKubernetesSessionsTest {
 
   @Test
   void writesOfImpersonatedUsersAreKept() throws Exception {
-    resume("as");
+    resume("078c7a8", "as");
     String team = "/api/v1/namespaces/team/";
 
     assertEquals("ada", get(team + "configmaps/by-ada").text("data.author"));
@@ -105,7 +105,7 @@ class RecordedKubernetesSessionsTest {
 
   @Test
   void helmReleaseIsAtItsSecondRevision() throws Exception {
-    resume("release");
+    resume("078c7a8", "release");
 
     assertEquals("welcome", get(CORE + "configmaps/shop").text("data.greeting"));
     assertFalse(names(CORE + "configmaps").contains("shop-banner"));
@@ -124,7 +124,7 @@ class RecordedKubernetesSessionsTest {
 
   @Test
   void customObjectsAreKeptUpToTheKill() throws Exception {
-    resume("custom");
+    resume("078c7a8", "custom");
     String websites = "/apis/example.com/v1/namespaces/default/websites";
 
     assertEquals(List.of("blog", "shop"), names(websites));
@@ -137,7 +137,7 @@ class RecordedKubernetesSessionsTest {
 
   @Test
   void writesThatWereNotSimulatedStayRejected() throws Exception {
-    resume("programs");
+    resume("078c7a8", "programs");
 
     assertEquals(List.of("beside", "kube-root-ca.crt", "owned"), names(CORE + "configmaps"));
     assertEquals(List.of(), names(CORE + "limitranges"));
@@ -146,7 +146,7 @@ class RecordedKubernetesSessionsTest {
 
   @Test
   void generatedNamesUidsAndVersionsAreTranslated() throws Exception {
-    resume("generated");
+    resume("078c7a8", "generated");
 
     assertEquals(
         List.of("1 first", "2 second"),
@@ -166,7 +166,7 @@ class RecordedKubernetesSessionsTest {
 
   @Test
   void invalidAndEarlyWritesAreKeptInTheirOrder() throws Exception {
-    resume("lenient");
+    resume("078c7a8", "lenient");
 
     assertEquals(-5, get(DEPLOYMENTS + "web").number("status.collisionCount"));
     assertEquals("2", get(CORE + "configmaps/order").text("data.last"));
@@ -175,7 +175,7 @@ class RecordedKubernetesSessionsTest {
 
   @Test
   void objectsThatAreInvalidTodayAreKeptAndStillRun() throws Exception {
-    resume("invalid");
+    resume("078c7a8", "invalid");
 
     assertEquals(
         "nonsense", pods("web").getFirst().trees("spec.hostAliases").getFirst().text("ip"));
@@ -199,13 +199,46 @@ class RecordedKubernetesSessionsTest {
         get(CORE + "services/web").trees("status.loadBalancer.ingress").getFirst().text("ip"));
   }
 
+  @Test
+  void onlyWritesThatRolesAndLimitsAllowedAreKept() throws Exception {
+    resume("393dc52", "roles");
+
+    assertEquals(
+        List.of("by-group", "by-token", "kube-root-ca.crt", "typed"), names(CORE + "configmaps"));
+    assertEquals(
+        List.of("developers"),
+        names("/apis/rbac.authorization.k8s.io/v1/namespaces/default/rolebindings"));
+    assertEquals(
+        List.of("closed"), names("/apis/networking.k8s.io/v1/namespaces/default/networkpolicies"));
+    assertEquals(
+        List.of("64Mi", "64Mi"),
+        get(CORE + "pods").trees("items").stream()
+            .map(pod -> container(pod).text("resources.limits.memory"))
+            .toList());
+    assertEquals(List.of("", "yes"), labels("chosen"));
+  }
+
+  @Test
+  void importedClusterIsKeptWithItsChangesUpToTheKill() throws Exception {
+    resume("393dc52", "imported");
+
+    assertEquals(3, get(DEPLOYMENTS + "web").number("status.availableReplicas"));
+    assertEquals("nginx:1.27", container(pods("web").getFirst()).text("image"));
+    assertEquals("w2", Pods.node(get(CORE + "pods/db-0")));
+    assertEquals("yes", get(CORE + "pods/db-0").labels().text("chosen"));
+    assertEquals("disk", get(CORE + "persistentvolumeclaims/data").text("spec.volumeName"));
+    assertTrue(get("/api/v1/nodes/w1").flag("spec.unschedulable"));
+  }
+
   private List<String> labels(String key) {
     return pods("web").stream().map(pod -> pod.labels().text(key)).sorted().toList();
   }
 
   /** Restores a session as {@code serve --resume} does, and lets its last changes settle. */
-  private void resume(String session) throws Exception {
-    SessionFile past = SessionFile.read(RECORDED.resolve(session + "/session.jsonl"));
+  private void resume(String release, String session) throws Exception {
+    SessionFile past =
+        SessionFile.read(
+            RECORDED.resolve("kubernetes-%s/%s/session.jsonl".formatted(release, session)));
     ScenarioParser reader = Orchestrators.parser();
     ScenarioSpec scenario = reader.read(session, past.header().scenario());
     SessionHeader header = past.header();

@@ -22,36 +22,45 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A member continues from a streamed snapshot with client sessions that release 078c7a8 wrote. Its
- * log has only the command "f"; {@link SessionRecorder} has the others.
+ * A member continues from a streamed snapshot and a log with client sessions that a release wrote.
+ * {@link SessionRecorder} and {@link EndedSessionRecorder} have the commands.
  */
 @Timeout(60)
 class RecordedClientSessionsTest {
-  private static final Path RECORDED = Path.of("src/test/resources/recorded/ssn2-078c7a8/member");
-  private static final String RECORDED_ADDRESS = "127.0.0.1:22616";
+  private static final Path RECORDED = Path.of("src/test/resources/recorded");
 
-  // The ids that the recorder printed.
+  /** A member's directory, and the address in its configuration. */
+  private record Stored(String name, String address) {}
+
+  private static final Stored OPEN_SESSIONS = new Stored("ssn2-078c7a8", "127.0.0.1:22616");
+  private static final Stored ENDED_SESSIONS =
+      new Stored("ended-sessions-393dc52", "127.0.0.1:11804");
+
+  // The ids that SessionRecorder printed.
   private static final long EXPIRED = 3;
   private static final long BUSY = 5;
   private static final long IDLE = 6;
   private static final long LATEST = 8;
+
+  // The ids that EndedSessionRecorder printed.
+  private static final long ENDED_IN_SNAPSHOT = 3;
+  private static final long ENDED_IN_LOG = 4;
+  private static final long STILL_OPEN = 5;
 
   private final TcpWiring tcp = new TcpWiring();
   private final SessionRecorder.Transcript transcript = new SessionRecorder.Transcript();
   @TempDir private Path directory;
   private RaftServer server;
 
-  @BeforeEach
-  void startOnACopy() throws IOException, InterruptedException {
-    Recording.in(RECORDED).copyTo(directory);
+  private void startOnACopy(Stored member) throws IOException, InterruptedException {
+    Recording.in(RECORDED.resolve(member.name() + "/member")).copyTo(directory);
     var elected = new CountDownLatch(1);
-    var founders = Configuration.of(List.of(new Member(SessionRecorder.ID, RECORDED_ADDRESS, "")));
+    var founders = Configuration.of(List.of(new Member(SessionRecorder.ID, member.address(), "")));
     var options =
         RaftServerOptions.founder(
                 SessionRecorder.ID, SessionRecorder.CLUSTER, founders, new Storage.Files(directory))
@@ -90,7 +99,9 @@ class RecordedClientSessionsTest {
   }
 
   @Test
-  void retriedCommandsGetTheirFirstResultsAndAreNotApplied() {
+  void retriedCommandsGetTheirFirstResultsAndAreNotApplied() throws Exception {
+    startOnACopy(OPEN_SESSIONS);
+
     assertEquals(done("ab"), send(IDLE, 1, 1));
     assertEquals(done("abcd"), send(BUSY, 2, 2));
     assertEquals(done("abcde"), send(BUSY, 3, 2));
@@ -102,12 +113,25 @@ class RecordedClientSessionsTest {
   }
 
   @Test
-  void newSessionExpiresTheLeastRecentlyUsedOne() {
+  void newSessionExpiresTheLeastRecentlyUsedOne() throws Exception {
+    startOnACopy(OPEN_SESSIONS);
+
     long opened = SessionRecorder.open(server);
 
     assertEquals(new SessionAnswer.Expired(IDLE), send(IDLE, 2, 2));
     assertEquals(done("abcdefx"), send(BUSY, 4, 4));
     assertEquals(done("abcdefxx"), send(opened, 1, 1));
+  }
+
+  @Test
+  void endedSessionsStayEndedAndTheOpenOneKeepsItsResults() throws Exception {
+    startOnACopy(ENDED_SESSIONS);
+
+    assertEquals(new SessionAnswer.Expired(ENDED_IN_SNAPSHOT), send(ENDED_IN_SNAPSHOT, 1, 1));
+    assertEquals(new SessionAnswer.Expired(ENDED_IN_LOG), send(ENDED_IN_LOG, 2, 2));
+    assertEquals(done("abc"), send(STILL_OPEN, 1, 1));
+    assertEquals(done("abcd"), send(STILL_OPEN, 2, 1));
+    assertEquals(done("abcdx"), send(STILL_OPEN, 3, 3));
   }
 
   private SessionAnswer send(long session, long sequence, long lowestUnanswered) {

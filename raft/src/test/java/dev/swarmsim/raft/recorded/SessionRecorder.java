@@ -62,6 +62,22 @@ final class SessionRecorder {
   /** Writes into the directory, prints the ids of the sessions, and halts like a killed process. */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Path directory = Path.of(arguments[0]);
+    RaftServer server = start(directory);
+    long expired = open(server);
+    send(server, command(expired, 1, 1, "a"));
+    long busy = open(server);
+    long idle = open(server);
+    send(server, command(idle, 1, 1, "b"));
+    long latest = open(server);
+    send(server, command(busy, 1, 1, "c"));
+    send(server, command(busy, 2, 2, "d"));
+    send(server, command(busy, 3, 2, "e"));
+    awaitSnapshot(server, directory);
+    send(server, command(latest, 1, 1, "f"));
+    halt(directory, List.of(expired, busy, idle, latest));
+  }
+
+  static RaftServer start(Path directory) throws InterruptedException {
     var founders = Configuration.of(List.of(new Member(ID, LoopbackPorts.freeAddress(), "")));
     RaftServer server =
         RaftServer.start(
@@ -72,21 +88,19 @@ final class SessionRecorder {
     while (server.status().leader().isEmpty()) {
       TimeUnit.MILLISECONDS.sleep(20);
     }
-    long expired = open(server);
-    send(server, command(expired, 1, 1, "a"));
-    long busy = open(server);
-    long idle = open(server);
-    send(server, command(idle, 1, 1, "b"));
-    long latest = open(server);
-    send(server, command(busy, 1, 1, "c"));
-    send(server, command(busy, 2, 2, "d"));
-    send(server, command(busy, 3, 2, "e"));
+    return server;
+  }
+
+  static void awaitSnapshot(RaftServer server, Path directory)
+      throws IOException, InterruptedException {
     while (!hasSnapshot(directory)) {
       send(server, new SessionCommand.Alone(ByteString.EMPTY));
       TimeUnit.MILLISECONDS.sleep(500);
     }
-    send(server, command(latest, 1, 1, "f"));
-    System.out.println(List.of(expired, busy, idle, latest));
+  }
+
+  static void halt(Path directory, List<Long> sessions) throws IOException {
+    System.out.println(sessions);
     Files.delete(directory.resolve("LOCK"));
     Runtime.getRuntime().halt(0);
   }
