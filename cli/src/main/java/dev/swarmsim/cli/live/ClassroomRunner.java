@@ -148,6 +148,11 @@ final class ClassroomRunner {
               .formatted(server.takenSeats(), server.startTitle()));
       out.accept("           another lesson or swarm applies when you choose Start for all");
     }
+    if (server.lessonChanged()) {
+      out.accept("new round: the lesson has changed since this class was stored");
+      out.accept("           the earlier guesses are in the CSV file on the teacher's page");
+      out.accept("           students keep the old lesson until you choose Start for all");
+    }
   }
 
   private static UserErrorException error(String message) {

@@ -1,11 +1,16 @@
 package dev.swarmsim.cli.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.cli.TestTerminal;
 import dev.swarmsim.cli.command.WorldSimulator;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,6 +30,30 @@ class ServeSeatsTest {
                 "(?s)students: +http://127.0.0.1:\\d+/\\s+open to this machine only.*join code:"
                     + " \\w{4}-\\w{4}.*/\\p{XDigit}{32}/.*"),
         result.out());
+  }
+
+  @Test
+  void changedLessonOfAStoredClassIsAnnouncedOnce(@TempDir Path directory) throws IOException {
+    Path lesson = directory.resolve("lesson.yaml");
+    String source = shell.type("lesson", "quorum-loss", "--source").out();
+    String[] serve = {
+      "serve",
+      "--seats=1",
+      "--port=0",
+      "--control-port=0",
+      "--lesson=" + lesson,
+      "--store=" + directory.resolve("class")
+    };
+    Files.writeString(lesson, source);
+    String first = shell.type(serve).out();
+
+    Files.writeString(lesson, source.replace("One manager is lost", "One manager fails"));
+    String changed = shell.type(serve).out();
+    String unchanged = shell.type(serve).out();
+
+    assertFalse(first.contains("new round"), first);
+    assertTrue(changed.matches("(?s).*new round: the lesson has changed.*CSV.*"), changed);
+    assertTrue(unchanged.contains("continued") && !unchanged.contains("new round"), unchanged);
   }
 
   @Test

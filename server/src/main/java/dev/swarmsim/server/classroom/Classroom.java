@@ -28,6 +28,7 @@ final class Classroom implements AutoCloseable {
   private final List<StartingPoint> starts;
   private final Seat.SwarmFactory swarms;
   private final LongSupplier clock;
+  private final boolean lessonChanged;
   private final SortedMap<Integer, Seat> seats = new TreeMap<>();
 
   /** Seats by token; never iterated. */
@@ -72,7 +73,7 @@ final class Classroom implements AutoCloseable {
               start = start(stored.text("start")).orElse(start);
             });
     save();
-    guesses.resume(start.lesson());
+    this.lessonChanged = guesses.resume(start.lesson());
     store
         .all("seat")
         .forEach(seat -> seat(seat.integer("number"), seat.text("name"), seat.text("token")));
@@ -191,6 +192,11 @@ final class Classroom implements AutoCloseable {
   /** Returns where students start. */
   synchronized StartingPoint start() {
     return start;
+  }
+
+  /** Returns whether a stored class began a new round at this start, as its lesson had changed. */
+  boolean lessonChanged() {
+    return lessonChanged;
   }
 
   /** Returns the students' names by seat. */

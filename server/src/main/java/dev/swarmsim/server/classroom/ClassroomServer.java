@@ -174,6 +174,11 @@ public final class ClassroomServer implements AutoCloseable {
     return classroom.start().title();
   }
 
+  /** Returns whether a stored class began a new round at this start, as its lesson had changed. */
+  public boolean lessonChanged() {
+    return classroom.lessonChanged();
+  }
+
   public String joinCode() {
     return classroom.joinCode();
   }

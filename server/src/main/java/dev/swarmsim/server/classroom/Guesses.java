@@ -82,16 +82,23 @@ final class Guesses {
     }
   }
 
-  /** Continues the stored round if it was about this lesson, and otherwise begins one. */
-  synchronized void resume(Optional<LessonScript> current) {
+  /**
+   * Continues the stored round if it was about this lesson, and otherwise begins one.
+   *
+   * @return whether the lesson differs from that of the stored round
+   */
+  synchronized boolean resume(Optional<LessonScript> current) {
     lesson = current;
-    if (store
-        .get("guesses")
-        .filter(value -> !value.text("checksum").equals(checksum()))
-        .isPresent()) {
+    boolean changed =
+        store
+            .get("guesses")
+            .filter(value -> !value.text("checksum").equals(checksum()))
+            .isPresent();
+    if (changed) {
       begin(current);
     }
     save();
+    return changed;
   }
 
   /** Begins a round: the class guesses again, and earlier guesses stay in the results. */

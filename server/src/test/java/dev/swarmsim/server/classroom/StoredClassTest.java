@@ -63,6 +63,29 @@ class StoredClassTest {
     assertEquals(2, swarmDirectories(), "the teacher's and Ada's");
   }
 
+  @Test
+  void changedLessonBeginsARoundAndTheResultsKeepTheEarlierOne() throws Exception {
+    ada.post("lesson/guess?n=0", "");
+    finishFirstStep(ada);
+    List<String> earlier = room.results();
+    room.close();
+
+    room =
+        TestClass.open(
+            3, ClassStore.open(directory), TestClass.LESSON.replace("First", "Reworded"));
+    ada = room.again(ada);
+
+    assertTrue(room.server().lessonChanged());
+    assertEquals(2L, room.overview().get("round"));
+    assertEquals("First", lesson(ada).get("title"));
+    assertEquals(earlier, room.results());
+
+    room.teacher().post("start?id=lesson:two-crashes", "");
+
+    assertEquals("Reworded", lesson(ada).get("title"));
+    assertEquals(earlier, room.results());
+  }
+
   private List<Object> state() {
     return List.of(
         room.server().joinCode(),

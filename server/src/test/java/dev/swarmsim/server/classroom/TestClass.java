@@ -17,7 +17,7 @@ import java.util.Map;
 /** A served class with a short lesson. The real clock is stopped: time passes only by skipping. */
 record TestClass(ClassroomServer server, ClassStore store) implements AutoCloseable {
   /** The right options are 1 and then 0. The class of {@link RecordedClassTest} has this text. */
-  private static final String LESSON =
+  static final String LESSON =
       """
       lesson: 1
       name: two-crashes
@@ -45,8 +45,12 @@ record TestClass(ClassroomServer server, ClassStore store) implements AutoClosea
       """;
 
   static TestClass open(int seats, ClassStore store) throws Exception {
+    return open(seats, store, LESSON);
+  }
+
+  static TestClass open(int seats, ClassStore store, String source) throws Exception {
     ScenarioParser reader = Orchestrators.parser();
-    LessonScript lesson = LessonReader.read("test", LESSON, reader);
+    LessonScript lesson = LessonReader.read("test", source, reader);
     var header =
         new SessionHeader(
             Long.getLong("swarmsim.seed", 42),
