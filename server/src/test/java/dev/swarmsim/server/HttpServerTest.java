@@ -11,23 +11,24 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class HttpServerTest {
-  private static final Limits SMALL =
-      new Limits(1_000, 500, 200, 10_000, Duration.ofMillis(400), 100);
+  /** Only for the tests of the timeout: in any other, a pause of the JVM could exceed it. */
+  private static final Duration SHORT_TIMEOUT = Duration.ofMillis(400);
+
+  private static final Duration LONG_TIMEOUT = Duration.ofMinutes(10);
 
   private HttpServer server;
   private InetSocketAddress address;
 
-  @BeforeEach
-  void listen() throws IOException {
-    server = new HttpServer(SMALL);
+  private void listen(Duration timeout) throws IOException {
+    server = new HttpServer(new Limits(1_000, 500, 200, 10_000, timeout, 100));
     address =
         server
             .open(
@@ -45,6 +46,8 @@ class HttpServerTest {
 
   @Test
   void pipelinedRequestsGetResponsesInOrder() throws IOException {
+    listen(LONG_TIMEOUT);
+
     String response =
         say(
             "GET /a HTTP/1.1\r\nHost: x\r\n\r\n"
@@ -57,21 +60,28 @@ class HttpServerTest {
 
   @Test
   void invalidHttpIsRejected() throws IOException {
+    listen(LONG_TIMEOUT);
+
     assertTrue(say("hello\r\n\r\n").startsWith("HTTP/1.1 400"));
   }
 
   @Test
   void lineAHeaderAndABodyBeyondTheirLimitsAreRejected() throws IOException {
+    listen(LONG_TIMEOUT);
+
     assertTrue(say("GET /" + "a".repeat(300) + " HTTP/1.1\r\n\r\n").startsWith("HTTP/1.1 414"));
     assertTrue(
         say("GET / HTTP/1.1\r\nX: " + "a".repeat(600) + "\r\n\r\n").startsWith("HTTP/1.1 431"));
     assertTrue(
-        say("POST / HTTP/1.1\r\nContent-Length: 2000\r\n\r\n" + "a".repeat(2000))
+        say("POST / HTTP/1.1\r\nConnection: close\r\nContent-Length: 2000\r\n\r\n"
+                + "a".repeat(2000))
             .startsWith("HTTP/1.1 413"));
   }
 
   @Test
   void slowClientIsDisconnected() throws IOException, InterruptedException {
+    listen(SHORT_TIMEOUT);
+
     try (var socket = new Socket(address.getAddress(), address.getPort())) {
       socket.setSoTimeout(10_000);
       boolean open = true;
@@ -89,6 +99,8 @@ class HttpServerTest {
 
   @Test
   void idleConnectionIsClosed() throws IOException {
+    listen(SHORT_TIMEOUT);
+
     try (var socket = new Socket(address.getAddress(), address.getPort())) {
       socket.setSoTimeout(10_000);
 
@@ -107,7 +119,7 @@ class HttpServerTest {
         for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
           response.append(new String(buffer, 0, n, StandardCharsets.UTF_8));
         }
-      } catch (IOException reset) {
+      } catch (SocketException reset) {
         // A server that rejects a request need not read the rest, so the response so far counts.
         return response.toString();
       }

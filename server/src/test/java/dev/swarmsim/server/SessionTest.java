@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.raft.host.LoopbackPorts;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionException;
@@ -304,10 +305,12 @@ class SessionTest {
     Path journal = directory.resolve("session.jsonl");
     try (ServedSwarm swarm =
         ServedSwarm.recorded(1, 1, SPEED, ListenOptions.free().publishing(), journal)) {
-      swarm.type("m1", "docker service create --name web --replicas 2 --publish 18081:80 nginx");
+      int port = LoopbackPorts.free();
+      swarm.type(
+          "m1", "docker service create --name web --replicas 2 --publish " + port + ":80 nginx");
       swarm.control("POST", "/skip?for=1s");
-      String one = swarm.published("m1", 18081);
-      String other = swarm.published("m1", 18081);
+      String one = swarm.published("m1", port);
+      String other = swarm.published("m1", port);
       assertFalse(one.equals(other), "the mesh takes them in turn");
       swarm.endRecording();
     }

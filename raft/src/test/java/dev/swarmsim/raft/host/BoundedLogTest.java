@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 class BoundedLogTest {
   private static final int CACHE_BYTES = 4000;
+  private static final int SNAPSHOT_INDEX = 20;
 
   @TempDir private Path directory;
   private final OptionsGroup group = new OptionsGroup();
@@ -64,6 +65,8 @@ class BoundedLogTest {
       var unused = proposeMebibyte();
     }
 
+    // Only a collection shows that no queue or buffer holds the entry either. Tests run with the
+    // serial collector, for which this call is always a full collection.
     OptionsGroup.await(
         () -> {
           System.gc();
@@ -125,15 +128,18 @@ class BoundedLogTest {
 
     assertTrue(slow.status().lastIndex() < 40);
     released.countDown();
-    OptionsGroup.await(() -> slow.status().appliedIndex() == 62);
+    long last = lastIndex();
+    OptionsGroup.await(() -> slow.status().appliedIndex() >= last);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {5, -1})
   void leaderReplacesItsDamagedSnapshot(int offset) throws Exception {
-    group.start(options(1).snapshotEveryEntries(20).catchUpBytes(0), first);
+    group.start(options(1).snapshotEveryEntries(SNAPSHOT_INDEX).catchUpBytes(0), first);
     group.start(options(2), new ListMachine());
-    propose(18);
+    while (lastIndex() < SNAPSHOT_INDEX) {
+      propose(1);
+    }
     OptionsGroup.await(() -> group.logged("wrote the snapshot"));
     try (Stream<Path> files = Files.list(directory.resolve("1/raft"))) {
       Path snapshot =
@@ -150,13 +156,19 @@ class BoundedLogTest {
     OptionsGroup.await(() -> late.commands().equals(first.commands()));
     assertTrue(group.logged("has a damaged snapshot"), group.log.toString());
     // It has applied no entry, so only the restore can have set the gauge.
-    OptionsGroup.await(() -> meters.get("raft.applied.index").gauge().value() == 20);
+    OptionsGroup.await(() -> meters.get("raft.applied.index").gauge().value() == SNAPSHOT_INDEX);
   }
 
   private RaftServerOptions.Builder options(long id) {
     return group
         .options(id, new Storage.Files(directory.resolve(Long.toString(id))))
         .logCacheBytes(CACHE_BYTES);
+  }
+
+  /** Returns the leader's last index. A read comes first, because the status may lag a result. */
+  private long lastIndex() throws Exception {
+    RaftServer leader = group.leader();
+    return leader.read(() -> leader.status().lastIndex()).get();
   }
 
   private void propose(int count) throws Exception {

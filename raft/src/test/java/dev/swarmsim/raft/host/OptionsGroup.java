@@ -26,13 +26,16 @@ final class OptionsGroup implements AutoCloseable {
               .toList());
   private final SortedMap<Long, RaftServer> running = new TreeMap<>();
 
-  /** Returns options with which member 1 usually leads, also on a busy machine. */
+  /**
+   * Returns options with which only member 1 leads. It never steps down, and the others wait 1,000
+   * election timeouts of 300 ms, which is longer than a test may take.
+   */
   RaftServerOptions.Builder options(long id, Storage storage) {
     return RaftServerOptions.founder(new MemberId(id), "test", founders, storage)
         .raft(
             RaftConfig.local()
                 .but()
-                .electionRank(id == 1 ? 0 : 100)
+                .electionRank(id == 1 ? 0 : 1000)
                 .checkQuorum(false)
                 .entriesForSlowFollowers(0)
                 .build())
