@@ -56,13 +56,17 @@ record MavenModules(List<MavenModules.Module> all) {
    */
   SortedSet<String> deliveredBy(String artifact) {
     var delivered = new TreeSet<String>();
+    addDelivered(artifact, delivered);
+    return delivered;
+  }
+
+  private void addDelivered(String artifact, SortedSet<String> delivered) {
     for (Module module : all) {
-      if (module.artifact().equals(artifact) || module.formerNames().contains(artifact)) {
-        delivered.add(module.artifact());
-        module.dependencies().forEach(dependency -> delivered.addAll(deliveredBy(dependency)));
+      boolean named = module.artifact().equals(artifact) || module.formerNames().contains(artifact);
+      if (named && delivered.add(module.artifact())) {
+        module.dependencies().forEach(dependency -> addDelivered(dependency, delivered));
       }
     }
-    return delivered;
   }
 
   /** Returns the module that has compiled a type, named as by {@link SignatureReader}. */

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -91,6 +92,7 @@ class KubernetesRunCommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void inspectTakesASession() {
     assertShows(
         shell.type("inspect", SESSIONS + "custom", "--node", "cp1").out(), "2 Website.example.com");

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,6 +88,7 @@ class ReportCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void columnsShowEachManagersRoleAfterEachChange() {
     var result = shell.type("run", SCENARIO, "--columns");
 

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -53,6 +54,7 @@ class DemoCommandTest {
 
   @ParameterizedTest
   @MethodSource("lessons")
+  @Tag("slow")
   void everyScreenFits80By24(String lesson) {
     assertEquals(
         ExitCode.SUCCESS,

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ class RaftTlsTest {
   private final TestTerminal shell = new TestTerminal(FakeSimulator.held());
 
   @Test
+  @Tag("slow")
   void onlyClientsWithACertificateAreServed() throws Exception {
     X509Bundle authority = authority();
     List<String> tls = files("node", issued(authority, Instant.now()), authority);

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -69,6 +70,7 @@ class KubeStageTest {
   }
 
   @Test
+  @Tag("slow")
   void largeUpdatesCompactTheLogAndALateMemberCatchesUp() throws ScenarioException {
     deploy(1);
     act("{crash: m3}", 5);
@@ -109,7 +111,14 @@ class KubeStageTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5})
+  @ValueSource(longs = {2, 3, 4, 5})
+  @Tag("slow")
+  void deploymentIsWholeAfterRandomFaultsWithMoreSeeds(long seed) throws ScenarioException {
+    deploymentIsWholeAfterRandomFaults(seed);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = 1)
   void deploymentIsWholeAfterRandomFaults(long seed) throws ScenarioException {
     deploy(seed);
     var random = new SplittableRandom(seed);
@@ -159,6 +168,7 @@ class KubeStageTest {
         "hang: web, for: 20s",
         "registry: down, for: 20s"
       })
+  @Tag("slow")
   void deploymentIsWholeAfterEachFault(String fault) throws ScenarioException {
     deploy(1);
 

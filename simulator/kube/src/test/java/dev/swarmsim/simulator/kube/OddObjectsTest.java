@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -74,6 +75,7 @@ class OddObjectsTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("slow")
   void acceptedObjectsStopNothing(long seed) throws ScenarioException {
     var random = new SplittableRandom(seed);
     ScenarioSpec scenario =

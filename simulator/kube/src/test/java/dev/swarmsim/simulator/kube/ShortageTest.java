@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Memory that runs out on a node, and space that runs out in etcd. */
@@ -17,6 +18,7 @@ class ShortageTest {
   }
 
   @Test
+  @Tag("slow")
   void loadOfAWorkloadMovesToTheOtherPodsAfterAnEviction() throws ScenarioException {
     assertHolds(
         """

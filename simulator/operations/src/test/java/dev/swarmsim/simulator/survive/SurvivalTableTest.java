@@ -151,6 +151,7 @@ class SurvivalTableTest {
   }
 
   @Test
+  @Tag("slow")
   void tooManyCombinationsAreRejected() {
     SwarmState state = TestSwarms.after("managers: 1, workers: 29", "node ls").state();
 

@@ -15,6 +15,7 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -375,6 +376,7 @@ class TwinTest {
   }
 
   @Test
+  @Tag("slow")
   void skipThatIsNotQuietOnKubernetesEndsAtTheLimitOfEvents() {
     var rejected =
         assertThrows(

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -372,6 +373,7 @@ class ImportedCopyTest {
   }
 
   @Test
+  @Tag("slow")
   void importedObjectsDoNotCountTowardsTheLimit() {
     SavedCluster saved = shop;
     for (int i = 0; i < 28; i++) {
