@@ -83,8 +83,11 @@
     <swarmsim.single.jar.skip>true</swarmsim.single.jar.skip>
     <swarmsim.warnings.fail>true</swarmsim.warnings.fail>
     <swarmsim.coverage.agent/>
-    <!-- The quick tests end before the optimising JIT pays off. -->
+    <!-- The optimising JIT costs most tests more processor time than it saves. -->
     <swarmsim.test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m</swarmsim.test.jit>
+
+    <!-- A module whose slow tests depend on real time sets this to 1. -->
+    <swarmsim.slow.forks>2</swarmsim.slow.forks>
 
     <!-- Modules that need more (the formatter's window into javac) append to this. -->
     <swarmsim.test.jvm.args/>
@@ -432,6 +435,8 @@
               <include>**/*Test.java</include>
               <include>**/*Properties.java</include>
             </includes>
+            <!-- The default is the order of the file system, which differs between clones. -->
+            <runOrder>alphabetical</runOrder>
             <systemPropertyVariables>
               <java.util.logging.config.file>${swarmsim.root}/.mvn/test-logging.properties</java.util.logging.config.file>
               <jqwik.database/>
@@ -483,21 +488,6 @@
       </plugins>
     </pluginManagement>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>${maven-toolchains-plugin.version}</version>
-        <configuration>
-          <version>[21,)</version>
-        </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
@@ -610,6 +600,32 @@
 
   <profiles>
     <profile>
+      <!-- Finds a newer JDK than Maven's. Only here, because the plugin does not support parallel builds. -->
+      <id>older-jdk</id>
+      <activation>
+        <jdk>(,21)</jdk>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-toolchains-plugin</artifactId>
+            <version>${maven-toolchains-plugin.version}</version>
+            <configuration>
+              <version>[21,)</version>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>select-jdk-toolchain</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- For users: compiles no tests, and tolerates the warnings of a newer compiler. -->
       <id>quick</id>
       <properties>
@@ -620,11 +636,19 @@
     <profile>
       <!-- Adds the tests with the tag "slow", Error Prone, and the single jar. -->
       <id>full</id>
+      <!-- scripts/precommit marks the modules that changed. -->
+      <activation>
+        <property>
+          <name>swarmsim.precommit</name>
+        </property>
+        <file>
+          <exists>${basedir}/target/changed</exists>
+        </file>
+      </activation>
       <properties>
         <excludedGroups/>
-        <forkCount>1</forkCount>
+        <forkCount>${swarmsim.slow.forks}</forkCount>
         <swarmsim.single.jar.skip>false</swarmsim.single.jar.skip>
-        <swarmsim.test.jit/>
       </properties>
       <build>
         <plugins>
@@ -657,13 +681,12 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <!-- Its own process, because Error Prone needs the compiler's packages opened. -->
-              <fork>true</fork>
               <compilerArgs combine.children="append">
                 <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/.*</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
+                <!-- For a compiler in its own process. In Maven's process, .mvn/jvm.config opens the same packages. -->
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -683,6 +706,81 @@
                 </path>
               </annotationProcessorPaths>
             </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Only the tests with the tag "slow". -->
+      <id>slow</id>
+      <properties>
+        <groups>slow</groups>
+        <excludedGroups/>
+        <forkCount>${swarmsim.slow.forks}</forkCount>
+      </properties>
+    </profile>
+    <profile>
+      <!-- For scripts/precommit: a module that did not change runs only its rules for the whole tree. -->
+      <id>unchanged</id>
+      <activation>
+        <property>
+          <name>swarmsim.precommit</name>
+        </property>
+        <file>
+          <missing>${basedir}/target/changed</missing>
+        </file>
+      </activation>
+      <properties>
+        <test>dev/swarmsim/architecture/*Test,dev/swarmsim/api/*Test,dev/swarmsim/manual/*Test,*PageTest,ReleasedExamplesTest,CommandReferenceTest,RecordedTimingsTest</test>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Adds the hook that fixes the seeds of properties to each module with tests. -->
+      <id>test-seeds</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/test/java</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compileSourceRoots>
+                    <root>${project.build.testSourceDirectory}</root>
+                    <root>${swarmsim.root}/.mvn/test-seeds/src/java</root>
+                  </compileSourceRoots>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- No test resource: an IDE would then register the hook without compiling it. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-seeds</id>
+                <phase>process-test-resources</phase>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.testOutputDirectory}</outputDirectory>
+                  <resources>
+                    <resource>
+                      <directory>${swarmsim.root}/.mvn/test-seeds/src/resources</directory>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

@@ -18,6 +18,7 @@
     <swarmsim.module.name>dev.swarmsim.server</swarmsim.module.name>
     <swarmsim.former.name>server</swarmsim.former.name>
     <swarmsim.former.phase>install</swarmsim.former.phase>
+    <swarmsim.slow.forks>1</swarmsim.slow.forks>
   </properties>
 
   <dependencies>
