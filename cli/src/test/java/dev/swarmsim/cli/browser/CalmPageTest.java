@@ -124,7 +124,7 @@ class CalmPageTest {
         page.post("/kubectl", line);
         page.pass(1, 5);
       }
-      browser.await("page.post('skip?for=1s').then(() => document.querySelector('.task.failing'))");
+      page.passUntil("document.querySelector('.task.failing')");
       page.post("/kubectl", "delete pod bad --wait=false");
       page.pass(1, 40);
       assertFalse(browser.text("#log").contains("evicted"));

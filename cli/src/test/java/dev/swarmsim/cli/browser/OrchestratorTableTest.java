@@ -66,8 +66,7 @@ class OrchestratorTableTest {
       browser.clickText("Terminal");
       browser.clickText(command);
       browser.awaitText("#output", command);
-      page.pass(1, 20);
-      browser.await("document.querySelectorAll('.task.running').length === 5");
+      page.passUntil("document.querySelectorAll('.task.running').length === 5");
       browser.click("[data-node=" + node + "]");
       browser.awaitText(".stage-menu", item);
       picture(browser, "live-" + orchestrator);
@@ -91,6 +90,7 @@ class OrchestratorTableTest {
           (({recording}) => recording.append({end: recording.end, rows: [[recording.end, 'orchestrator', '', 'store']]}))(page.player)\
           """);
       page.choose("m2", "Crash");
+      browser.awaitText("[data-node=m2]", "no power");
       page.pass(1, 5);
       browser.awaitText(SENTENCE, "Losing a member now would end the quorum.");
       browser.click("[data-node=m3]");

@@ -85,9 +85,9 @@ class PageTerminalTest {
 
       browser.click("#more");
       browser.clickText("Add a manager");
-      browser.await("page.terminal.busy");
-      page.pass(2, 30);
-      browser.awaitText(".seats", "5 present, 3 needed");
+      page.passUntil(
+          "!page.terminal.busy && document.querySelector('.seats').textContent.includes('5 present,"
+              + " 3 needed')");
       browser.clickText("Main");
       browser.awaitText("#output", "HOSTNAME");
       assertEquals(List.of(), browser.problems());
@@ -99,9 +99,7 @@ class PageTerminalTest {
     try (var page = new ServedPage("managers: 1, spare: 1", SEED, Browser.WIDE)) {
       page.browser.click("#more");
       page.browser.clickText("Add a manager");
-      page.browser.await(
-          "page.post('skip?for=1s').then(() =>"
-              + " document.querySelector('.seats').textContent.includes('2 present'))");
+      page.passUntil("document.querySelector('.seats').textContent.includes('2 present')");
 
       page.browser.awaitText("[data-node=n1]", "follower");
       assertFalse(page.browser.text("#log").contains("quorum is lost"));
@@ -118,9 +116,8 @@ class PageTerminalTest {
     page.browser.eval("window.before = document.querySelectorAll('#output .typed').length");
     page.browser.type(line);
     page.browser.press("Enter");
-    page.browser.await(
-        "page.post('skip?for=1s').then(() => document.querySelectorAll('#output .typed').length >"
-            + " before && !page.terminal.busy)");
+    page.passUntil(
+        "document.querySelectorAll('#output .typed').length > before && !page.terminal.busy");
   }
 
   private static Object typed(Browser browser) {

@@ -76,6 +76,14 @@ final class ServedPage implements AutoCloseable {
     browser.await("page.player.time >= " + live.nowNanos() / 1_000);
   }
 
+  /**
+   * Advances the branch that the page shows until a JavaScript expression is truthy. Use it after a
+   * click, whose request could arrive only after a fixed time has passed.
+   */
+  void passUntil(String condition) {
+    browser.await("page.post('skip?for=1s').then(() => %s)".formatted(condition));
+  }
+
   /** Chooses an item from a node's menu. */
   void choose(String node, String item) {
     browser.click("[data-node=" + node + "]");
