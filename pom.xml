@@ -79,15 +79,21 @@
 
     <!-- The profiles change these. -->
     <excludedGroups>slow</excludedGroups>
-    <forkCount>2</forkCount>
+    <forkCount>${swarmsim.quick.forks}</forkCount>
     <swarmsim.single.jar.skip>true</swarmsim.single.jar.skip>
     <swarmsim.warnings.fail>true</swarmsim.warnings.fail>
     <swarmsim.coverage.agent/>
     <!-- The optimising JIT costs most tests more processor time than it saves. -->
     <swarmsim.test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m</swarmsim.test.jit>
 
-    <!-- A module whose slow tests depend on real time sets this to 1. -->
+    <!-- scripts/test runs two modules at a time, and each further JVM must warm up. A module that runs alone or mostly waits sets 2. -->
+    <swarmsim.quick.forks>1</swarmsim.quick.forks>
+
+    <!-- A module whose slow tests run in real time sets 1 and swarmsim.skip.real-time. .ci/run runs the two groups side by side. -->
     <swarmsim.slow.forks>2</swarmsim.slow.forks>
+    <skipTests>${swarmsim.skip.virtual-time}</skipTests>
+    <swarmsim.skip.virtual-time>false</swarmsim.skip.virtual-time>
+    <swarmsim.skip.real-time>false</swarmsim.skip.real-time>
 
     <!-- Modules that need more (the formatter's window into javac) append to this. -->
     <swarmsim.test.jvm.args/>

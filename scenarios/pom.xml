@@ -28,6 +28,7 @@
       --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED
       --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED
     </swarmsim.test.jvm.args>
+    <swarmsim.quick.forks>2</swarmsim.quick.forks>
   </properties>
 
   <dependencies>

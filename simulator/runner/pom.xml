@@ -16,6 +16,7 @@
 
   <properties>
     <swarmsim.module.name>dev.swarmsim.simulator.runner</swarmsim.module.name>
+    <swarmsim.quick.forks>2</swarmsim.quick.forks>
   </properties>
 
   <dependencies>
