@@ -230,6 +230,20 @@ class RecordedKubernetesSessionsTest {
     assertTrue(get("/api/v1/nodes/w1").flag("spec.unschedulable"));
   }
 
+  @Test
+  void podsThatPodSecurityOrADiskWouldStopAreKept() throws Exception {
+    resume("393dc52", "unenforced");
+
+    assertTrue(names(CORE + "pods").containsAll(List.of("bare", "typed")));
+    assertEquals(2, get(DEPLOYMENTS + "web").number("status.availableReplicas"));
+    assertEquals(List.of("", "yes"), labels("chosen"));
+    assertEquals(
+        List.of("Pending", "Running"), pods("db").stream().map(Pods::phase).sorted().toList());
+    assertTrue(names("/apis/storage.k8s.io/v1/volumeattachments").contains("by-hand"));
+    assertEquals(
+        "1Gi", get(CORE + "persistentvolumeclaims/data").text("spec.resources.requests.storage"));
+  }
+
   private List<String> labels(String key) {
     return pods("web").stream().map(pod -> pod.labels().text(key)).sorted().toList();
   }
@@ -269,7 +283,8 @@ class RecordedKubernetesSessionsTest {
             .filter(
                 one ->
                     !one.matches(
-                        "(?s)call \\d+, GET .*|.*(the drain also needs|left out an owner).*"))
+                        "(?s)call \\d+, GET .*|.*(the drain also needs|left out an owner|is exempt"
+                            + " from Pod Security).*"))
             .toList());
     assertEquals(List.of(), world.live().violations().first());
   }

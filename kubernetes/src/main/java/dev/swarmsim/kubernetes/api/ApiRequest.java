@@ -27,6 +27,9 @@ public record ApiRequest(
    */
   public static final String ACKNOWLEDGED = "acknowledged";
 
+  /** The option of a write that a stored session sent before there was Pod Security admission. */
+  public static final String WITHOUT_POD_SECURITY = "withoutPodSecurity";
+
   /** What a request does. */
   public enum Verb {
     GET,

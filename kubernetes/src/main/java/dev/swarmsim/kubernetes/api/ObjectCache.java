@@ -1,5 +1,6 @@
 package dev.swarmsim.kubernetes.api;
 
+import dev.swarmsim.kubernetes.object.AttachableDisk;
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Selector;
@@ -31,7 +32,8 @@ public final class ObjectCache {
   private enum Index {
     OWNER,
     NODE,
-    LABEL
+    LABEL,
+    STORAGE
   }
 
   private static final class OfKind {
@@ -158,6 +160,14 @@ public final class ObjectCache {
     return indexed(ApiKind.POD, Index.NODE, node);
   }
 
+  /**
+   * Returns the objects that refer to a piece of storage: the pods with the key of a claim, the
+   * attachments with the name of a volume, or the volumes or nodes with the name of a disk.
+   */
+  public Collection<Tree> withStorage(ApiKind kind, String name) {
+    return indexed(kind, Index.STORAGE, name);
+  }
+
   /** Returns the objects of a namespace that a selector matches. */
   public List<Tree> selected(ApiKind kind, String namespace, Selector selector) {
     return selector.fixedLabels().stream()
@@ -276,6 +286,16 @@ public final class ObjectCache {
     }
     return switch (index) {
       case NODE -> List.of(Pods.node(object));
+      case STORAGE ->
+          switch (object.text("kind")) {
+            case "Pod" ->
+                Pods.claims(object).stream()
+                    .map(claim -> object.namespace() + "/" + claim)
+                    .toList();
+            case "Node" -> AttachableDisk.attachedTo(object);
+            case "VolumeAttachment" -> List.of(object.text("spec.source.persistentVolumeName"));
+            default -> AttachableDisk.of(object).map(AttachableDisk::name).stream().toList();
+          };
       case LABEL ->
           object.labels().keys().stream()
               .map(key -> object.namespace() + "/" + key + "=" + object.labels().value(key))

@@ -8,6 +8,7 @@ import dev.swarmsim.kubernetes.api.FieldErrors;
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.SimAnnotations;
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.rules.AbsentPart;
 import dev.swarmsim.kubernetes.rules.GatedFields;
 import dev.swarmsim.kubernetes.rules.KindRules;
 import dev.swarmsim.kubernetes.rules.LimitRanges;
@@ -17,6 +18,7 @@ import dev.swarmsim.kubernetes.rules.RuleTable;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.schema.ApiView;
 import dev.swarmsim.kubernetes.schema.ResourceName;
+import dev.swarmsim.kubernetes.security.PodSecurity;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
@@ -24,8 +26,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Completes and checks the object of one write: the kind's rules, limit ranges, roles, webhooks and
- * quotas, in Kubernetes' order. A write that a stored session has acknowledged is only completed.
+ * Completes and checks the object of one write: the kind's rules, limit ranges, Pod Security,
+ * roles, webhooks and quotas, in Kubernetes' order. A write that a stored session has acknowledged
+ * is only completed.
  *
  * @param warnings receives those for the response
  */
@@ -60,19 +63,29 @@ record AdmissionChain(
   Tree update(Tree given, Tree old) {
     callWebhooks(ApiKind.MUTATING_WEBHOOKS, "UPDATE", List.of(given, old));
     Tree object = pruned(given);
-    if (request.subresource().isEmpty()
-        || request.subresource().equals("scale")
-        || request.kind() == ApiKind.CUSTOM) {
+    boolean writesSpec =
+        request.subresource().isEmpty()
+            || request.subresource().equals("scale")
+            || request.kind() == ApiKind.CUSTOM;
+    if (writesSpec) {
       object = validated(rules.admitUpdate(object, old, context), old);
       object =
           rules.startsGeneration(object, old)
               ? object.with("metadata.generation", old.number("metadata.generation") + 1)
               : object;
-      chargeQuotas(old, object);
+      if (request.kind() == ApiKind.CLAIM
+          && request.isFromUser()
+          && isChecked()
+          && !old.isDeleting()) {
+        LimitRanges.require(ApiKind.CLAIM, object, context.objects());
+      }
     } else if (request.subresource().equals("status")) {
       object = withValidStatus(rules.admitStatus(object, old, context), old);
     }
     confirm("UPDATE", object, old);
+    if (writesSpec) {
+      chargeQuotas(old, object);
+    }
     return object;
   }
 
@@ -162,7 +175,10 @@ record AdmissionChain(
     if (request.isFromUser()) {
       warnings.addAll(rules.advice(whole, old));
       warnings.addAll(SimAnnotations.warnings(object));
-      warnings.addAll(changed ? rules.warnings(object) : List.of());
+      if (changed) {
+        warnings.addAll(rules.warnings(object));
+        AbsentPart.neededBy(request.kind(), object).forEach(part -> warnings.add(part.warning()));
+      }
     }
     return object;
   }
@@ -204,6 +220,10 @@ record AdmissionChain(
 
   private void confirm(String operation, Tree object, Tree old) {
     if (!request.isAcknowledged()) {
+      if (request.subresource().isEmpty()
+          && !request.options().has(ApiRequest.WITHOUT_POD_SECURITY)) {
+        warnings.addAll(new PodSecurity(context.objects()).admit(request.kind(), object, old));
+      }
       rules.confirm(object, old, context);
     }
     // A role or a binding may not grant more than the request's user has.

@@ -9,10 +9,12 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * Writes the events of one source, with the limits of client-go. A repeated event is counted. From
@@ -83,7 +85,12 @@ public final class EventRecorder {
     history.written.put(key, event);
     if (history.refilledNanos - now <= (BURST - 1) * REFILL_NANOS) {
       history.refilledNanos = Math.max(history.refilledNanos, now) + REFILL_NANOS;
-      write(event, old.isEmpty());
+      write(
+          event,
+          old.isEmpty(),
+          () ->
+              history.written.computeIfPresent(
+                  key, (same, latest) -> latest.put("metadata", created(notice).get("metadata"))));
     }
   }
 
@@ -112,12 +119,20 @@ public final class EventRecorder {
                 source.get("host")));
   }
 
-  private void write(Tree event, boolean isNew) {
+  /**
+   * Sends an event.
+   *
+   * @param renamed gives it another name, and returns it; null if it has been forgotten
+   */
+  private void write(Tree event, boolean isNew, Supplier<Tree> renamed) {
     client.send(
         isNew ? ApiRequest.create(ApiKind.EVENT, event) : ApiRequest.update(ApiKind.EVENT, event),
         result -> {
           if (!isNew && result.code() == 404) {
-            write(event, true);
+            write(event, true, renamed);
+          } else if (isNew && result.code() == 409 && event.number("count") == 1) {
+            // Two simulated components can react in the same nanosecond, which is part of the name.
+            Optional.ofNullable(renamed.get()).ifPresent(other -> write(other, true, renamed));
           }
         });
   }

@@ -47,6 +47,9 @@ public final class ControllerTable {
                 new VolumeReclaimer(),
                 new LocalProvisioner(),
                 new VolumeProtection(),
+                new VolumeExpander(),
+                new AttachDetachController(),
+                new AssumedAttacher(),
                 new AutoscalerController(),
                 new RoleAggregation(),
                 new TokenController()));

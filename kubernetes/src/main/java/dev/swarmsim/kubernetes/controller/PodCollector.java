@@ -57,9 +57,7 @@ final class PodCollector implements Controller {
   }
 
   private static boolean isOutOfService(Tree node) {
-    return Nodes.taints(node).stream()
-            .anyMatch(taint -> taint.text("key").equals("node.kubernetes.io/out-of-service"))
-        && !Conditions.holds(node, "Ready");
+    return Nodes.isOutOfService(node) && !Conditions.holds(node, "Ready");
   }
 
   private static boolean isAbandoned(Tree pod, ObjectCache objects) {

@@ -15,7 +15,8 @@
  *   <li>Services: {@link EndpointsController}, {@link EndpointSliceController} and {@link
  *       EndpointsMirror} with {@link SliceWriter}, {@link CloudBalancers}.
  *   <li>Volumes: {@link VolumeBinder}, {@link VolumeReclaimer}, {@link LocalProvisioner}, {@link
- *       VolumeProtection}.
+ *       VolumeProtection}, {@link VolumeExpander}. {@link AttachDetachController} decides where a
+ *       disk goes, and {@link AssumedAttacher} stands in for its driver.
  *   <li>Load: {@link AutoscalerController} with {@link MetricReading} and {@link ScalingHistory},
  *       and {@link PodUsage}.
  *   <li>Access: {@link RoleAggregation}, {@link TokenController}.

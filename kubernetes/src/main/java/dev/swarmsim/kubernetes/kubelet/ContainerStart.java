@@ -43,7 +43,44 @@ record ContainerStart(ContainerContext container, Listener listener) {
       }
       launch = launch(attempt, Map.of(), List.of());
     }
-    container.runtime().start(launch, this::created);
+    Optional<String> root = rootError(attempt);
+    if (root.isPresent()) {
+      fail(
+          "CreateContainerConfigError",
+          "%s (pod: \"%s\", container: %s)"
+              .formatted(root.get(), container.podInMessages(), container.name()));
+    } else {
+      container.runtime().start(launch, this::created);
+    }
+  }
+
+  /** Returns why {@code runAsNonRoot} forbids the start. */
+  private Optional<String> rootError(int attempt) {
+    Tree security = Pods.securityContext(container.pod(), container.spec());
+    if (!security.flag("runAsNonRoot")
+        || container.runtime().resumes(container.pod().uid(), container.name())) {
+      return Optional.empty();
+    } else if (security.has("runAsUser")) {
+      return Optional.of("container's runAsUser breaks non-root policy")
+          .filter(any -> security.number("runAsUser") == 0);
+    }
+    Optional<String> user =
+        container
+            .runtime()
+            .imageUser(container.spec().text("image"))
+            .map(both -> both.split(":", 2)[0]);
+    if (user.isEmpty() && attempt == 0) {
+      container.inform(
+          ContainerContext.NOT_SIMULATED,
+          "The image is assumed to have a numeric user other than 0, as runAsNonRoot requires");
+    }
+    return user.filter(name -> !name.matches("0*[1-9][0-9]*"))
+        .map(
+            name ->
+                name.matches("0*")
+                    ? "container has runAsNonRoot and image will run as root"
+                    : "container has runAsNonRoot and image has non-numeric user (%s), cannot verify user is non-root"
+                        .formatted(name));
   }
 
   private PodRuntime.Launch launch(int attempt) {

@@ -30,6 +30,7 @@ import java.util.random.RandomGenerator;
 public final class Kubelet {
   private final KubeletContext context;
   private final NodeReporter reporter;
+  private final NodeDisks disks;
   private final MemoryEviction eviction;
   private final Map<String, PodWorker> workers = new LinkedHashMap<>();
   private final Set<ApiKind> listed = EnumSet.noneOf(ApiKind.class);
@@ -63,6 +64,7 @@ public final class Kubelet {
     context.objects().clear(ApiKind.NODE);
     context.objects().clear(ApiKind.POD);
     this.reporter = new NodeReporter(context, node);
+    this.disks = new NodeDisks(context, reporter);
     this.eviction = new MemoryEviction(context, reporter, this::unfinished);
     runtime.onMemoryChange(eviction::measureSoon);
     runtime.onExit(uid -> Optional.ofNullable(workers.get(uid)).ifPresent(PodWorker::sync));
@@ -70,6 +72,7 @@ public final class Kubelet {
         ObjectFilter.where(ApiKind.NODE, "metadata.name", node.name()),
         change -> {
           reporter.reportIfChanged();
+          disks.nodeChanged();
           startPods();
         });
     watch(ObjectFilter.where(ApiKind.POD, "spec.nodeName", node.name()), this::podChanged);
@@ -126,6 +129,7 @@ public final class Kubelet {
       context.runtime().pods().stream()
           .filter(uid -> !workers.containsKey(uid))
           .forEach(context.runtime()::removePod);
+      disks.start();
       eviction.measureSoon();
     }
   }
@@ -141,7 +145,7 @@ public final class Kubelet {
   /** A new kubelet admits every pod again, even one that runs. */
   private void run(Tree pod) {
     if (!workers.containsKey(pod.uid())) {
-      var worker = new PodWorker(context, pod);
+      var worker = new PodWorker(context, disks, pod);
       if (Pods.isActive(pod) && !context.runtime().continues(pod.uid())) {
         new NodeAdmission(reporter.current(), unfinished(), reporter.hasMemoryPressure())
             .rejection(pod)

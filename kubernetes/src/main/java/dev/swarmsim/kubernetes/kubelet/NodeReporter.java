@@ -3,6 +3,7 @@ package dev.swarmsim.kubernetes.kubelet;
 import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.api.Timers;
 import dev.swarmsim.kubernetes.control.Notice;
+import dev.swarmsim.kubernetes.object.AttachableDisk;
 import dev.swarmsim.kubernetes.object.Conditions;
 import dev.swarmsim.kubernetes.object.Quantity;
 import dev.swarmsim.kubernetes.object.Times;
@@ -10,6 +11,7 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.patch.MergePatch;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Registers a node, and writes its status: when the stored one differs, and otherwise every five
@@ -48,6 +50,10 @@ final class NodeReporter {
 
   private final KubeletContext context;
   private Tree node;
+
+  /** Empty until the kubelet knows its pods; the stored list stays until then. */
+  private Optional<List<String>> disksInUse = Optional.empty();
+
   private boolean memoryPressure;
   private boolean reporting;
   private boolean heartbeatDue;
@@ -89,6 +95,11 @@ final class NodeReporter {
     reportIfChanged();
   }
 
+  void setDisksInUse(List<String> disks) {
+    disksInUse = Optional.of(disks);
+    reportIfChanged();
+  }
+
   void describe(Tree changed) {
     node = withAllocatable(changed);
     reportIfChanged();
@@ -127,6 +138,11 @@ final class NodeReporter {
   private Tree withStatus(Tree stored) {
     Tree updated =
         stored.put("status", MergePatch.plain(stored.tree("status"), node.tree("status")));
+    if (disksInUse.isPresent()) {
+      updated =
+          updated.with(
+              AttachableDisk.IN_USE, disksInUse.filter(disks -> !disks.isEmpty()).orElse(null));
+    }
     for (State state : states()) {
       Tree old = Conditions.find(stored, state.condition().text("type"));
       updated =

@@ -1,6 +1,7 @@
 package dev.swarmsim.kubernetes.kubelet;
 
 import dev.swarmsim.kubernetes.api.ApiRequest;
+import dev.swarmsim.kubernetes.object.AttachableDisk;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.rules.PodAdmission;
@@ -15,8 +16,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The config maps, secrets, claims and volumes that one pod refers to. If a fetch fails, the
- * earlier version stays.
+ * The config maps, secrets, claims, volumes and drivers that one pod refers to. If a fetch fails,
+ * the earlier version stays.
  */
 final class PodInputs {
   /** Thrown when a container or a volume needs something that does not exist. */
@@ -108,6 +109,10 @@ final class PodInputs {
                   context.rootCertificates().put(namespace, result.body());
                 } else if (result.body().has("spec.volumeName")) {
                   fetch(new Reference(ApiKind.VOLUME, result.body().text("spec.volumeName")), done);
+                } else if (reference.kind() == ApiKind.VOLUME) {
+                  AttachableDisk.of(result.body())
+                      .ifPresent(
+                          disk -> fetch(new Reference(ApiKind.CSI_DRIVER, disk.driver()), done));
                 }
               } else if (result.code() == 404) {
                 fetched.remove(reference);
@@ -125,6 +130,16 @@ final class PodInputs {
   /** Returns the objects as they were last fetched. */
   List<Tree> versions() {
     return List.copyOf(fetched.values());
+  }
+
+  /** Returns the names of the disks that must be attached for the pod's claims. */
+  List<String> disks() {
+    return fetched.entrySet().stream()
+        .filter(one -> one.getKey().kind() == ApiKind.VOLUME)
+        .flatMap(one -> AttachableDisk.of(one.getValue()).stream())
+        .filter(disk -> !get(ApiKind.CSI_DRIVER, disk.driver(), true).isOff("spec.attachRequired"))
+        .map(AttachableDisk::name)
+        .toList();
   }
 
   /** Returns an object; empty if it is optional and does not exist. */

@@ -1,5 +1,6 @@
 package dev.swarmsim.kubernetes.kubelet;
 
+import dev.swarmsim.kubernetes.object.AttachableDisk;
 import dev.swarmsim.kubernetes.object.Tree;
 import java.util.List;
 import java.util.Map;
@@ -150,6 +151,9 @@ public interface PodRuntime {
 
   boolean hasImage(String image);
 
+  /** Returns the {@code USER} of an image on the node, such as {@code 1000:0}, if that is known. */
+  Optional<String> imageUser(String name);
+
   /**
    * Pulls an image.
    *
@@ -205,6 +209,9 @@ public interface PodRuntime {
 
   /** Makes a directory of the node hold exactly these files, whose contents are in Base64. */
   void writeFiles(String directory, SortedMap<String, String> files);
+
+  /** Returns the directory of the node with a disk's files, which are the same on every node. */
+  String mount(AttachableDisk disk);
 
   /** Returns the directory of a pod's own volumes. */
   static String directory(String uid) {

@@ -1,6 +1,7 @@
 package dev.swarmsim.kubernetes.kubelet;
 
 import dev.swarmsim.kubernetes.access.Tokens;
+import dev.swarmsim.kubernetes.object.AttachableDisk;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import java.util.ArrayList;
@@ -56,8 +57,13 @@ record PodVolumes(PodEnvironment environment) {
       Tree claim =
           inputs().get(ApiKind.CLAIM, volume.text("persistentVolumeClaim.claimName"), false);
       Tree stored = inputs().get(ApiKind.VOLUME, claim.text("spec.volumeName"), false);
-      return stored.text(
-          "spec.hostPath.path", stored.text("spec.local.path", "/var/local-path/" + stored.name()));
+      return AttachableDisk.of(stored)
+          .map(environment.context().runtime()::mount)
+          .orElseGet(
+              () ->
+                  stored.text(
+                      "spec.hostPath.path",
+                      stored.text("spec.local.path", "/var/local-path/" + stored.name())));
     }
     return volume.text(
         "hostPath.path", PodRuntime.directory(pod().uid()) + "/volumes/" + volume.text("name"));

@@ -29,6 +29,7 @@ final class PodWorker implements ContainerContext.Owner {
   private static final long TEARDOWN_NANOS = Times.SECOND;
 
   private final KubeletContext context;
+  private final NodeDisks disks;
   private final PodInputs inputs;
   private final PodReporter reporter;
   private final SortedMap<String, Quantity> requests;
@@ -57,7 +58,8 @@ final class PodWorker implements ContainerContext.Owner {
   private boolean syncsAgain;
   private long deadlineSeconds;
 
-  PodWorker(KubeletContext context, Tree pod) {
+  PodWorker(KubeletContext context, NodeDisks disks, Tree pod) {
+    this.disks = disks;
     this.context = context;
     this.pod = pod;
     this.inputs = new PodInputs(context, pod);
@@ -70,6 +72,15 @@ final class PodWorker implements ContainerContext.Owner {
     containers.addAll(workers(true, "spec.initContainers"));
     this.main = workers(false, "spec.containers");
     containers.addAll(main);
+    if (!Pods.claims(pod).isEmpty() && runsAlready()) {
+      disks.adopt(pod.uid());
+    }
+  }
+
+  /** Returns whether the pod has mounted its volumes, even if not under this kubelet. */
+  private boolean runsAlready() {
+    return context.runtime().hadVolumes(pod.uid())
+        || context.runtime().instances(pod.uid()).stream().anyMatch(PodRuntime.Instance::runs);
   }
 
   private List<ContainerWorker> workers(boolean init, String list) {
@@ -189,14 +200,19 @@ final class PodWorker implements ContainerContext.Owner {
             mountedSources = errors.isEmpty() ? sources : List.of();
             errors.forEach(
                 error -> context.events().record(Notice.warning(pod, "FailedMount", error)));
-            mounted |= errors.isEmpty() || context.runtime().hadVolumes(pod.uid());
+            mounted |= (errors.isEmpty() && useDisks()) || context.runtime().hadVolumes(pod.uid());
             containers.forEach(ContainerWorker::retry);
-            if (!mounted) {
+            if (!mounted && !errors.isEmpty()) {
               retryLater();
             }
             sync();
           }
         });
+  }
+
+  /** Returns whether the pod has its disks; if not, it is refreshed when they are attached. */
+  private boolean useDisks() {
+    return disks.use(pod.uid(), inputs.disks(), () -> refresh(false)) || runsAlready();
   }
 
   @Override
@@ -273,6 +289,7 @@ final class PodWorker implements ContainerContext.Owner {
     if (containers.stream().noneMatch(ContainerWorker::isAlive) && isTornDown()) {
       context.runtime().disconnect(pod.uid());
       connected = false;
+      disks.release(pod.uid());
       if (!isFinished()) {
         boolean succeeded =
             failure.isEmpty() && main.stream().allMatch(ContainerWorker::hasSucceeded);

@@ -1,6 +1,7 @@
 package dev.swarmsim.kubernetes.kubelet;
 
 import dev.swarmsim.kubernetes.api.Timers;
+import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.SimAnnotations;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
@@ -118,6 +119,16 @@ final class Prober {
    */
   private void run(String kind, Tree probe, long streak) {
     if (isOver(kind)) {
+      return;
+    }
+    Optional<String> unknown = Pods.unknownPort(container.spec(), probe);
+    if (unknown.isPresent()) {
+      // A kubelet discards the result of a probe that cannot run, so it neither passes nor fails,
+      // ever.
+      container.warn(
+          "Unhealthy",
+          "%s probe errored and resulted in unknown state: strconv.Atoi: parsing \"%s\": invalid syntax"
+              .formatted(capitalized(kind), unknown.get()));
       return;
     }
     Timers timers = container.timers();

@@ -6,7 +6,7 @@
  * <ul>
  *   <li>The node: {@link NodeReporter} registers it and writes its status, and {@link NodeLease}
  *       renews its lease. {@link NodeAdmission} rejects pods, and {@link MemoryEviction} evicts
- *       them.
+ *       them. {@link NodeDisks} reports their disks, and lets them wait for these.
  *   <li>A pod: {@link PodWorker} runs it. {@link PodInputs} fetches what it refers to, and {@link
  *       PodEnvironment} and {@link PodVolumes} turn that into variables and files. {@link
  *       PodStatuses} computes its status, and {@link PodReporter} writes it.

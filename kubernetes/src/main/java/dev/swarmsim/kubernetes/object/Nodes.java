@@ -16,6 +16,7 @@ public final class Nodes {
   public static final String CONTROL_PLANE = "node-role.kubernetes.io/control-plane";
   public static final String NOT_READY = "node.kubernetes.io/not-ready";
   public static final String UNREACHABLE = "node.kubernetes.io/unreachable";
+  public static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
   public static final String UNSCHEDULABLE = "node.kubernetes.io/unschedulable";
   public static final String REQUIRED_AFFINITY =
       "affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution";
@@ -28,6 +29,11 @@ public final class Nodes {
 
   public static Tree taint(String key, String effect) {
     return Tree.of("key", key, "effect", effect);
+  }
+
+  /** Returns whether an operator has confirmed with a taint that the node's machine is off. */
+  public static boolean isOutOfService(Tree node) {
+    return taints(node).stream().anyMatch(taint -> taint.text("key").equals(OUT_OF_SERVICE));
   }
 
   /** Returns the address; empty until the kubelet has reported one. */

@@ -2,6 +2,7 @@ package dev.swarmsim.kubernetes.object;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
@@ -132,6 +133,19 @@ public final class Pods {
         .mapToInt(one -> one.count("containerPort"))
         .findFirst()
         .orElse(0);
+  }
+
+  /**
+   * Returns the security settings of a container, with those of its pod that it does not replace.
+   */
+  public static Tree securityContext(Tree pod, Tree container) {
+    return pod.tree("spec.securityContext").putAll(container.tree("securityContext"));
+  }
+
+  /** Returns the name of the port that a probe asks for, if its container has no such port. */
+  public static Optional<String> unknownPort(Tree container, Tree probe) {
+    String name = probe.text("httpGet.port", probe.text("tcpSocket.port"));
+    return Optional.of(name).filter(any -> !name.isEmpty() && port(List.of(container), name) == 0);
   }
 
   /** Returns the names of the pod's volume claims. */

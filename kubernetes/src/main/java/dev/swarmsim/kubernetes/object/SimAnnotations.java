@@ -18,9 +18,19 @@ public final class SimAnnotations {
   public static final String CPU_LOAD = "swarmsim.dev/cpu-load";
   public static final String MEMORY_LOAD = "swarmsim.dev/memory-load";
 
+  /** How long it takes to attach or detach a disk: on its volume, its class or its driver. */
+  public static final String ATTACH_TIME = "swarmsim.dev/attach-time";
+
+  /**
+   * With the value {@code exempt} on a namespace, stands for an exemption in the API server's
+   * configuration.
+   */
+  public static final String POD_SECURITY = "swarmsim.dev/pod-security";
+
   private static final String TIME = "([0-9]{1,6})([smh])";
   private static final Pattern EXIT =
       Pattern.compile("never|(25[0-5]|2[0-4][0-9]|1?[0-9]{1,2})(?: after " + TIME + ")?");
+  private static final Pattern DURATION = Pattern.compile("(" + TIME + ")");
   private static final Pattern PROBES =
       Pattern.compile("passes|fails|(passes|fails) after " + TIME);
 
@@ -100,6 +110,18 @@ public final class SimAnnotations {
     }
   }
 
+  /** Returns the time in an object's {@link #ATTACH_TIME}; empty if there is no valid one. */
+  public static Optional<Long> attachNanos(Tree object) {
+    return Optional.of(DURATION.matcher(object.annotations().value(ATTACH_TIME)))
+        .filter(Matcher::matches)
+        .map(SimAnnotations::nanos);
+  }
+
+  /** Returns whether a namespace is exempt from Pod Security. */
+  public static boolean isExempt(Tree namespace) {
+    return namespace.annotations().value(POD_SECURITY).equals("exempt");
+  }
+
   /** Returns a warning for each of these annotations that is invalid or misplaced in an object. */
   public static List<String> warnings(Tree object) {
     var warnings = new ArrayList<String>();
@@ -123,11 +145,20 @@ public final class SimAnnotations {
     if (key.equals(CPU_LOAD) || key.equals(MEMORY_LOAD)) {
       return Optional.of("write a quantity, such as 500m or 1Gi")
           .filter(text -> load(holder, key).isEmpty());
+    } else if (key.equals(ATTACH_TIME)) {
+      return holder.text("kind").matches("PersistentVolume|StorageClass|CSIDriver")
+          ? Optional.of("write a time in whole s, m or h, such as 30s")
+              .filter(text -> attachNanos(holder).isEmpty())
+          : Optional.of("put it on a PersistentVolume, a StorageClass or a CSIDriver");
+    } else if (key.equals(POD_SECURITY)) {
+      return Optional.of("put it on a namespace, with the value exempt")
+          .filter(text -> !holder.text("kind").equals("Namespace") || !isExempt(holder));
     }
     String[] name = key.substring(key.indexOf('/') + 1).split("\\.", 2);
     String value = holder.annotations().value(key);
     if (!name[0].matches("exits|health")) {
-      return Optional.of("swarmsim knows exits, health, cpu-load and memory-load");
+      return Optional.of(
+          "swarmsim knows exits, health, cpu-load, memory-load, attach-time and pod-security");
     } else if (!isPod) {
       return Optional.of("put it on a pod, or on the template of pods");
     } else if (name.length > 1

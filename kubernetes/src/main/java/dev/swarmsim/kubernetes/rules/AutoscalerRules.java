@@ -204,7 +204,7 @@ final class AutoscalerRules implements KindRules {
   public List<String> warnings(Tree scaler) {
     var warnings =
         new ArrayList<>(
-            PodSpecRules.unused(
+            IgnoredFields.among(
                 "spec",
                 scaler.tree("spec"),
                 List.of("behavior.scaleUp.tolerance", "behavior.scaleDown.tolerance")));

@@ -1,11 +1,27 @@
 package dev.swarmsim.kubernetes.rules;
 
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.schema.ApiKind;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** The rules of an ingress, which is only stored. */
 final class IngressRules implements KindRules {
+  private static final String DEFAULT_CLASS = "ingressclass.kubernetes.io/is-default-class";
+  private static final String CLASS = "kubernetes.io/ingress.class";
+
+  /** Gives an ingress without a class the newest of the default classes. */
+  @Override
+  public Tree admit(Tree ingress, Context context) {
+    return context.objects().all(ApiKind.INGRESS_CLASS).stream()
+        .filter(type -> type.annotations().value(DEFAULT_CLASS).equals("true"))
+        .max(Comparator.comparing(type -> type.text("metadata.creationTimestamp")))
+        .filter(type -> ingress.annotations().get(CLASS) == null)
+        .map(type -> ingress.withDefault("spec.ingressClassName", type.name()))
+        .orElse(ingress);
+  }
+
   @Override
   public void validate(Part ingress, Tree old, Context context) {
     Part spec = ingress.at("spec");
@@ -85,7 +101,7 @@ final class IngressRules implements KindRules {
   @Override
   public List<String> advice(Part ingress, Tree old) {
     return old.isEmpty()
-            && ingress.tree().annotations().get("kubernetes.io/ingress.class") != null
+            && ingress.tree().annotations().get(CLASS) != null
             && !ingress.has("spec.ingressClassName")
         ? List.of(
             "annotation \"kubernetes.io/ingress.class\" is deprecated, please use"

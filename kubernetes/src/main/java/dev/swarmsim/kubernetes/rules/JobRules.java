@@ -182,7 +182,7 @@ final class JobRules implements KindRules {
   }
 
   private static List<String> warnings(String path, Tree object) {
-    return PodSpecRules.warnings(path + ".template.spec", object.tree(path).tree("template.spec"));
+    return IgnoredFields.ofPod(path + ".template.spec", object.tree(path).tree("template.spec"));
   }
 
   @Override

@@ -93,14 +93,8 @@ public final class PodAdmission implements KindRules {
           given, "swarmsim holds at most %d pods in a cluster of this size".formatted(limit));
     }
     Tree pod = withPriority(withAccount(given, context), context);
-    String runtime = pod.text("spec.runtimeClassName");
-    if (!runtime.isEmpty()
-        && !context.acknowledged()
-        && context.objects().find(ApiKind.RUNTIME_CLASS, "", runtime).isEmpty()) {
-      throw forbidden(pod, "pod rejected: RuntimeClass \"" + runtime + "\" not found");
-    }
     pod =
-        withLabelKeys(withTolerations(pod))
+        withAppArmor(withLabelKeys(RuntimeClasses.applied(withTolerations(pod), context)))
             .put("status", Tree.of("phase", "Pending", "qosClass", qualityOfService(pod)));
     return pod.has("spec.schedulingGates")
         ? Conditions.set(
@@ -151,6 +145,21 @@ public final class PodAdmission implements KindRules {
       }
     }
     return term;
+  }
+
+  /** Copies each container's deprecated annotation for AppArmor to its field. */
+  private static Tree withAppArmor(Tree pod) {
+    String field = "securityContext.appArmorProfile";
+    UnaryOperator<Tree> complete =
+        container -> {
+          Tree profile = SecurityRules.annotatedAppArmor(pod, container);
+          return profile.isEmpty() || profile.equals(pod.tree("spec").tree(field))
+              ? container
+              : container.withDefault(field, profile);
+        };
+    return pod.annotations().isEmpty()
+        ? pod
+        : pod.edit("spec.containers", complete).edit("spec.initContainers", complete);
   }
 
   private static Tree withTolerations(Tree given) {
@@ -232,7 +241,7 @@ public final class PodAdmission implements KindRules {
         .with("spec.preemptionPolicy", policy);
   }
 
-  private static ApiError forbidden(Tree pod, String cause) {
+  static ApiError forbidden(Tree pod, String cause) {
     return ApiError.forbidden(ApiKind.POD, pod.text("metadata.generateName", pod.name()), cause);
   }
 
@@ -285,10 +294,8 @@ public final class PodAdmission implements KindRules {
 
   @Override
   public void confirm(Tree pod, Tree old, Context context) {
-    if (old.isEmpty() && pod.has("spec.overhead") && !pod.has("spec.runtimeClassName")) {
-      throw forbidden(
-          pod,
-          "pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead");
+    if (old.isEmpty()) {
+      RuntimeClasses.confirm(pod, context);
     }
   }
 
@@ -304,7 +311,7 @@ public final class PodAdmission implements KindRules {
 
   @Override
   public List<String> warnings(Tree pod) {
-    return PodSpecRules.warnings("spec", pod.tree("spec"));
+    return IgnoredFields.ofPod("spec", pod.tree("spec"));
   }
 
   @Override

@@ -1,7 +1,6 @@
 package dev.swarmsim.kubernetes.rules;
 
 import dev.swarmsim.kubernetes.object.Tree;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -9,34 +8,8 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-/** Validates a pod's spec, in a pod or in a template, and lists its fields that have no effect. */
+/** Validates a pod's spec, in a pod or in a template. */
 final class PodSpecRules {
-  private static final List<String> UNUSED_IN_SPEC =
-      List.of(
-          "hostPID",
-          "hostIPC",
-          "hostUsers",
-          "shareProcessNamespace",
-          "securityContext",
-          "dnsConfig",
-          "runtimeClassName",
-          "resourceClaims",
-          "resources.limits",
-          "os",
-          "setHostnameAsFQDN");
-  private static final List<String> UNUSED_IN_CONTAINER =
-      List.of("securityContext", "resizePolicy", "volumeDevices", "resources.claims", "stdinOnce");
-  private static final List<String> VOLUMES =
-      List.of(
-          "name",
-          "emptyDir",
-          "hostPath",
-          "configMap",
-          "secret",
-          "downwardAPI",
-          "projected",
-          "persistentVolumeClaim");
-
   private PodSpecRules() {}
 
   /** Checks the template of a workload's pods. */
@@ -179,53 +152,6 @@ final class PodSpecRules {
           }
         });
     config.each("options", option -> option.requiredIf(!option.has("name"), "must not be empty"));
-  }
-
-  static List<String> warnings(String path, Tree spec) {
-    var warnings = new ArrayList<>(unused(path, spec, UNUSED_IN_SPEC));
-    for (String list : List.of("initContainers", "containers")) {
-      each(
-          path,
-          spec,
-          list,
-          (at, container) -> {
-            warnings.addAll(unused(at, container, UNUSED_IN_CONTAINER));
-            if (!container.text("terminationMessagePolicy").equals("File")
-                || !container.text("terminationMessagePath").equals("/dev/termination-log")) {
-              warnings.add(noEffect(at + ".terminationMessagePolicy"));
-            }
-            if (list.equals("containers") && container.has("restartPolicy")) {
-              warnings.add(noEffect(at + ".restartPolicy"));
-            }
-          });
-    }
-    each(
-        path,
-        spec,
-        "volumes",
-        (at, volume) -> {
-          warnings.addAll(unused(at, volume, List.of("emptyDir.sizeLimit")));
-          volume.keys().stream()
-              .filter(source -> !VOLUMES.contains(source))
-              .forEach(
-                  source ->
-                      warnings.add(
-                          "%s.%s: swarmsim does not simulate this type of volume, and mounts an empty directory"
-                              .formatted(at, source)));
-        });
-    return warnings;
-  }
-
-  /** Returns a warning for each of some fields that is set. */
-  static List<String> unused(String path, Tree tree, List<String> fields) {
-    return fields.stream()
-        .filter(field -> tree.has(field) && !tree.at(field).equals(Tree.EMPTY))
-        .map(field -> noEffect(path + "." + field))
-        .toList();
-  }
-
-  static String noEffect(String field) {
-    return field + ": swarmsim stores this field, but it has no effect";
   }
 
   /** Passes each item of a list to a check, with its path. */

@@ -1,5 +1,7 @@
 package dev.swarmsim.kubernetes.rules;
 
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.security.PodStandards;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -100,5 +102,21 @@ final class SecurityRules {
     } else if (type.required("type is required when appArmorProfile is set")) {
       type.oneOf("Localhost", "RuntimeDefault", "Unconfined");
     }
+  }
+
+  /**
+   * Returns the profile that a pod's deprecated annotation gives a container; else the empty tree.
+   */
+  static Tree annotatedAppArmor(Tree pod, Tree container) {
+    String value = pod.annotations().value(PodStandards.APP_ARMOR + container.text("name"));
+    return switch (value) {
+      case "unconfined" -> Tree.of("type", "Unconfined");
+      case "runtime/default" -> Tree.of("type", "RuntimeDefault");
+      default ->
+          value.matches("localhost/\\S+")
+              ? Tree.of(
+                  "type", "Localhost", "localhostProfile", value.substring("localhost/".length()))
+              : Tree.EMPTY;
+    };
   }
 }

@@ -355,7 +355,7 @@ final class ServiceRules implements KindRules {
 
   @Override
   public List<String> warnings(Tree service) {
-    return PodSpecRules.unused(
+    return IgnoredFields.among(
         "spec",
         service.tree("spec"),
         List.of(

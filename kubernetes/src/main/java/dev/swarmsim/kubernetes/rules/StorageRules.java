@@ -1,5 +1,7 @@
 package dev.swarmsim.kubernetes.rules;
 
+import dev.swarmsim.kubernetes.api.ApiError;
+import dev.swarmsim.kubernetes.object.AttachableDisk;
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Quantity;
 import dev.swarmsim.kubernetes.object.Times;
@@ -125,9 +127,15 @@ public final class StorageRules {
               .tree("spec")
               .withDefault("volumeName", spec.at("volumeName").value())
               .withDefault("storageClassName", spec.at("storageClassName").value());
+      if (old.text("status.phase").equals("Bound")) {
+        for (String field : List.of("resources.requests.storage", "volumeAttributesClassName")) {
+          before = before.with(field, spec.at(field).value());
+        }
+      }
       spec.forbiddenIf(
           !spec.tree().equals(before),
-          "spec is immutable after creation; swarmsim resizes no volumes");
+          "spec is immutable after creation except resources.requests and volumeAttributesClassName"
+              + " for bound claims");
       Part size = spec.at("resources.requests.storage");
       Quantity requested = Quantity.parse(size.isSet() ? size.text() : "0");
       size.forbiddenIf(
@@ -135,6 +143,25 @@ public final class StorageRules {
               && requested.compareTo(Quantity.parse(old.text("status.capacity.storage", "0"))) <= 0,
           "field can not be less than status.capacity");
       claim.showing(spec.value()).immutable(old.tree("spec"), "volumeMode");
+    }
+
+    /** A claim grows only if its class allows that. */
+    @Override
+    public void confirm(Tree claim, Tree old, Context context) {
+      String size = "spec.resources.requests.storage";
+      if (!old.isEmpty()
+          && Quantity.parse(claim.text(size)).compareTo(Quantity.parse(old.text(size))) > 0
+          && !context
+              .objects()
+              .find(ApiKind.STORAGE_CLASS, "", old.text("spec.storageClassName"))
+              .orElse(Tree.EMPTY)
+              .flag("allowVolumeExpansion")) {
+        throw ApiError.forbidden(
+            ApiKind.CLAIM,
+            claim.name(),
+            "only dynamically provisioned pvc can be resized and the storageclass that provisions"
+                + " the pvc must support resize");
+      }
     }
 
     @Override
@@ -149,10 +176,8 @@ public final class StorageRules {
 
     @Override
     public List<String> warnings(Tree claim) {
-      return PodSpecRules.unused(
-          "spec",
-          claim.tree("spec"),
-          List.of("dataSource", "dataSourceRef", "volumeAttributesClassName"));
+      return IgnoredFields.among(
+          "spec", claim.tree("spec"), List.of("dataSource", "dataSourceRef"));
     }
   }
 
@@ -244,11 +269,13 @@ public final class StorageRules {
 
     @Override
     public List<String> warnings(Tree volume) {
-      return volume.has("spec.hostPath") || volume.has("spec.local")
+      return volume.has("spec.hostPath")
+              || volume.has("spec.local")
+              || AttachableDisk.of(volume).isPresent()
           ? List.of()
           : List.of(
-              "swarmsim simulates only hostPath and local volumes; this one is a separate directory"
-                  + " on each node");
+              "swarmsim simulates no file server; this volume is a separate directory on each"
+                  + " node");
     }
   }
 

@@ -4,7 +4,7 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import java.util.List;
 
-/** The rules of the kinds that are stored, and have no effect. Only their schema validates them. */
+/** The rules of the kinds that only their schema validates. Most of them have no effect. */
 record StoredRules(ApiKind kind) implements KindRules {
   @Override
   public Tree defaults(Tree object) {
@@ -67,7 +67,9 @@ record StoredRules(ApiKind kind) implements KindRules {
   public List<String> warnings(Tree object) {
     String lack =
         switch (kind) {
-          case POD_TEMPLATE -> "";
+          case POD_TEMPLATE, CSI_DRIVER -> "";
+          case RUNTIME_CLASS -> "assumes that every node has its handler";
+          case VOLUME_ATTACHMENT -> "attaches only the disks that pods need";
           case INGRESS_CLASS -> "no controller routes the traffic of its Ingresses";
           case ADMISSION_POLICY, ADMISSION_BINDING -> "CEL is not evaluated, so it rejects nothing";
           case API_SERVICE -> "its API is neither listed nor forwarded to";
@@ -75,7 +77,7 @@ record StoredRules(ApiKind kind) implements KindRules {
           case CSI_NODE -> "only its limit on the number of volumes has an effect";
           default -> "it has no effect";
         };
-    // A real cluster does nothing with a PodTemplate either.
+    // A real cluster does nothing with a PodTemplate either, and a CSIDriver has its effect.
     return lack.isEmpty()
         ? List.of()
         : List.of("swarmsim stores this " + kind.kind() + ", but " + lack);

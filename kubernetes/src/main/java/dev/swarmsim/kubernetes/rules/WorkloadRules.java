@@ -170,7 +170,7 @@ public record WorkloadRules(ApiKind kind) implements KindRules {
 
   @Override
   public List<String> warnings(Tree object) {
-    return PodSpecRules.warnings("spec.template.spec", object.tree("spec.template.spec"));
+    return IgnoredFields.ofPod("spec.template.spec", object.tree("spec.template.spec"));
   }
 
   /** A deployment's annotations are copied to its replica sets, so they count too. */

@@ -1,5 +1,6 @@
 package dev.swarmsim.kubernetes.schema;
 
+import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Tree;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -173,6 +174,25 @@ public enum ApiKind {
   /** Adds {@code kind} and {@code apiVersion}. */
   public Tree typed(Tree object) {
     return object.put("apiVersion", resource.apiVersion()).put("kind", kind());
+  }
+
+  /** Returns a pod itself, or the template of an object's pods; empty if this kind has none. */
+  public Tree podTemplate(Tree object) {
+    return switch (this) {
+      case POD -> object;
+      case POD_TEMPLATE -> object.tree("template");
+      case CRON_JOB -> object.tree("spec.jobTemplate.spec.template");
+      case REPLICATION_CONTROLLER, REPLICA_SET, DEPLOYMENT, DAEMON_SET, STATEFUL_SET, JOB ->
+          object.tree("spec.template");
+      default -> Tree.EMPTY;
+    };
+  }
+
+  /**
+   * Returns whether an object's controller is of this kind, and not of a custom one with its name.
+   */
+  public boolean controls(Tree object) {
+    return of(Owners.controller(object)).equals(Optional.of(this));
   }
 
   /** Returns the built-in kind of an object or of a reference to one. */

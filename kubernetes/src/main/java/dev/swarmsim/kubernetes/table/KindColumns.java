@@ -278,8 +278,13 @@ public final class KindColumns {
       case RUNTIME_CLASS -> text("Handler", "handler").age();
       case VOLUME_ATTRIBUTES -> text("DriverName", "driverName").age();
       case SERVICE_RANGE -> add("CIDRs", String.join(",", object.texts("spec.cidrs"))).age();
+      case VOLUME_ATTACHMENT ->
+          text("Attacher", "spec.attacher")
+              .text("PV", "spec.source.persistentVolumeName")
+              .text("Node", "spec.nodeName")
+              .add("Attached", object.flag("status.attached"))
+              .age();
       case IP_ADDRESS,
-          VOLUME_ATTACHMENT,
           FLOW_SCHEMA,
           PRIORITY_LEVEL,
           DEVICE_CLASS,

@@ -91,7 +91,8 @@ class MoreKindsTest {
                 ApiKind.RUNTIME_CLASS.named("", "fast").put("handler", "fast")));
 
     assertEquals(
-        List.of("swarmsim stores this RuntimeClass, but it has no effect"), result.warnings());
+        List.of("swarmsim stores this RuntimeClass, but assumes that every node has its handler"),
+        result.warnings());
     assertEquals(
         "fast", server.must(ApiRequest.get(ApiKind.RUNTIME_CLASS, "", "fast")).text("handler"));
   }

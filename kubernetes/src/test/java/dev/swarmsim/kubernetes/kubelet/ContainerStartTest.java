@@ -3,6 +3,7 @@ package dev.swarmsim.kubernetes.kubelet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.kubernetes.object.Pods;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -143,5 +144,32 @@ class ContainerStartTest {
     assertEquals("Normal NotSimulated: it runs", node.pass(6).events("NotSimulated").getLast());
     assertEquals(2, node.delete(30).pass(30).events("NotSimulated").size());
     assertEquals(PodRuntime.Role.SERVER, node.runtime.launches.getFirst().role());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          user-1000 | runAsUser: 0 | container's runAsUser breaks non-root policy
+          user- | `` | container has runAsNonRoot and image will run as root
+          user-0:5 | `` | container has runAsNonRoot and image will run as root
+          user-nobody | `` | container has runAsNonRoot and image has non-numeric user (nobody), cannot verify user is non-root
+          user- | runAsUser: 1000 | ``
+          user- | runAsNonRoot: false | ``
+          user-1000:0 | `` | ``
+          unknown | `` | ``
+          """)
+  void runAsNonRootRejectsAUserThatMayBeRoot(String image, String context, String error) {
+    node.run(
+            "securityContext: {runAsNonRoot: true}, containers: [{name: app, image: '%s', securityContext: {%s}}]"
+                .formatted(image, context))
+        .pass(5);
+
+    assertEquals(
+        error, node.container().text("state.waiting.message").replaceFirst(" \\(pod: .*", ""));
+    assertEquals(error.isEmpty(), Pods.isReady(node.pod()));
+    assertEquals(image.equals("unknown"), !node.events("NotSimulated").isEmpty());
   }
 }

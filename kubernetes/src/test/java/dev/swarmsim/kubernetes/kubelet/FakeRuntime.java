@@ -1,6 +1,7 @@
 package dev.swarmsim.kubernetes.kubelet;
 
 import dev.swarmsim.kubernetes.api.Timers;
+import dev.swarmsim.kubernetes.object.AttachableDisk;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import java.nio.charset.StandardCharsets;
@@ -266,5 +267,18 @@ final class FakeRuntime implements PodRuntime {
             texts.put(
                 name, new String(Base64.getDecoder().decode(content), StandardCharsets.UTF_8)));
     directories.put(directory.substring(directory.lastIndexOf('/') + 1), texts);
+  }
+
+  @Override
+  public String mount(AttachableDisk disk) {
+    return "/disks/" + disk.handle();
+  }
+
+  /** The image {@code user-NAME} has that user, and {@code user-} has none. */
+  @Override
+  public Optional<String> imageUser(String name) {
+    return Optional.of(name)
+        .filter(image -> image.startsWith("user-"))
+        .map(image -> image.substring("user-".length()));
   }
 }

@@ -105,4 +105,21 @@ class ProbeTest {
     assertFalse(Pods.isReady(node.pass(1).pod()));
     assertTrue(Pods.isReady(node.pass(100).pod()));
   }
+
+  @ParameterizedTest
+  @CsvSource({"readiness, false", "startup, false", "liveness, true"})
+  void probeOnAnUnknownPortNameNeitherPassesNorKills(String kind, boolean ready) {
+    node.runContainer(
+            "image: 'x:1', ports: [{name: http, containerPort: 80}], "
+                + kind
+                + "Probe: {httpGet: {port: web}}")
+        .pass(120);
+
+    assertEquals(ready, Pods.isReady(node.pod()));
+    assertEquals(0, node.container().number("restartCount"));
+    assertTrue(
+        node.events("Unhealthy")
+            .getFirst()
+            .endsWith("strconv.Atoi: parsing \"web\": invalid syntax"));
+  }
 }

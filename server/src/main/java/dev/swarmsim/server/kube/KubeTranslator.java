@@ -5,12 +5,15 @@ import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.api.ObjectFilter;
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Pods;
+import dev.swarmsim.kubernetes.object.SimAnnotations;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.object.TreeJson;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.kubernetes.security.PodSecurity;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
 import dev.swarmsim.simulator.text.json.Json;
 import java.util.HashSet;
@@ -314,7 +317,7 @@ public final class KubeTranslator {
             path ->
                 objects().matching(ObjectFilter.of(RequestBodies.read(list, path, ApiKind.POD))))
         .filter(pod -> !pod.isDeleting())
-        .filter(pod -> !Owners.controller(pod).text("kind", "DaemonSet").equals("DaemonSet"))
+        .filter(pod -> !Owners.controller(pod).isEmpty() && !ApiKind.DAEMON_SET.controls(pod))
         .map(
             pod ->
                 new HttpRequest(
@@ -324,5 +327,43 @@ public final class KubeTranslator {
                     Map.of(KubeCredentials.ACKNOWLEDGED, "true"),
                     "{}"))
         .toList();
+  }
+
+  /**
+   * Returns the patches that exempt each namespace in which Pod Security would reject the pods of a
+   * workload.
+   */
+  public List<HttpRequest> exemptions() {
+    var security = new PodSecurity(objects());
+    return objects().all(ApiKind.NAMESPACE).stream()
+        .filter(namespace -> namespace.labels().get(PodSecurity.ENFORCE) != null)
+        .map(Tree::name)
+        .filter(
+            name ->
+                ApiKind.BUILT_IN.stream()
+                    .filter(kind -> kind != ApiKind.POD)
+                    .flatMap(kind -> objects().in(kind, name).stream().map(kind::podTemplate))
+                    .anyMatch(
+                        template ->
+                            !template.isEmpty() && security.rejection(name, template).isPresent()))
+        .map(
+            name ->
+                new HttpRequest(
+                    "PATCH",
+                    "/api/v1/namespaces/" + name,
+                    Map.of(),
+                    Map.of(
+                        KubeCredentials.ACKNOWLEDGED,
+                        "true",
+                        "content-type",
+                        "application/merge-patch+json"),
+                    Tree.EMPTY.withAnnotation(SimAnnotations.POD_SECURITY, "exempt").toString()))
+        .toList();
+  }
+
+  /** Returns the control plane with the leader of etcd; without a leader, the first one. */
+  public String leader() {
+    KubeSoftware cluster = KubeCluster.of(stage.cluster()).software();
+    return cluster.facts().leader().orElse(cluster.controlPlanes().getFirst());
   }
 }

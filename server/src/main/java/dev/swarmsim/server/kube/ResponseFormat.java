@@ -27,6 +27,11 @@ import java.util.stream.Stream;
 final class ResponseFormat {
   private static final int MAX_WARNINGS = 30;
 
+  /** As in Kubernetes, warnings are shortened only if they are longer than this together. */
+  private static final int MAX_WHOLE_CHARS = 4096;
+
+  private static final int SHORTENED_CHARS = 256;
+
   /** A larger list is streamed, so that it is never in memory as a whole. */
   private static final long MAX_WHOLE_LIST_BYTES = 2 << 20;
 
@@ -61,6 +66,10 @@ final class ResponseFormat {
    * Adds the header that clients print. It is one line of ASCII, with commas between the warnings.
    */
   static HttpResponse withWarnings(HttpResponse response, List<String> warnings) {
+    int maxChars =
+        warnings.stream().distinct().mapToLong(String::length).sum() > MAX_WHOLE_CHARS
+            ? SHORTENED_CHARS
+            : MAX_WHOLE_CHARS;
     String header =
         warnings.stream()
             .distinct()
@@ -69,7 +78,7 @@ final class ResponseFormat {
                 text ->
                     "299 - "
                         + TreeJson.of(
-                            text.substring(0, Math.min(text.length(), 300))
+                            text.substring(0, Math.min(text.length(), maxChars))
                                 .replaceAll("[^ -~]", "?")))
             .collect(Collectors.joining(", "));
     return header.isEmpty() ? response : response.with(Map.of("Warning", header));

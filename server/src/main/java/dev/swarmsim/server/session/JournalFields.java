@@ -49,7 +49,10 @@ record JournalFields(long number, Map<?, ?> values) {
         text("scenario"),
         kubernetes
             ? Optional.of(
-                new SessionHeader.Kubernetes(Boolean.TRUE.equals(values.get("cloud")), firstFormat))
+                new SessionHeader.Kubernetes(
+                    Boolean.TRUE.equals(values.get("cloud")),
+                    firstFormat,
+                    values.containsKey("podSecurity")))
             : Optional.empty());
   }
 

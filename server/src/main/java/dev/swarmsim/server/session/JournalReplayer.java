@@ -87,6 +87,9 @@ final class JournalReplayer {
 
   private long requests;
 
+  /** Whether a request has come that must be translated, even if the world has not diverged yet. */
+  private boolean translatesEarly;
+
   /** Number of writes in a diverged world that have neither succeeded nor been abandoned. */
   private long pendingWrites;
 
@@ -220,7 +223,8 @@ final class JournalReplayer {
       case SessionLine.Checkpoint passed -> advance(passed.mark().atNanos());
       case SessionLine.Failed failed -> advance(failed.mark().atNanos());
       case SessionLine.Response response -> {
-        if (comparison.diverged() && exchanges.containsKey(response.number())) {
+        if ((translatesEarly || comparison.diverged())
+            && exchanges.containsKey(response.number())) {
           kubernetes.ifPresent(replay -> replay.settle(exchanges.get(response.number())));
         }
       }
@@ -269,7 +273,12 @@ final class JournalReplayer {
       // A skip only advances time, and the following lines do that too.
       return;
     }
-    if (comparison.diverged() && kubernetes.isPresent() && KubeReplay.takes(recorded)) {
+    translatesEarly |=
+        !comparison.stopsAtDivergence()
+            && kubernetes.filter(replay -> replay.mayEndOtherwise(recorded)).isPresent();
+    if ((translatesEarly || comparison.diverged())
+        && kubernetes.isPresent()
+        && KubeReplay.takes(recorded)) {
       kubernetes.get().begin(recorded);
       return;
     }

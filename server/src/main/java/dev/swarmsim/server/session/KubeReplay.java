@@ -1,5 +1,6 @@
 package dev.swarmsim.server.session;
 
+import dev.swarmsim.kubernetes.object.SimAnnotations;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
@@ -44,7 +45,12 @@ final class KubeReplay {
       Pattern.compile(
           "was refused|Unable to connect|etcdserver|\\((Timeout|ServiceUnavailable)\\)");
 
+  /** Finds what the admission plug-ins act on that came with Pod Security. */
+  private static final Pattern ADMITTED_OTHERWISE =
+      Pattern.compile("pod-security\\.kubernetes\\.io/|RuntimeClass|/persistentvolumeclaims/");
+
   private final SessionWorld world;
+  private final boolean startsAdmittedOtherwise;
   private final SimStage stage;
   private final JournalReplayer.Comparison comparison;
   private final BiConsumer<Exchange, HttpResponse> onResponse;
@@ -68,6 +74,7 @@ final class KubeReplay {
       JournalReplayer.Comparison comparison,
       BiConsumer<Exchange, HttpResponse> onResponse) {
     this.world = world;
+    this.startsAdmittedOtherwise = ADMITTED_OTHERWISE.matcher(world.header().scenario()).find();
     this.stage = world.cluster();
     this.comparison = comparison;
     this.onResponse = onResponse;
@@ -77,6 +84,22 @@ final class KubeReplay {
 
   private boolean isFirstFormat() {
     return world.header().kubernetes().orElseThrow().firstFormat();
+  }
+
+  private boolean hadPodSecurity() {
+    return world.header().kubernetes().orElseThrow().podSecurity();
+  }
+
+  /**
+   * Returns whether this write or a later one may be the first difference, which would be noticed
+   * too late to force it.
+   */
+  boolean mayEndOtherwise(Exchange recorded) {
+    HttpRequest request = recorded.call().request();
+    return !hadPodSecurity()
+        && !request.method().equals("GET")
+        && (startsAdmittedOtherwise
+            || ADMITTED_OTHERWISE.matcher(request.path() + " " + request.body()).find());
   }
 
   /** Returns whether a request went to an API server or to the built-in kubectl. */
@@ -144,12 +167,31 @@ final class KubeReplay {
       comparison.noted(
           recorded, "kubectl fails, and its output was another: " + text(response), stage);
     }
+    // The labels had no effect in the recording, so the workloads had their pods.
+    for (HttpRequest patch : hadPodSecurity() ? List.<HttpRequest>of() : translator.exemptions()) {
+      comparison.noted(
+          recorded,
+          "%s is exempt from Pod Security until you remove its annotation %s, so that it keeps its pods"
+              .formatted(patch.path(), SimAnnotations.POD_SECURITY),
+          stage);
+      stage.await(world.endpoint(serverOf(recorded)).handle(patch), PATIENCE_NANOS);
+    }
     for (HttpRequest list : drains.getOrDefault(recorded.call().number(), List.of())) {
       for (HttpRequest eviction : translator.evictions(list)) {
         comparison.noted(recorded, "the drain also needs POST " + eviction.path(), stage);
         stage.await(world.endpoint(recorded.call().endpoint()).handle(eviction), PATIENCE_NANOS);
       }
     }
+  }
+
+  /**
+   * Returns the API server of a request; for the built-in kubectl, that beside the leader of etcd.
+   */
+  private String serverOf(Exchange recorded) {
+
+    return recorded.isControl()
+        ? "kube-apiserver " + translator.leader()
+        : recorded.call().endpoint();
   }
 
   private static Optional<ResponseDigest> digest(Exchange recorded) {
@@ -210,7 +252,9 @@ final class KubeReplay {
     }
     // The journal lacks the exit code of a command. But if a forced dry run succeeds and prints
     // what the recording has, then the command was acknowledged.
-    String flags = isFirstFormat() ? Replayed.FIRST_FORMAT.flag() : "";
+    String flags =
+        (isFirstFormat() ? Replayed.FIRST_FORMAT.flag() : "")
+            + (hadPodSecurity() ? "" : Replayed.WITHOUT_POD_SECURITY.flag());
     if (recorded.succeeded() && WRITES.matcher(KubectlRequest.of(request).line()).lookingAt()) {
       String forced = flags + Replayed.ACKNOWLEDGED.flag();
       CompletableFuture<HttpResponse> dry =

@@ -40,11 +40,12 @@ public record SessionHeader(
    *
    * @param cloud whether a service of the type LoadBalancer gets an address
    * @param firstFormat whether it was read from a journal of the first format
+   * @param podSecurity whether the build that recorded it had Pod Security admission
    */
-  public record Kubernetes(boolean cloud, boolean firstFormat) {
+  public record Kubernetes(boolean cloud, boolean firstFormat, boolean podSecurity) {
     /** Creates the settings of a new session. */
     public Kubernetes(boolean cloud) {
-      this(cloud, false);
+      this(cloud, false, true);
     }
   }
 
@@ -63,6 +64,7 @@ public record SessionHeader(
     return new JsonObject()
         .put("format", kubernetes.isPresent() ? KUBERNETES_FORMAT : FORMAT)
         .putIfAny("cloud", kubernetes.filter(Kubernetes::cloud).isPresent())
+        .putIfAny("podSecurity", kubernetes.isPresent())
         .put("seed", seed)
         .put("begins", beginsNanos)
         .put("speed", speed)

@@ -5,6 +5,7 @@ import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.control.CacheChange;
 import dev.swarmsim.kubernetes.control.Controller;
 import dev.swarmsim.kubernetes.control.SyncPlan;
+import dev.swarmsim.kubernetes.object.AttachableDisk;
 import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Tree;
@@ -12,9 +13,11 @@ import dev.swarmsim.kubernetes.rules.StorageRules;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.kube.imported.ClusterCapture;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +27,8 @@ import java.util.stream.Stream;
  * tied to nothing.
  */
 final class AssumedProvisioner implements Controller {
+  private static final Pattern DIRECTORIES = Pattern.compile("local|hostpath|file|smb|fs\\b");
+
   private final ClusterCapture capture;
 
   /** The uids of the claims that were pending, for which the real driver has provided nothing. */
@@ -101,7 +106,14 @@ final class AssumedProvisioner implements Controller {
             .with("spec.storageClassName", type.name())
             .with("spec.volumeMode", claim.at("spec.volumeMode"))
             .with("spec.persistentVolumeReclaimPolicy", type.get("reclaimPolicy"))
-            .with("spec.hostPath.path", "/var/local-path/" + name)
+            .edit(
+                "spec",
+                spec ->
+                    driver(type, claim)
+                        .map(
+                            driver ->
+                                spec.put("csi", Tree.of("driver", driver, "volumeHandle", name)))
+                        .orElseGet(() -> spec.with("hostPath.path", "/var/local-path/" + name)))
             .with(
                 "spec.nodeAffinity.required.nodeSelectorTerms",
                 place.isEmpty() ? null : List.of(Tree.of("matchExpressions", place)));
@@ -112,10 +124,29 @@ final class AssumedProvisioner implements Controller {
             "swarmsim assumes that the driver provisions volume " + name);
   }
 
-  private Stream<String> topologyKeys(Tree type, Tree claim) {
+  private Optional<Tree> importedVolume(Tree type) {
     return capture.all(ApiKind.VOLUME).stream()
         .filter(volume -> volume.text("spec.storageClassName").equals(type.name()))
-        .findFirst()
+        .findFirst();
+  }
+
+  /**
+   * Returns the driver of a new volume; empty if it is a directory. Without any evidence, the
+   * provisioner's name decides.
+   */
+  private Optional<String> driver(Tree type, Tree claim) {
+    String name = type.text("provisioner");
+    boolean isDriver =
+        capture.all(ApiKind.CSI_DRIVER).stream().anyMatch(one -> one.name().equals(name))
+            || (AttachableDisk.isExclusive(claim) && !DIRECTORIES.matcher(name).find());
+    return importedVolume(type)
+        .map(volume -> AttachableDisk.of(volume).map(AttachableDisk::driver))
+        .orElseGet(
+            () -> Optional.of(name.replaceAll("[^a-zA-Z0-9.-]", "-")).filter(any -> isDriver));
+  }
+
+  private Stream<String> topologyKeys(Tree type, Tree claim) {
+    return importedVolume(type)
         .map(
             volume ->
                 volume.trees("spec.nodeAffinity.required.nodeSelectorTerms").stream()

@@ -74,4 +74,20 @@ public record PodState(Word word, String detail) {
     return word.name().toLowerCase(Locale.ROOT).replace('_', ' ')
         + (detail.isEmpty() ? "" : ": " + detail);
   }
+
+  /**
+   * Returns the port name that keeps a running container from becoming ready: a probe asks for it
+   * in vain.
+   */
+  public static Optional<String> unknownProbePort(Tree pod, Tree status) {
+    return Pods.lastingContainers(pod)
+        .filter(
+            container ->
+                container.text("name").equals(status.text("name")) && status.has("state.running"))
+        .flatMap(
+            container ->
+                Stream.of("startupProbe", "readinessProbe")
+                    .flatMap(probe -> Pods.unknownPort(container, container.tree(probe)).stream()))
+        .findFirst();
+  }
 }

@@ -148,4 +148,27 @@ final class KubeCausesTest {
     assertTrue(log.matches("(?s).*kubectl get nodes\\nNAME +STATUS +ROLES.*"), log);
     assertTrue(log.matches("(?s).*kubectl get namespaces\\nNAME +STATUS +AGE.*"), log);
   }
+
+  @Test
+  void podsThatCannotStartNameTheRuleThatStopsThem() throws ScenarioException {
+    run(
+        "managers: 1, workers: 1",
+        """
+        files:
+          pods.yaml: |
+            ---
+            {apiVersion: v1, kind: Pod, metadata: {name: root}, spec: {securityContext: {runAsNonRoot: true}, containers: [{name: a, image: nginx}]}}
+            ---
+            {apiVersion: v1, kind: Pod, metadata: {name: probed}, spec: {containers: [{name: a, image: nginx, readinessProbe: {httpGet: {port: web}}}]}}
+            ---
+            {apiVersion: apps/v1, kind: DaemonSet, metadata: {name: agent}, spec: {selector: {matchLabels: {app: agent}},
+             template: {metadata: {labels: {app: agent}}, spec: {hostPID: true, containers: [{name: a, image: nginx}]}}}}
+        steps:
+          - {at: 5s, kubectl: label namespace default pod-security.kubernetes.io/enforce=baseline}
+          - {at: 6s, kubectl: apply -f pods.yaml, shows: would violate PodSecurity}
+          - {at: 20s, explain: root, shows: [image will run as root, set securityContext.runAsUser]}
+          - {at: 20s, explain: probed, shows: it has no port named web}
+          - {at: 20s, explain: agent, shows: [the template violates PodSecurity, host namespaces (hostPID=true)]}
+        """);
+  }
 }

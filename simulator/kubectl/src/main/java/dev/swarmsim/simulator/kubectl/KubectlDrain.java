@@ -177,7 +177,7 @@ final class KubectlDrain {
       return false;
     } else if (Pods.isFinished(pod)) {
       return true;
-    } else if (owner.text("kind").equals("DaemonSet")) {
+    } else if (ApiKind.DAEMON_SET.controls(pod)) {
       if (line.flag("ignore-daemonsets")) {
         warning.accept("ignoring DaemonSet-managed Pods");
       } else {

@@ -9,6 +9,9 @@ import dev.swarmsim.kubernetes.api.ApiRequest;
 public enum Replayed {
   /** The session is from before there were users and the rare kinds, so both are rejected. */
   FIRST_FORMAT,
+  /** The session is from before Pod Security admission, so its writes skip that. */
+  WITHOUT_POD_SECURITY,
+
   /** Writes have the option {@link ApiRequest#ACKNOWLEDGED}. */
   ACKNOWLEDGED,
   /** Writes are dry runs, but the output does not say so. */
@@ -24,7 +27,11 @@ public enum Replayed {
   }
 
   /** Returns a request as the flags of a line want it sent. */
-  static ApiRequest adapt(KubectlLine line, ApiRequest request) {
+  static ApiRequest adapt(KubectlLine line, ApiRequest given) {
+    ApiRequest request =
+        WITHOUT_POD_SECURITY.isSet(line)
+            ? given.with(ApiRequest.WITHOUT_POD_SECURITY, "true")
+            : given;
     ApiRequest forced =
         ACKNOWLEDGED.isSet(line) ? request.with(ApiRequest.ACKNOWLEDGED, "true") : request;
     return REHEARSED.isSet(line) && !request.isRead() ? forced.with("dryRun", "All") : forced;

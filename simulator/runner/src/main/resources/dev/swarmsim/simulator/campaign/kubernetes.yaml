@@ -54,6 +54,30 @@ files:
     kind: PodDisruptionBudget
     metadata: {name: s0}
     spec: {minAvailable: 3, selector: {matchLabels: {app: s0}}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolume
+    metadata: {name: disk}
+    spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], csi: {driver: disk.example.com, volumeHandle: disk}}
+    ---
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: ledger}
+    spec: {storageClassName: "", accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+    ---
+    # Its two pods compete for one disk.
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: ledger}
+    spec:
+      replicas: 2
+      selector: {matchLabels: {app: ledger}}
+      template:
+        metadata: {labels: {app: ledger}}
+        spec:
+          containers: [{name: ledger, image: redis, volumeMounts: [{name: data, mountPath: /data}]}]
+          volumes: [{name: data, persistentVolumeClaim: {claimName: ledger}}]
+          tolerations: [{operator: Exists, effect: NoExecute, tolerationSeconds: 5}]
   # Only some runs apply these, at any time.
   batch.yaml: |
     apiVersion: apps/v1

@@ -123,6 +123,18 @@ class PlantedKubeBugTest {
             "!Pods.node(pod).isEmpty()",
             "Pods.node(pod).isEmpty()"),
         bug(
+            "a disk that can be written counts as shared",
+            "one-node-per-disk",
+            "object.AttachableDisk",
+            "mode.endsWith(\"Many\")",
+            "mode.startsWith(\"ReadWrite\")"),
+        bug(
+            "a kubelet never reports a disk as unused",
+            "liveness",
+            "kubelet.PodWorker",
+            "disks.release(pod.uid());",
+            ""),
+        bug(
             "the scheduler skips its last filter",
             "anti-affinity-kept",
             "scheduling.NodeFilters",

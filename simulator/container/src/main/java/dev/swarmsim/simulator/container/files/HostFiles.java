@@ -53,6 +53,11 @@ public final class HostFiles {
     server.watch(remote);
   }
 
+  /** Returns whether a directory of a server is mounted at a path. */
+  public boolean isMountPoint(String path) {
+    return remotes.containsKey(path);
+  }
+
   /** Returns whether a directory of a server is mounted. */
   public boolean hasMounts() {
     return !remotes.isEmpty();

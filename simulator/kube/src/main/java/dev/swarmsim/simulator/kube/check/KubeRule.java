@@ -40,7 +40,8 @@ public enum KubeRule {
   VOLUMES_KEPT(
       "a claim stays while a pod uses it, and a volume while it is bound", VolumesKept::new),
   BUDGETS_KEPT("no eviction breaks a disruption budget", BudgetsKept::new),
-  ANTI_AFFINITY_KEPT("the scheduler keeps pods apart that require it", AntiAffinityKept::new);
+  ANTI_AFFINITY_KEPT("the scheduler keeps pods apart that require it", AntiAffinityKept::new),
+  ONE_NODE_PER_DISK("a disk for one node is never attached to two", OneNodePerDisk::new);
 
   private final String about;
   private final Function<CheckContext, PlaneListener> factory;

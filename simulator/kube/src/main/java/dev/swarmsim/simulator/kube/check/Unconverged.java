@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.kube.check;
 
 import dev.swarmsim.kubernetes.api.ObjectCache;
+import dev.swarmsim.kubernetes.control.DiskUse;
 import dev.swarmsim.kubernetes.object.Conditions;
 import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Owners;
@@ -100,7 +101,7 @@ public record Unconverged(ObjectCache objects, List<PodHost> healed) {
             .flatMap(host -> objects.podsOn(host.name()).stream().flatMap(pod -> pod(host, pod))));
   }
 
-  private static Stream<String> pod(PodHost host, Tree pod) {
+  private Stream<String> pod(PodHost host, Tree pod) {
     if (pod.isDeleting()) {
       return unless(
           pod.has(Owners.FINALIZERS), "a pod on %s is still terminating".formatted(host.name()));
@@ -112,6 +113,8 @@ public record Unconverged(ObjectCache objects, List<PodHost> healed) {
     // A pod whose containers are all ready has no reason to be unready.
     boolean saysWhy =
         Pods.isFinished(pod)
+            || DiskUse.awaitedBy(objects, pod).stream()
+                .anyMatch(disk -> disk.isWithheldFrom(host.name()))
             || Stream.of("status.initContainerStatuses", "status.containerStatuses")
                 .flatMap(path -> pod.trees(path).stream())
                 .anyMatch(

@@ -3,7 +3,6 @@ package dev.swarmsim.simulator.kube.explain;
 import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.apiserver.Evictions;
 import dev.swarmsim.kubernetes.object.Conditions;
-import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Selector;
 import dev.swarmsim.kubernetes.object.Tree;
@@ -31,7 +30,8 @@ record DrainReasons(ObjectCache objects) {
                 .find(ApiKind.NODE, "", Pods.node(pod))
                 .filter(node -> node.flag("spec.unschedulable"))
                 .isPresent()
-            && !Owners.controller(pod).text("kind").matches("DaemonSet|Node");
+            && !ApiKind.DAEMON_SET.controls(pod)
+            && !ApiKind.NODE.controls(pod);
     return drained ? obstacle(pod) : Optional.empty();
   }
 

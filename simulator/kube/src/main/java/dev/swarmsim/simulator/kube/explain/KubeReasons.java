@@ -6,6 +6,7 @@ import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.kubernetes.security.PodSecurity;
 import dev.swarmsim.kubernetes.table.PodSummary;
 import dev.swarmsim.simulator.explain.Conclusion;
 import dev.swarmsim.simulator.explain.ExplanationText;
@@ -235,6 +236,7 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
                 node.flag("spec.unschedulable") ? " and cordoned" : ""));
     Nodes.taints(node)
         .forEach(taint -> state.add("taint " + taint.text("key") + ":" + taint.text("effect")));
+    new AttachReasons(cluster.objects()).ofNode(node).forEach(state::add);
     state.addAll(statuses(cluster.objects().podsOn(node.name())));
     return explained(
         node,
@@ -276,12 +278,29 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
             .flatMap(Function.identity())
             .toList(),
         Stream.of(
-                obstacle.or(() -> rollout(workload, diagnosis)).stream(),
+                obstacle
+                    .or(() -> podSecurity(workload))
+                    .or(() -> rollout(workload, diagnosis))
+                    .stream(),
                 causes.entrySet().stream().map(cause -> cause.getKey().about(cause.getValue())),
                 new AutoscalerReasons(cluster.objects())
                     .autoscalers(workload)
                     .flatMap(AutoscalerReasons::ofAutoscaler))
             .flatMap(Function.identity()));
+  }
+
+  /** Only a replica set has a condition for its rejected pods, and only once it needs a new one. */
+  private Optional<Conclusion> podSecurity(Tree workload) {
+    return new PodSecurity(cluster.objects())
+        .rejection(workload.namespace(), workload.tree("spec.template"))
+        .filter(any -> !workload.has("status.completionTime"))
+        .map(
+            cause ->
+                new Conclusion(
+                    "new pods cannot be created; those that run are not affected",
+                    "the template " + cause,
+                    "correct the template, or lower the label %s of the namespace %s"
+                        .formatted(PodSecurity.ENFORCE, workload.namespace())));
   }
 
   private static Optional<Conclusion> rollout(Tree workload, PodDiagnosis diagnosis) {

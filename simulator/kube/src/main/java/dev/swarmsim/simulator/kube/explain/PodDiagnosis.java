@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.explain.Conclusion;
 import dev.swarmsim.simulator.explain.Quantities;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.kube.PodState;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.Comparator;
@@ -84,17 +85,23 @@ record PodDiagnosis(KubeSoftware cluster, long originNanos) {
   private Optional<Conclusion> onLostNode(Tree pod, NodeOutlook node) {
     String owner = Owners.controller(pod).text("kind");
     if (pod.isDeleting()) {
+      List<String> disks = new AttachReasons(cluster.objects()).heldFor(pod);
       return Optional.of(
           new Conclusion(
-              "stays Terminating until the kubelet of %s confirms that it has stopped%s"
+              "stays Terminating until the kubelet of %s confirms that it has stopped%s%s"
                   .formatted(
                       node.name(),
                       owner.equals("StatefulSet")
                           ? "; a stateful set does not replace it before"
-                          : ""),
+                          : "",
+                      disks.isEmpty()
+                          ? ""
+                          : "; " + node.name() + " keeps its disk " + Quantities.names(disks)),
               "a pod's name is free only when its containers are known to be gone",
-              "bring the node back; if it is really off, kubectl delete pod --force"
-                  + " --grace-period=0"));
+              !disks.isEmpty()
+                  ? AttachReasons.wayOut(node.name())
+                  : "bring the node back; if it is really off, kubectl delete pod --force"
+                      + " --grace-period=0"));
     } else if (node.phase() != NodeOutlook.Phase.TAINTED
         && node.phase() != NodeOutlook.Phase.EVICTED) {
       return ofNode(node);
@@ -210,7 +217,10 @@ record PodDiagnosis(KubeSoftware cluster, long originNanos) {
   }
 
   private Optional<Conclusion> unready(Tree pod) {
-    Optional<Conclusion> waits = unmounted(pod).or(() -> initializing(pod));
+    Optional<Conclusion> waits =
+        unmounted(pod)
+            .or(() -> new AttachReasons(cluster.objects()).ofPod(pod))
+            .or(() -> initializing(pod));
     if (waits.isPresent()) {
       return waits;
     }
@@ -301,7 +311,20 @@ record PodDiagnosis(KubeSoftware cluster, long originNanos) {
     } else if (reason.contains("Error")) {
       return Optional.of(
           new Conclusion(
-              container + " cannot be created", status.text("state.waiting.message"), supply(pod)));
+              container + " cannot be created",
+              status.text("state.waiting.message"),
+              status.text("state.waiting.message").matches(".*(runAsNonRoot|non-root policy).*")
+                  ? "set securityContext.runAsUser to a number other than 0, or turn off"
+                      + " runAsNonRoot"
+                  : supply(pod)));
+    }
+    Optional<String> port = PodState.unknownProbePort(pod, status);
+    if (port.isPresent()) {
+      return Optional.of(
+          new Conclusion(
+              container + " never becomes ready, because its probe cannot run",
+              "it has no port named " + port.get(),
+              "correct the probe's port, or give that name to a port of this container"));
     }
     return Optional.of(
             new Conclusion(

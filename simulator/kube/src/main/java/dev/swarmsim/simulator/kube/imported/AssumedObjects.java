@@ -244,13 +244,18 @@ final class AssumedObjects {
     SortedMap<String, Tree> byKey = assumed.computeIfAbsent(kind, unused -> new TreeMap<>());
     Tree object = byKey.get(namespace + "/" + name);
     if (object == null) {
-      RandomGenerator random =
-          new RandomStreams(0).stream("assumed-uid", kind.plural(), namespace, name);
-      object =
-          kind.named(namespace, name)
-              .with("metadata.uid", Names.uid(random))
-              .with("metadata.creationTimestamp", capture.captured().toString());
+      object = invented(capture, kind, kind.named(namespace, name));
     }
     byKey.put(object.key(), ClusterCollector.normal(kind, complete.apply(object), new TreeSet<>()));
+  }
+
+  /** Returns an object that was not read, with a uid and an age. */
+  static Tree invented(ClusterCapture capture, ApiKind kind, Tree object) {
+    RandomGenerator random =
+        new RandomStreams(0)
+            .stream("assumed-uid", kind.plural(), object.namespace(), object.name());
+    return object
+        .with("metadata.uid", Names.uid(random))
+        .with("metadata.creationTimestamp", capture.captured().toString());
   }
 }

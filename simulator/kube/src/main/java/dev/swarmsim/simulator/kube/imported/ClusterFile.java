@@ -240,6 +240,7 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
             !service.has("spec.selector")
                 && !service.has("spec.externalName")
                 && !service.key().equals("default/kubernetes"));
+    new ImportedDisks(capture).addNotes(notes);
     foreignParts().addNotes(notes);
     return notes;
   }

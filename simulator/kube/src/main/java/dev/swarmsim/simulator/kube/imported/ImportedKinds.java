@@ -32,6 +32,8 @@ public final class ImportedKinds {
           ApiKind.CLAIM,
           ApiKind.STORAGE_CLASS,
           ApiKind.CSI_NODE,
+          ApiKind.CSI_DRIVER,
+          ApiKind.VOLUME_ATTACHMENT,
           ApiKind.QUOTA,
           ApiKind.LIMIT_RANGE,
           ApiKind.PRIORITY_CLASS,

@@ -7,9 +7,11 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -38,9 +40,7 @@ public final class ObservedPrograms {
     CRASHES,
     /** Its image cannot be pulled. */
     LACKS_IMAGE,
-    /**
-     * It is not created, for a reason that the copy lacks, such as a volume that is not attached.
-     */
+    /** It is not created, for a reason that the copy lacks, such as a broken storage driver. */
     STUCK
   }
 
@@ -63,7 +63,13 @@ public final class ObservedPrograms {
   /** By the uid of the pod, by its workload and spec, and by the command; never iterated. */
   private final Map<List<Object>, Program> programs = new HashMap<>();
 
+  /** The images whose own user has satisfied {@code runAsNonRoot}; never iterated. */
+  private final Set<String> nonRootImages = new HashSet<>();
+
+  private final ImportedDisks disks;
+
   ObservedPrograms(ClusterCapture capture) {
+    this.disks = new ImportedDisks(capture);
     this.capturedNanos = capture.capturedNanos();
     for (Tree pod : capture.all(ApiKind.POD)) {
       for (Tree container : Pods.allContainers(pod)) {
@@ -99,6 +105,12 @@ public final class ObservedPrograms {
     programs.put(key(pod.uid(), container), program);
     missingImages.merge(
         container.text("image"), program.state() == State.LACKS_IMAGE, Boolean::logicalAnd);
+    Tree security = Pods.securityContext(pod, container);
+    if (security.flag("runAsNonRoot")
+        && !security.has("runAsUser")
+        && program.state() != State.STUCK) {
+      nonRootImages.add(container.text("image"));
+    }
     Program next = program;
     if (program.state() == State.WORKS) {
       // The end of a task that still runs is a guess, which says nothing of the next one.
@@ -179,7 +191,8 @@ public final class ObservedPrograms {
       case "ContainerCreating", "PodInitializing" ->
           Optional.of(stuck)
               .filter(any -> Pods.allContainers(pod).getFirst().equals(container))
-              .filter(any -> age(pod.text("status.startTime")) > CREATION_NANOS);
+              .filter(any -> age(pod.text("status.startTime")) > CREATION_NANOS)
+              .filter(any -> !disks.waitsForAnotherNode(pod));
       default ->
           Optional.of(stuck)
               .filter(any -> !AssumedObjects.namesMissing(status.text("state.waiting.message")));
@@ -235,6 +248,11 @@ public final class ObservedPrograms {
   /** Returns whether an imported pod is meant to run, and has a container that does not work. */
   boolean keepsFailing(Tree pod) {
     return Pods.isActive(pod) && has(pod, state -> state != State.WORKS);
+  }
+
+  /** Returns whether an image has run with {@code runAsNonRoot} and without another user. */
+  public boolean ranAsNonRoot(String image) {
+    return nonRootImages.contains(image);
   }
 
   /** Returns whether a pod has a container that is never created. */

@@ -43,7 +43,7 @@ public final class PrivateValues {
               + "|service\\.kubernetes\\.io/topology-mode"
               + "|cluster-autoscaler\\.kubernetes\\.io/(safe-to-evict|scale-down-disabled)"
               + "|karpenter\\.sh/do-not-disrupt|meta\\.helm\\.sh/release-name(space)?"
-              + "|swarmsim\\.dev/((exits|health)(\\..+)?|(cpu|memory)-load)");
+              + "|swarmsim\\.dev/((exits|health)(\\..+)?|(cpu|memory)-load|attach-time|pod-security)");
 
   /** Messages that consist of names and numbers. */
   private static final Pattern PUBLIC_MESSAGE =
@@ -169,7 +169,12 @@ public final class PrivateValues {
         yield hidden.equals(words) ? value : List.of(hidden);
       }
       case "annotations" -> annotations(namespace, (Tree) value);
-      case "data", "binaryData", "volumeAttributes", "parameters", "options" ->
+      case "data",
+          "binaryData",
+          "volumeAttributes",
+          "attachmentMetadata",
+          "parameters",
+          "options" ->
           field.arity() == SchemaField.Arity.MAP ? values(namespace, field, (Tree) value) : value;
       case "value" ->
           type.equals("EnvVar") || type.equals("HTTPHeader")

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Derives the objects with which a copy starts from those that were read. */
@@ -44,11 +45,14 @@ final class StartingObjects {
   }
 
   List<Tree> all(List<Tree> assumed) {
-    return Stream.concat(
+    var disks = new ImportedDisks(capture);
+    return Stream.of(
             capture.objects().keySet().stream()
-                .filter(kind -> isCopied(capture, kind))
+                .filter(kind -> isCopied(capture, kind) && !ImportedDisks.KINDS.contains(kind))
                 .flatMap(kind -> capture.all(kind).stream()),
+            ImportedDisks.KINDS.stream().flatMap(kind -> disks.all(kind).stream()),
             assumed.stream())
+        .flatMap(Function.identity())
         .map(object -> adapt(ApiKind.of(object).orElseThrow(), object))
         .toList();
   }

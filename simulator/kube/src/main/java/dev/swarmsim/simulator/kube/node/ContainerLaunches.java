@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.kube.node;
 
 import dev.swarmsim.kubernetes.kubelet.PodRuntime;
+import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Quantity;
 import dev.swarmsim.kubernetes.object.SimAnnotations;
 import dev.swarmsim.kubernetes.object.Tree;
@@ -51,6 +52,7 @@ final class ContainerLaunches {
       Optional<SimAnnotations.Exit> observed) {
     Tree pod = launch.pod();
     Tree container = launch.container();
+    Tree security = Pods.securityContext(pod, container);
     Task.Builder task = BASE.task().toBuilder();
     // A scenario's "services" are found by this name.
     task.getServiceAnnotationsBuilder().setName(PodHost.workload(pod));
@@ -60,6 +62,9 @@ final class ContainerLaunches {
             .setImage(container.text("image"))
             .setHostname(hostname(pod, node))
             .setDir(container.text("workingDir"))
+            .setUser(user(security))
+            .addAllGroups(groups(security))
+            .setReadOnly(security.flag("readOnlyRootFilesystem"))
             .addAllCommand(launch.command())
             .addAllArgs(launch.arguments())
             .setTty(container.flag("tty"))
@@ -109,6 +114,7 @@ final class ContainerLaunches {
             .with("Hostname", spec.getHostname())
             .with("Env", spec.getEnvList())
             .with("Labels", spec.getLabelsMap())
+            .with("User", spec.getUser())
             .with("Tty", spec.getTty())
             .with("OpenStdin", spec.getOpenStdin())
             .with("WorkingDir", spec.getDir())
@@ -117,6 +123,7 @@ final class ContainerLaunches {
     FrozenFields settings =
         HOST.with("Mounts", binds)
             .with("Memory", memory)
+            .with("ReadonlyRootfs", spec.getReadOnly())
             .with("OomScoreAdj", oomScoreAdjustment(pod, container, nodeMemoryBytes));
     String name =
         String.join(
@@ -129,6 +136,21 @@ final class ContainerLaunches {
             Integer.toString(launch.attempt()));
     return new ContainerPlan(
         name, task.build(), BASE.networks(), ContainerPlan.Restart.NO, false, config, settings);
+  }
+
+  /** Returns {@code USER[:GROUP]}; empty for the image's user. */
+  private static String user(Tree security) {
+    return !security.has("runAsUser")
+        ? ""
+        : security.number("runAsUser")
+            + (security.has("runAsGroup") ? ":" + security.number("runAsGroup") : "");
+  }
+
+  private static List<String> groups(Tree security) {
+    List<?> more = security.get("supplementalGroups") instanceof List<?> list ? list : List.of();
+    return Stream.concat(Stream.ofNullable(security.get("fsGroup")), more.stream())
+        .map(Object::toString)
+        .toList();
   }
 
   /** Returns what makes the kernel kill a container sooner, by the pod's quality of service. */

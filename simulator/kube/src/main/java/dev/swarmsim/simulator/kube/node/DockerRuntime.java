@@ -2,9 +2,12 @@ package dev.swarmsim.simulator.kube.node;
 
 import dev.swarmsim.kubernetes.api.Timers;
 import dev.swarmsim.kubernetes.kubelet.PodRuntime;
+import dev.swarmsim.kubernetes.object.AttachableDisk;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.archive.FileContent;
+import dev.swarmsim.simulator.catalog.CatalogEntry;
+import dev.swarmsim.simulator.container.ImageStore;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerPlan;
@@ -261,6 +264,38 @@ final class DockerRuntime implements PodRuntime {
   @Override
   public boolean hasImage(String image) {
     return host.containers().images().find(image, process.nowNanos()).isPresent();
+  }
+
+  /**
+   * The user of a public image is known only if it is in the catalogue. An imported pod has shown
+   * more than that.
+   */
+  @Override
+  public Optional<String> imageUser(String name) {
+    if (host.imported().filter(node -> node.ranAsNonRoot(name)).isPresent()) {
+      return Optional.empty();
+    }
+    return host.containers()
+        .images()
+        .find(name, process.nowNanos())
+        .map(ImageStore.StoredImage::image)
+        .filter(
+            image ->
+                !image.config().process().getUser().isEmpty()
+                    || image
+                        .origin()
+                        .map(base -> CatalogEntry.of(ImageName.of(base)).isPresent())
+                        .orElse(true))
+        .map(image -> image.config().process().getUser());
+  }
+
+  @Override
+  public String mount(AttachableDisk disk) {
+    String directory = "/var/lib/kubelet/plugins/" + disk.attachmentName("");
+    if (!host.files().isMountPoint(directory)) {
+      host.files().mount(directory, host.network().disks(), directory);
+    }
+    return directory;
   }
 
   @Override

@@ -212,6 +212,10 @@ public final class ImportedNode {
     return catchingUp.contains(uid) && status(uid, container).has("state.running");
   }
 
+  boolean ranAsNonRoot(String image) {
+    return programs.ranAsNonRoot(image);
+  }
+
   /** Returns whether a pod has a container that is never created. */
   boolean isStuck(Tree pod) {
     return programs.isStuck(pod);

@@ -7,6 +7,7 @@ import dev.swarmsim.kubernetes.proxy.NetworkPolicies;
 import dev.swarmsim.simulator.container.MachineNetwork;
 import dev.swarmsim.simulator.container.RegistryDirectory;
 import dev.swarmsim.simulator.container.Route;
+import dev.swarmsim.simulator.container.files.HostFiles;
 import dev.swarmsim.simulator.container.tool.ContainerNetwork;
 import dev.swarmsim.simulator.container.tool.HttpCall;
 import dev.swarmsim.simulator.container.tool.HttpReply;
@@ -49,6 +50,7 @@ public final class PodNetwork {
   private final PacketFilters filters;
   private final RandomGenerator random;
   private final RegistryDirectory registries = new RegistryDirectory();
+  private final HostFiles disks = new HostFiles();
   private final List<PodHost> hosts = new ArrayList<>();
 
   /** By name and by address; never iterated. */
@@ -86,6 +88,11 @@ public final class PodNetwork {
                 return new PodTraffic(host, container, hostsFile);
               }
             });
+  }
+
+  /** Returns the files of all disks that drivers provide, which no machine owns. */
+  HostFiles disks() {
+    return disks;
   }
 
   List<PodHost> hosts() {

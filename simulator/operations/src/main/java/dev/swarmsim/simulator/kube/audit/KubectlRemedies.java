@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.kube.audit;
 
+import dev.swarmsim.kubernetes.control.DiskUse;
 import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Pods;
@@ -114,7 +115,10 @@ final class KubectlRemedies {
         .changing(cluster.subject(workload));
   }
 
-  /** Returns the ways to spread a workload's pods: as a preference, and then as a rule. */
+  /**
+   * Returns the ways to spread a workload's pods: as a preference, and then as a rule. Pods that
+   * share a disk have none.
+   */
   static List<Remedy> spread(AuditedKube cluster, KubeWorkload workload) {
     Tree object = cluster.state().object(workload);
     List<String> keys =
@@ -124,7 +128,7 @@ final class KubectlRemedies {
                 Stream.of(Nodes.HOSTNAME))
             .distinct()
             .toList();
-    return !rolls(object)
+    return !rolls(object) || PodTraits.diskClaim(cluster.state(), workload).isPresent()
         ? List.of()
         : Stream.of("ScheduleAnyway", "DoNotSchedule")
             .map(
@@ -302,7 +306,25 @@ final class KubectlRemedies {
   }
 
   /** Returns the deletion of pods on lost nodes, which no kubelet will confirm. */
-  static Remedy forceDelete(List<Tree> pods) {
+  static Remedy forceDelete(KubeState state, List<Tree> pods) {
+    if (pods.stream().anyMatch(pod -> !DiskUse.ofPod(state.objects(), pod).isEmpty())) {
+      // The taint deletes them too, and frees their disks six minutes sooner.
+      return new Remedy(
+          pods.stream()
+              .map(Pods::node)
+              .distinct()
+              .map(
+                  node ->
+                      List.of(
+                          "taint",
+                          "node",
+                          node,
+                          Nodes.OUT_OF_SERVICE + "=nodeshutdown:NoExecute",
+                          "--overwrite"))
+              .toList(),
+          "The node must really be off, or its disks are damaged.",
+          "");
+    }
     return new Remedy(
         pods.stream()
             .map(pod -> command(pod, "delete", "--force", "--grace-period=0").commands().getFirst())

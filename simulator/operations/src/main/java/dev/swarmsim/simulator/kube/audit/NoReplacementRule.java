@@ -66,7 +66,7 @@ final class NoReplacementRule {
                   run -> run.outage(workload).map(any -> "the pod stays on that node for good")),
               () ->
                   List.of(
-                      KubectlRemedies.forceDelete(pods)
+                      KubectlRemedies.forceDelete(cluster.state(), pods)
                           .asRecovery()
                           .provided(
                               "It is for after the failure, and only if the node is really off.")),

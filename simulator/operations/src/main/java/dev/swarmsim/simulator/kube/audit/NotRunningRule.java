@@ -85,15 +85,17 @@ final class NotRunningRule {
             doubts(cluster, workload)));
   }
 
-  /** Returns what may place a workload's pending pods in the real cluster. */
+  /** Returns what may admit or place a workload's missing pods in the real cluster. */
   static List<String> doubts(AuditedKube cluster, KubeWorkload workload) {
-    return cluster.state().pending(workload).stream()
-        .limit(1)
-        .flatMap(
-            pod ->
-                Stream.concat(
-                    cluster.placementDoubts(pod, List.of()).stream(),
-                    cluster.nodeDoubts().stream()))
+    return Stream.concat(
+            cluster.state().pending(workload).stream()
+                .limit(1)
+                .flatMap(
+                    pod ->
+                        Stream.concat(
+                            cluster.placementDoubts(pod, List.of()).stream(),
+                            cluster.nodeDoubts().stream())),
+            cluster.unknowns().ofRejection(cluster.state(), workload).stream())
         .toList();
   }
 
@@ -127,7 +129,7 @@ final class NotRunningRule {
             .filter(pod -> !Pods.node(pod).isEmpty() && !state.isUp(Pods.node(pod)))
             .toList();
     if (!stranded.isEmpty() && object.has("spec.replicas") && state.pending(workload).isEmpty()) {
-      remedies.add(KubectlRemedies.forceDelete(stranded));
+      remedies.add(KubectlRemedies.forceDelete(state, stranded));
     }
     if (state.pending(workload).isEmpty()
         || UnfinishedRolloutRule.isUnfinished(object)

@@ -19,6 +19,7 @@ final class NotSpreadRule {
 
   private static Optional<Weakness> find(AuditedKube cluster, KubeWorkload workload) {
     int pods = cluster.state().ready(workload).size();
+    Optional<String> disk = PodTraits.diskClaim(cluster.state(), workload);
     return pods < 2
         ? Optional.empty()
         : cluster
@@ -29,13 +30,22 @@ final class NotSpreadRule {
                         KubeAuditRule.NOT_SPREAD,
                         Severity.MEDIUM,
                         cluster.subject(workload),
-                        "All %s pods of %s run %s, although they may run elsewhere."
-                            .formatted(pods, workload.label(), AuditedKube.at(loss)),
+                        "All %s pods of %s run %s, %s."
+                            .formatted(
+                                pods,
+                                workload.label(),
+                                AuditedKube.at(loss),
+                                disk.map(
+                                        claim ->
+                                            "since they share the ReadWriteOnce claim " + claim)
+                                    .orElse("although they may run elsewhere")),
                         KubeTrial.powerCut(loss, run -> run.gap(workload)),
-                        () -> remedies(cluster, workload),
-                        cluster.sample(workload).has("spec.affinity.podAffinity")
-                            ? "Its podAffinity may keep them together."
-                            : ""));
+                        () -> disk.isPresent() ? List.of() : remedies(cluster, workload),
+                        disk.isPresent()
+                            ? StuckRolloutRule.OWN_CLAIMS
+                            : cluster.sample(workload).has("spec.affinity.podAffinity")
+                                ? "Its podAffinity may keep them together."
+                                : ""));
   }
 
   /** Pods that already have rules for their spread were placed when other nodes were missing. */

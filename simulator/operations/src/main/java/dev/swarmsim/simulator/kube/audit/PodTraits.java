@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.kube.audit;
 
+import dev.swarmsim.kubernetes.control.DiskUse;
+import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Selector;
@@ -54,6 +56,36 @@ final class PodTraits {
                             .text("hostPath.path")
                             .matches(".*\\.sock|/etc/(localtime|timezone)")))
         .toList();
+  }
+
+  /**
+   * Returns a claim that all pods of a workload share, and whose disk is attached to one node at a
+   * time.
+   */
+  static Optional<String> diskClaim(KubeState state, KubeWorkload workload) {
+    return Pods.claims(state.object(workload).tree("spec.template")).stream()
+        .filter(
+            name ->
+                state
+                    .objects()
+                    .find(ApiKind.CLAIM, workload.namespace(), name)
+                    .flatMap(
+                        claim -> DiskUse.ofVolume(state.objects(), claim.text("spec.volumeName")))
+                    .filter(disk -> disk.needsAttaching() && disk.isExclusive())
+                    .isPresent())
+        .findFirst();
+  }
+
+  /** Returns whether a pod's affinity requires the node of the pods that are like it. */
+  static boolean staysTogether(Tree pod) {
+    return pod
+        .trees("spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution")
+        .stream()
+        .anyMatch(
+            term ->
+                term.text("topologyKey").equals(Nodes.HOSTNAME)
+                    && !term.has("matchLabelKeys")
+                    && Selector.at(term, "labelSelector").matches(pod.labels()));
   }
 
   /** Returns whether nothing suggests that a workload keeps data, so that it may run twice. */

@@ -20,6 +20,10 @@ import java.util.stream.Stream;
 
 /** Finds workloads whose rollout needs an extra pod, which cannot start. */
 final class StuckRolloutRule {
+  /** The advice for several pods that share a disk. */
+  static final String OWN_CLAIMS =
+      "Give each pod its own claim, or use a volume that is ReadWriteMany.";
+
   private StuckRolloutRule() {}
 
   static Stream<Weakness> find(AuditedKube cluster) {
@@ -135,43 +139,29 @@ final class StuckRolloutRule {
   }
 
   /**
-   * The copy attaches no disks, so the run shows only that both pods need the volume on two nodes.
+   * The scheduler does not know where a disk is attached, so any update may choose another node.
    */
   private static Optional<Weakness> attached(AuditedKube cluster, KubeWorkload workload) {
-    KubeState state = cluster.state();
     Tree pod = cluster.sample(workload);
     String node = Pods.node(pod);
-    Tree object = state.object(workload);
-    return object.trees(KubectlRemedies.POD + "volumes").stream()
-        .flatMap(
-            volume ->
-                state
-                    .objects()
-                    .find(
-                        ApiKind.CLAIM,
-                        pod.namespace(),
-                        volume.text("persistentVolumeClaim.claimName"))
-                    .stream())
-        .filter(
-            claim ->
-                state
-                    .objects()
-                    .find(ApiKind.VOLUME, "", claim.text("spec.volumeName"))
-                    .filter(StuckRolloutRule::isDisk)
-                    .isPresent())
+    // After Recreate, several new pods would be placed on several nodes.
+    boolean single = cluster.state().desired(workload) == 1;
+    Tree recreate =
+        Tree.EMPTY.with(
+            "spec.strategy", Tree.of("type", "Recreate", "rollingUpdate", Tree.Null.NULL));
+    return PodTraits.diskClaim(cluster.state(), workload)
         .filter(
             claim ->
                 workload.is(ApiKind.DEPLOYMENT)
-                    && state.desired(workload) == 1
-                    && cluster.reachable(pod).size() > 1)
-        .findFirst()
+                    && cluster.reachable(pod).size() > 1
+                    && !PodTraits.staysTogether(pod))
         .map(
             claim ->
                 new Weakness(
                     KubeAuditRule.UPDATE_STUCK,
                     Severity.HIGH,
                     cluster.subject(workload),
-                    text(workload, "its claim " + claim.name() + " is ReadWriteOnce"),
+                    text(workload, "its claim " + claim + " is ReadWriteOnce"),
                     new KubeTrial(
                         "rollout off " + node,
                         "its update chooses another node",
@@ -179,31 +169,16 @@ final class StuckRolloutRule {
                           KubeTrial.type(run, List.of("cordon", node));
                           KubeTrial.type(run, KubectlRemedies.on(workload, "rollout", "restart"));
                         },
-                        run ->
-                            Optional.of(run.watch().impact(workload))
-                                .filter(impact -> !impact.hasGap() && !impact.started().isEmpty())
-                                .map(
-                                    impact ->
-                                        "the old pod stays on %s until the new one is ready on %s, where a real disk cannot be attached as well"
-                                            .formatted(
-                                                node, Pods.node(impact.started().getFirst())))),
+                        run -> run.unfinished(workload)),
                     () ->
-                        List.of(
-                            KubectlRemedies.patch(
-                                    object,
-                                    Tree.EMPTY.with(
-                                        "spec.strategy",
-                                        Tree.of(
-                                            "type", "Recreate", "rollingUpdate", Tree.Null.NULL)),
-                                    "set spec.strategy: {type: Recreate}")
-                                .provided("Each update then interrupts it.")),
-                    "Or use a volume that is ReadWriteMany."));
-  }
-
-  /** A disk is tied to a zone, or is one by its driver's type of file system. */
-  private static boolean isDisk(Tree volume) {
-    return volume.texts("spec.accessModes").equals(List.of("ReadWriteOnce"))
-        && (volume.has("spec.nodeAffinity")
-            || volume.text("spec.csi.fsType").matches("ext[234]|xfs|btrfs|ntfs"));
+                        !single
+                            ? List.of()
+                            : List.of(
+                                KubectlRemedies.patch(
+                                        cluster.state().object(workload),
+                                        recreate,
+                                        "set spec.strategy: {type: Recreate}")
+                                    .provided("Each update then interrupts it.")),
+                    single ? "Or use a volume that is ReadWriteMany." : OWN_CLAIMS));
   }
 }

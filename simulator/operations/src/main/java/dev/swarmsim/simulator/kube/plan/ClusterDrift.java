@@ -68,8 +68,13 @@ public final class ClusterDrift {
     Map<KubeWorkload, Map<String, String>> ran = readyPods(old);
     Map<KubeWorkload, Map<String, String>> runs = readyPods(now);
     var unread = new ArrayList<String>();
+    boolean knowsDrivers = old.knows(ApiKind.CSI_DRIVER) && now.knows(ApiKind.CSI_DRIVER);
     for (ApiKind kind : ImportedKinds.ALL) {
-      if (!old.knows(kind) || !now.knows(kind)) {
+      // Attachments only follow the pods. Earlier files and roles lack the drivers, and still get a
+      // decided answer.
+      if (kind == ApiKind.VOLUME_ATTACHMENT || (kind == ApiKind.CSI_DRIVER && !knowsDrivers)) {
+        continue;
+      } else if (!old.knows(kind) || !now.knows(kind)) {
         unread.add(kind.plural());
         continue;
       }
@@ -101,6 +106,10 @@ public final class ClusterDrift {
     }
     if (!unread.isEmpty()) {
       warnings.add("Not compared, since an import lacks them: " + String.join(", ", unread) + ".");
+    }
+    if (!knowsDrivers
+        && now.all(ApiKind.VOLUME).stream().anyMatch(volume -> volume.has("spec.csi"))) {
+      warnings.add("Assumed to be unchanged, since an import lacks them: csidrivers.");
     }
     if (now.captured().isBefore(old.captured())) {
       warnings.add("The second file is the older one.");

@@ -8,6 +8,7 @@ import dev.swarmsim.kubernetes.object.Quantity;
 import dev.swarmsim.kubernetes.object.Selector;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.kubernetes.security.PodSecurity;
 import dev.swarmsim.simulator.kube.imported.ClusterCapture;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -173,6 +174,11 @@ final class AdmissionDoubts {
     if (!pods.isEmpty()) {
       doubts.addAll(unread());
     }
+    if (pods.stream()
+        .flatMap(pod -> predecessor(pod).stream())
+        .anyMatch(old -> violates(before, old.namespace(), old))) {
+      doubts.add("what is added to new pods, with which the earlier ones violate Pod Security");
+    }
     for (Gate gate : gates(before)) {
       for (Tree pod : pods) {
         if (!selects(before, gate, "CREATE", ApiKind.POD, "", List.of(pod))) {
@@ -201,6 +207,44 @@ final class AdmissionDoubts {
       }
     }
     return doubts;
+  }
+
+  /** A webhook, or a plug-in as in OpenShift, may add the settings that a template lacks. */
+  Optional<String> ofRejection(KubeState state, KubeWorkload workload) {
+    String namespace = workload.namespace();
+    if (capture.isEmpty()
+        || !violates(state, namespace, state.object(workload).tree("spec.template"))) {
+      return Optional.empty();
+    }
+    return capture.get().all(ApiKind.POD).stream()
+        .filter(pod -> pod.namespace().equals(namespace) && !violates(state, namespace, pod))
+        .filter(pod -> violates(state, namespace, importedTemplate(pod)))
+        .findAny()
+        .map(pod -> "what is added to new pods, with which the earlier ones pass Pod Security");
+  }
+
+  /** Returns the template from which an imported pod was created; empty if it is unknown. */
+  private Tree importedTemplate(Tree pod) {
+    Tree owner = Owners.controller(pod);
+    String revision = pod.labels().value("controller-revision-hash");
+    ClusterCapture known = capture.orElseThrow();
+    return (revision.isEmpty()
+            ? ApiKind.of(owner).stream()
+                .flatMap(kind -> known.all(kind).stream())
+                .filter(one -> one.uid().equals(owner.text("uid")))
+            : known.all(ApiKind.CONTROLLER_REVISION).stream()
+                .filter(
+                    one ->
+                        Owners.controller(one).text("uid").equals(owner.text("uid"))
+                            && one.name().endsWith(revision))
+                .map(one -> one.tree("data")))
+        .findFirst()
+        .orElse(Tree.EMPTY)
+        .tree("spec.template");
+  }
+
+  private static boolean violates(KubeState state, String namespace, Tree pod) {
+    return new PodSecurity(state.objects()).rejection(namespace, pod).isPresent();
   }
 
   private static boolean cannotBeCalled(
@@ -247,7 +291,7 @@ final class AdmissionDoubts {
 
   /** The affinity of a daemon set's pod names its node. */
   private static boolean isPlacedOtherwise(Tree old, Tree pod) {
-    return !Owners.controller(pod).text("kind").equals("DaemonSet")
+    return !ApiKind.DAEMON_SET.controls(pod)
         && PLACEMENT.stream().anyMatch(path -> !Objects.equals(old.at(path), pod.at(path)));
   }
 

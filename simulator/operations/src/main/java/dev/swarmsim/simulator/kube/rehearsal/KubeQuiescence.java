@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.kube.rehearsal;
 
+import dev.swarmsim.kubernetes.control.DiskUse;
 import dev.swarmsim.kubernetes.object.Conditions;
 import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Pods;
@@ -103,6 +104,16 @@ final class KubeQuiescence {
         }
       }
       case CLAIM, VOLUME, NAMESPACE -> busy(now, QUIET_NANOS);
+      case VOLUME_ATTACHMENT -> {
+        // A pod that has waited for its disk begins to start only now.
+        DiskUse.ofAttachment(probe.objects(), after)
+            .ifPresent(
+                disk ->
+                    disk.podsByNode()
+                        .getOrDefault(after.text("spec.nodeName"), List.of())
+                        .forEach(pod -> progressNanos.put(pod.uid(), now)));
+        busy(now, QUIET_NANOS);
+      }
       case REPLICA_SET, REPLICATION_CONTROLLER -> {
         // A rejected pod is tried again with a back-off, and a quota may have room by then.
         if (Conditions.holds(after, "ReplicaFailure")
@@ -268,6 +279,10 @@ final class KubeQuiescence {
       return nowNanos - disturbedNanos < TRANSITION_NANOS
           && !KubeWorkload.isMirror(pod)
           && !probe.runs(pod);
+    }
+    List<DiskUse> disks = DiskUse.awaitedBy(probe.objects(), pod);
+    if (!disks.isEmpty() && !probe.workload(pod).is(ApiKind.CRON_JOB)) {
+      return disks.stream().noneMatch(disk -> disk.isWithheldFrom(Pods.node(pod)));
     }
     long sinceNanos =
         changedNanos != null

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.kube.rehearsal;
 
 import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.object.Nodes;
+import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Selector;
 import dev.swarmsim.kubernetes.object.Tree;
@@ -175,6 +176,14 @@ public final class KubeState implements NodeInventory<Tree> {
   /** Returns what a pod belongs to. */
   public KubeWorkload workload(Tree pod) {
     return KubeWorkload.of(ApiKind.POD, pod, objects);
+  }
+
+  /** Returns the object that has created a pod from its template; empty if the copy has none. */
+  public Tree owner(Tree pod) {
+    Tree reference = Owners.controller(pod);
+    return ApiKind.of(reference)
+        .flatMap(kind -> objects.find(kind, pod.namespace(), reference.text("name")))
+        .orElse(Tree.EMPTY);
   }
 
   /** Returns a workload's object; empty if the copy has none. */

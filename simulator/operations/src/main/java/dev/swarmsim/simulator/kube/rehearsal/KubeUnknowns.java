@@ -6,6 +6,7 @@ import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.rules.AbsentPart;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -64,7 +65,15 @@ public final class KubeUnknowns {
     return state.pending(workload).stream()
         .flatMap(pod -> ofPending(state, pod, lostZones).stream())
         .findFirst()
-        .or(() -> ofController(state, workload).filter(any -> state.pending(workload).isEmpty()));
+        .or(() -> ofController(state, workload).filter(any -> state.pending(workload).isEmpty()))
+        .or(() -> ofRejection(state, workload));
+  }
+
+  /**
+   * Returns why Pod Security may admit the pods of a workload, although their template violates it.
+   */
+  public Optional<String> ofRejection(KubeState state, KubeWorkload workload) {
+    return admission.ofRejection(state, workload);
   }
 
   /**
@@ -181,8 +190,20 @@ public final class KubeUnknowns {
     var doubts = new ArrayList<>(admission.ofWrite(before, write));
     if (write.isEviction() && Pods.isActive(write.before())) {
       doubts.addAll(unread(ApiKind.BUDGET));
+    } else if (write.request().kind() == ApiKind.CLAIM
+        && !write.before().tree("spec").equals(write.result().body().tree("spec"))) {
+      doubts.addAll(absent(ApiKind.CLAIM, write.result().body()));
     }
     return doubts;
+  }
+
+  /**
+   * Returns a doubt for each part of Kubernetes that an object relies on, and the simulation lacks.
+   */
+  public static List<String> absent(ApiKind kind, Tree object) {
+    return AbsentPart.neededBy(kind, object).stream()
+        .map(part -> part.subject() + ", which swarmsim does not simulate")
+        .toList();
   }
 
   /**
@@ -200,7 +221,14 @@ public final class KubeUnknowns {
     var doubts = new TreeSet<>(admission.ofNewPods(before, created, podsOn, interrupted));
     List<Tree> pods = created.values().stream().flatMap(List::stream).toList();
     if (!pods.isEmpty()) {
-      doubts.addAll(unread(ApiKind.QUOTA, ApiKind.LIMIT_RANGE));
+      doubts.addAll(unread(ApiKind.QUOTA, ApiKind.LIMIT_RANGE, ApiKind.NAMESPACE));
+    }
+    for (Tree pod : pods) {
+      doubts.addAll(absent(ApiKind.POD, pod));
+      before
+          .objects()
+          .find(ApiKind.SERVICE_ACCOUNT, pod.namespace(), pod.text("spec.serviceAccountName"))
+          .ifPresent(account -> doubts.addAll(absent(ApiKind.SERVICE_ACCOUNT, account)));
     }
     if (pods.stream().anyMatch(pod -> !Pods.claims(pod).isEmpty())) {
       doubts.addAll(unread(ApiKind.CLAIM, ApiKind.VOLUME, ApiKind.STORAGE_CLASS, ApiKind.CSI_NODE));

@@ -4,6 +4,7 @@ import dev.swarmsim.kubernetes.object.Conditions;
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.rehearsal.SteppedRun;
 import dev.swarmsim.simulator.text.Prose;
@@ -104,8 +105,7 @@ public record NodeDrain(
   public static List<Tree> evictable(KubeState state, String node) {
     return state.objects().podsOn(node).stream()
         .filter(pod -> !KubeWorkload.isMirror(pod))
-        .filter(
-            pod -> Pods.isFinished(pod) || !Owners.controller(pod).text("kind").equals("DaemonSet"))
+        .filter(pod -> Pods.isFinished(pod) || !ApiKind.DAEMON_SET.controls(pod))
         .toList();
   }
 

@@ -1,10 +1,12 @@
 package dev.swarmsim.simulator.kube.rehearsal;
 
+import dev.swarmsim.kubernetes.control.DiskUse;
 import dev.swarmsim.kubernetes.object.Conditions;
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.kubernetes.security.PodSecurity;
 import dev.swarmsim.simulator.kube.PodState;
 import dev.swarmsim.simulator.kube.imported.ObservedPrograms;
 import java.util.List;
@@ -53,7 +55,7 @@ public final class PodShortfalls {
                 unready.stream()
                     .filter(pod -> !pod.isDeleting() && state.isUp(Pods.node(pod)))
                     .findFirst()
-                    .map(PodShortfalls::failing))
+                    .map(pod -> withoutDisk(state, pod).orElseGet(() -> failing(pod))))
         .or(() -> rejection(state, workload))
         .or(
             () ->
@@ -107,18 +109,52 @@ public final class PodShortfalls {
         .collect(Collectors.joining(", "));
   }
 
+  private static Optional<String> withoutDisk(KubeState state, Tree pod) {
+    return DiskUse.awaitedBy(state.objects(), pod).stream()
+        .flatMap(
+            disk ->
+                disk
+                    .holderAgainst(Pods.node(pod))
+                    .map(
+                        holder ->
+                            state.isUp(holder)
+                                ? "its ReadWriteOnce disk stays attached to %s, where another pod uses it (Multi-Attach)"
+                                    .formatted(holder)
+                                : diskOnLostNode(holder))
+                    .or(
+                        () ->
+                            Optional.of(disk.attachError(Pods.node(pod)))
+                                .filter(error -> !error.isEmpty())
+                                .map(error -> "its disk cannot be attached: " + error))
+                    .stream())
+        .findFirst();
+  }
+
+  /** Explains a pod whose predecessor keeps their disk on a lost node. */
+  public static String diskOnLostNode(String node) {
+    return "its ReadWriteOnce disk stays attached to %s until that node gets the taint out-of-service, or is deleted"
+        .formatted(node);
+  }
+
   private static String failing(Tree pod) {
     Optional<Tree> waiting = PodState.waiting(pod);
     String reason = waiting.map(status -> status.text("state.waiting.reason")).orElse("");
     if (reason.contains("Image")) {
       return "the image " + waiting.orElseThrow().text("image") + " cannot be pulled";
     } else if (reason.equals("CreateContainerConfigError")) {
-      return waiting.orElseThrow().text("state.waiting.message");
+      return waiting
+          .orElseThrow()
+          .text("state.waiting.message")
+          .replaceFirst("pod: \"[^\"]*\", ", "");
     }
     for (Tree status : ObservedPrograms.statuses(pod)) {
       Tree ended =
           status.tree(status.has("state.terminated") ? "state.terminated" : "lastState.terminated");
-      if (!status.flag("ready") && !ended.isEmpty()) {
+      Optional<String> port = PodState.unknownProbePort(pod, status);
+      if (port.isPresent()) {
+        return "a probe of the container %s asks for the port %s, which it does not have"
+            .formatted(status.text("name"), port.get());
+      } else if (!status.flag("ready") && !ended.isEmpty()) {
         return "the container %s keeps exiting with code %s%s"
             .formatted(
                 status.text("name"),
@@ -142,7 +178,29 @@ public final class PodShortfalls {
         .map(
             message ->
                 "its pods are rejected: "
-                    + message.replaceFirst("^pods \"[^\"]*\" is forbidden: ", ""));
+                    + message.replaceFirst("^pods \"[^\"]*\" is forbidden: ", ""))
+        .or(() -> podSecurity(state, object).filter(any -> lacksPods(state, workload)));
+  }
+
+  /** Stateful sets, daemon sets and jobs have no condition that says so. */
+  private static boolean lacksPods(KubeState state, KubeWorkload workload) {
+    Tree object = state.object(workload);
+    if (workload.is(ApiKind.JOB)) {
+      return state.pods(workload).isEmpty()
+          && object.trees("status.conditions").stream()
+              .noneMatch(one -> one.text("status").equals("True"));
+    }
+    boolean surges =
+        workload.is(ApiKind.DAEMON_SET) && object.has("spec.updateStrategy.rollingUpdate");
+    return (surges ? object.count("status.updatedNumberScheduled") : state.pods(workload).size())
+        < state.desired(workload);
+  }
+
+  /** Returns why Pod Security rejects the next pod of an object that has a template. */
+  public static Optional<String> podSecurity(KubeState state, Tree owner) {
+    return new PodSecurity(state.objects())
+        .rejection(owner.namespace(), owner.tree("spec.template"))
+        .map(cause -> "its pods are rejected: " + cause);
   }
 
   /** Explains a pod on a lost node that is not evicted. */

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.kube.survive;
 
 import dev.swarmsim.kubernetes.api.ObjectCache;
+import dev.swarmsim.kubernetes.control.DiskUse;
 import dev.swarmsim.kubernetes.object.Conditions;
 import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Owners;
@@ -113,14 +114,9 @@ public final class KubeLosses implements LossStudy<Tree> {
     for (Tree pod : byEviction.get(true)) {
       KubeWorkload workload = before.workload(pod);
       QuotaRoom.Admission admission =
-          isReplaced(pod)
-              ? quotas.admit(pod)
-              : new QuotaRoom.Admission(
-                  Optional.of(
-                      workload.is(ApiKind.STATEFUL_SET)
-                          ? PodShortfalls.STATEFUL
-                          : PodShortfalls.notCreated(before, workload)),
-                  0);
+          obstacle(pod)
+              .map(reason -> new QuotaRoom.Admission(Optional.of(reason), 0))
+              .orElseGet(() -> quotas.admit(pod));
       model.evict(pod, admission.rejection().isEmpty());
       admission
           .rejection()
@@ -157,7 +153,12 @@ public final class KubeLosses implements LossStudy<Tree> {
           (int)
               fresh.stream()
                   .filter(pod -> !Pods.node(pod).isEmpty() && !lost.contains(Pods.node(pod)))
+                  .filter(pod -> lostHolder(pod, lost).isEmpty())
                   .count();
+      fresh.forEach(
+          pod ->
+              lostHolder(pod, lost)
+                  .ifPresent(node -> stuck.put(workload, PodShortfalls.diskOnLostNode(node))));
       Optional<Tree> pending = fresh.stream().filter(pod -> Pods.node(pod).isEmpty()).findFirst();
       if (kept == 0) {
         interrupted.add(workload);
@@ -189,6 +190,28 @@ public final class KubeLosses implements LossStudy<Tree> {
             unknowns.ofNewPods(before, created, model.objects()::podsOn, interrupted::contains)));
   }
 
+  /** Returns why an evicted pod gets no replacement, whatever the quotas allow. */
+  private Optional<String> obstacle(Tree pod) {
+    KubeWorkload workload = before.workload(pod);
+    return isReplaced(pod)
+        ? PodShortfalls.podSecurity(before, before.owner(pod))
+        : Optional.of(
+            workload.is(ApiKind.STATEFUL_SET)
+                ? PodShortfalls.STATEFUL
+                : PodShortfalls.notCreated(before, workload));
+  }
+
+  /**
+   * Returns the lost node that keeps a disk of a replacement, since the evicted pod stays
+   * Terminating there.
+   */
+  private Optional<String> lostHolder(Tree pod, Set<String> lost) {
+    return DiskUse.ofPod(before.objects(), pod).stream()
+        .flatMap(disk -> disk.holderAgainst(Pods.node(pod)).stream())
+        .filter(lost::contains)
+        .findFirst();
+  }
+
   /** Returns whether the controller of a pod that stays Terminating asks for another. */
   private boolean isReplaced(Tree pod) {
     return ApiKind.of(Owners.controller(pod))
@@ -202,7 +225,8 @@ public final class KubeLosses implements LossStudy<Tree> {
   private Optional<String> ofReplacement(KubeWorkload workload) {
     return unknowns
         .ofController(before, workload)
-        .or(() -> KubeUnknowns.ofOwner(before.object(workload)));
+        .or(() -> KubeUnknowns.ofOwner(before.object(workload)))
+        .or(() -> unknowns.ofRejection(before, workload));
   }
 
   /** Returns whether so many nodes are lost that this one gets no taint. */

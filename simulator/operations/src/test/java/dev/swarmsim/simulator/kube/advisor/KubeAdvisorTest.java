@@ -1,5 +1,10 @@
 package dev.swarmsim.simulator.kube.advisor;
 
+import static dev.swarmsim.simulator.kube.advisor.Questions.assertSays;
+import static dev.swarmsim.simulator.kube.advisor.Questions.copy;
+import static dev.swarmsim.simulator.kube.advisor.Questions.drain;
+import static dev.swarmsim.simulator.kube.advisor.Questions.plan;
+import static dev.swarmsim.simulator.kube.advisor.Questions.text;
 import static dev.swarmsim.simulator.kube.rehearsal.TestClusters.budget;
 import static dev.swarmsim.simulator.kube.rehearsal.TestClusters.deployment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -71,15 +76,6 @@ class KubeAdvisorTest {
       spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: nginx, env: [{name: KEY, value: hunter2}]}]}}}
       """;
 
-  private static KubeRehearsal copy(
-      String manifests, Consumer<SortedMap<ApiKind, List<Tree>>> edit) {
-    return TestClusters.open(TestClusters.imported(manifests, edit).spec("copy"));
-  }
-
-  private static KubeRehearsal copy(String manifests) {
-    return copy(manifests, objects -> {});
-  }
-
   private static Consumer<SortedMap<ApiKind, List<Tree>>> webhook(String resource) {
     return objects ->
         objects.put(ApiKind.VALIDATING_WEBHOOKS, List.of(TestClusters.webhook(resource)));
@@ -91,34 +87,6 @@ class KubeAdvisorTest {
         objects.get(ApiKind.NODE).stream()
             .map(node -> node.withLabel("karpenter.sh/nodepool", "all"))
             .toList());
-  }
-
-  private static Advice drain(KubeRehearsal copy) {
-    return NodeSafety.of(
-        new KubeUpkeep(),
-        copy,
-        "w1",
-        List.of(NodeSafety.Operation.DRAIN),
-        Times.MINUTE,
-        OptionalInt.of(1));
-  }
-
-  private static Advice plan(KubeRehearsal copy, String manifests) {
-    return new KubeForecast(
-            copy,
-            List.of("apply", "-f", "new.yaml"),
-            Map.of("new.yaml", manifests),
-            false,
-            OptionalInt.of(1))
-        .advice("");
-  }
-
-  private static String text(Advice advice) {
-    return advice.verdict() + advice.blocks() + advice.data();
-  }
-
-  private static void assertSays(String expected, Advice advice) {
-    assertTrue(text(advice).contains(expected), text(advice));
   }
 
   @Test

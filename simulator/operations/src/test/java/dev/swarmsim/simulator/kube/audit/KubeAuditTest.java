@@ -377,4 +377,17 @@ final class KubeAuditTest {
             : List.of(),
         applied(manifests("", "", "") + "\n---\n" + custom).doubts());
   }
+
+  @Test
+  void podsThatShareADiskAreNeitherSpreadNorRecreated() throws Exception {
+    List<Weakness> found =
+        applied(manifests("", "VOLUME", "claim")).suspects().stream()
+            .filter(one -> !one.id().startsWith("volume-tied"))
+            .toList();
+
+    assertEquals(
+        List.of("update-stuck:default/web", "not-spread:default/web"),
+        found.stream().map(Weakness::id).toList());
+    found.forEach(one -> assertEquals(List.of(), one.remedies().get()));
+  }
 }

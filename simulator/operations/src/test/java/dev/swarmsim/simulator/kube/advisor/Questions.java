@@ -1,0 +1,59 @@
+package dev.swarmsim.simulator.kube.advisor;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.swarmsim.kubernetes.object.Times;
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.advice.Advice;
+import dev.swarmsim.simulator.kube.maintenance.KubeUpkeep;
+import dev.swarmsim.simulator.kube.plan.KubeForecast;
+import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
+import dev.swarmsim.simulator.kube.rehearsal.TestClusters;
+import dev.swarmsim.simulator.maintenance.NodeSafety;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+
+/** Asks the operators' questions of a small imported cluster. */
+final class Questions {
+  private Questions() {}
+
+  static KubeRehearsal copy(String manifests, Consumer<SortedMap<ApiKind, List<Tree>>> edit) {
+    return TestClusters.open(TestClusters.imported(manifests, edit).spec("copy"));
+  }
+
+  static KubeRehearsal copy(String manifests) {
+    return copy(manifests, objects -> {});
+  }
+
+  static Advice drain(KubeRehearsal copy) {
+    return NodeSafety.of(
+        new KubeUpkeep(),
+        copy,
+        "w1",
+        List.of(NodeSafety.Operation.DRAIN),
+        Times.MINUTE,
+        OptionalInt.of(1));
+  }
+
+  static Advice plan(KubeRehearsal copy, String manifests) {
+    return new KubeForecast(
+            copy,
+            List.of("apply", "-f", "new.yaml"),
+            Map.of("new.yaml", manifests),
+            false,
+            OptionalInt.of(1))
+        .advice("");
+  }
+
+  static String text(Advice advice) {
+    return advice.verdict() + advice.blocks() + advice.data();
+  }
+
+  static void assertSays(String expected, Advice advice) {
+    assertTrue(text(advice).contains(expected), text(advice));
+  }
+}
