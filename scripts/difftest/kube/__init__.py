@@ -1,6 +1,7 @@
 """The differential test of Kubernetes behind scripts/kubernetes-differential. Start at `main`.
 
-`cluster` talks to one API server, `cases` and `sequences` draw cases from the tables in `pods` and `objects`, `steps` runs one,
+`cluster` talks to one API server, `cases`, `sequences`, `disks` and `security` draw cases, the first from the tables in `pods` and
+`objects`. `steps` runs one,
 `steady` removes what is chance from a response, `settled` does so for a namespace, and `known` reads the listed differences.
 `timings` is behind scripts/kubernetes-timings.
 

@@ -4,7 +4,9 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 from .cluster import KINDS
+from .disks import disks
 from .objects import METADATA, NAMES, OBJECTS, STATUSES, UNSTORED_METADATA
+from .security import security
 from .sequences import on_nodes, sequence
 from .tables import UID, Json, KubeDraw, Some, must, one, rare, word
 
@@ -227,7 +229,8 @@ def lists(draw: KubeDraw) -> list[Json]:
 # With the share of each in 100 cases.
 FAMILIES: dict[str, tuple[int, Callable[[KubeDraw], list[Json]]]] = {
     "create": (40, creation), "patch": (15, patches), "apply": (10, applies), "status": (6, statuses), "scale": (3, scales),
-    "delete": (5, deletions), "list": (5, lists), "sequence": (15, sequence), "nodes": (1, on_nodes)}
+    "delete": (5, deletions), "list": (5, lists), "sequence": (11, sequence), "disks": (2, disks), "security": (2, security),
+    "nodes": (1, on_nodes)}
 
 
 def generate(seed: int, families: list[str]) -> tuple[str, list[Json]]:

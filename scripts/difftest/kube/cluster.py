@@ -52,7 +52,7 @@ KINDS = {name.strip("*"): Kind(name.strip("*"), version, "*" not in name) for ve
     "networking.k8s.io/v1": "NetworkPolicy Ingress",
     "discovery.k8s.io/v1": "EndpointSlice",
     "coordination.k8s.io/v1": "Lease",
-    "storage.k8s.io/v1": "StorageClass*",
+    "storage.k8s.io/v1": "StorageClass* CSIDriver* VolumeAttachment*",
     "scheduling.k8s.io/v1": "PriorityClass*",
     "rbac.authorization.k8s.io/v1": "Role RoleBinding ClusterRole* ClusterRoleBinding*",
     "admissionregistration.k8s.io/v1": "ValidatingWebhookConfiguration* MutatingWebhookConfiguration*",

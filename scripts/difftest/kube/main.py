@@ -18,11 +18,12 @@ from . import known
 from .cases import FAMILIES, generate
 from .cluster import KINDS, Cluster, Served, lab, served
 from .objects import WIDGETS
-from .steps import Rejected, Run, open_namespace, require_harmless, until
+from .steps import Rejected, Run, labels_namespace, open_namespace, require_harmless, until
 from .tables import Json
 
 SHARED_NAMESPACE = "diff-shared"
 STOPPED = "swarmsim has stopped"
+CONCURRENT = ("sequence", "disks", "security")
 VERDICTS = ("equal", "listed", "unlisted", "unrepeatable")
 
 
@@ -94,7 +95,7 @@ class Comparison:
         """Returns the differences up to the first step with an unlisted one, and whether swarmsim gave a warning of its own."""
         for step in case:
             require_harmless(step)
-        namespace = f"diff-{next(self.numbers):05}x" if settles(case) else SHARED_NAMESPACE
+        namespace = f"diff-{next(self.numbers):05}x" if settles(case) or any(map(labels_namespace, case)) else SHARED_NAMESPACE
         ours = Run(self.simulated, namespace, case)
         with self.turn:
             try:
@@ -172,11 +173,11 @@ def cases(chosen: argparse.Namespace) -> list[tuple[str, str, list[Json]]]:
 
 def run_all(comparison: Comparison, work: list[tuple[str, str, list[Json]]], parallel: int) -> None:
     for one in work:
-        if one[0] != "sequence":
+        if one[0] not in CONCURRENT:
             comparison.run(*one)
     pool = ThreadPoolExecutor(parallel)
     try:
-        for result in [pool.submit(comparison.run, *one) for one in work if one[0] == "sequence"]:
+        for result in [pool.submit(comparison.run, *one) for one in work if one[0] in CONCURRENT]:
             result.result()
     finally:
         pool.shutdown(cancel_futures=True)

@@ -14,7 +14,7 @@ ANNOTATIONS = r"endpoints\.kubernetes\.io/last-change-trigger-time"
 
 
 def kinds_of(case: list[Json]) -> list[str]:
-    named = {step["kind"] for step in case if "kind" in step} - {"Node"}
+    named = {step["kind"] for step in case if "kind" in step} - {"Node", "Namespace", "StorageClass", "CSIDriver"}
     return sorted({"Pod", *named, *(dependent for kind in named for dependent in DEPENDENTS.get(kind, []))})
 
 
@@ -65,17 +65,37 @@ def summary(kind: str, one: Json) -> Json:
     status["conditions"] = {condition["type"]: {key: condition.get(key, "") for key in ("status", "reason", "message")}
                             for condition in status.get("conditions") or []}
     return seen | {"status": status, "revision": one.get("revision"),
-                   "spec": {key: value for key, value in one.get("spec", {}).items() if key in ("replicas", "selector", "volumeName")}}
+                   "spec": {key: value for key, value in one.get("spec", {}).items()
+                            if key in ("replicas", "selector", "volumeName", "capacity")}}
 
 
 def in_order(items: list[Any]) -> list[Any]:
     return sorted(items, key=lambda item: json.dumps(item, sort_keys=True))
 
 
+def attachments(cluster: Cluster, namespace: str) -> list[Json]:
+    """The driver of a case has the name of its namespace."""
+    return [one for one in cluster.items("VolumeAttachment") if one["spec"]["attacher"] == namespace]
+
+
+def disks(cluster: Cluster, namespace: str, pods: list[Json]) -> Json:
+    """Returns where the disks of a case are, and the events of the pods that still wait for one."""
+    waiting = {one["metadata"]["uid"] for one in pods if one["status"]["phase"] == "Pending"}
+    events = cluster.must("list", f"/api/v1/namespaces/{namespace}/events",
+                          query={"fieldSelector": "reason=FailedAttachVolume"})["items"] if waiting else []
+    # Which pods had the disk at the time of an event is chance, and so is how many of a node's pods get one.
+    messages = {re.sub(r"(?<=pod\(s\) )web-.*", "web-*", one["message"]) for one in events if one["involvedObject"]["uid"] in waiting}
+    return {"VolumeAttachment": [metadata(one) | {"spec": one["spec"], "status": one["status"]} for one in attachments(cluster, namespace)],
+            "Node": [[node["metadata"]["name"], field, disk] for node in cluster.items("Node")
+                     for field in ("volumesAttached", "volumesInUse") for disk in node["status"].get(field, []) if namespace in str(disk)],
+            "Event": list(messages)}
+
+
 def state(cluster: Cluster, namespace: str, kinds: list[str]) -> Json:
     found = {kind: [one for one in cluster.items(kind, namespace) if one["metadata"].get("namespace", one["metadata"]["name"]) == namespace]
              for kind in kinds}
-    text = json.dumps({kind: [summary(kind, one) for one in objects] for kind, objects in found.items()})
+    text = json.dumps({kind: [summary(kind, one) for one in objects] for kind, objects in found.items()}
+                      | (disks(cluster, namespace, found["Pod"]) if "PersistentVolume" in kinds else {}))
     hashes = {one["metadata"].get("labels", {}).get(label, "").rpartition("-")[2]
               for objects in found.values() for one in objects for label in HASH_LABELS}
     for value in hashes - {""}:

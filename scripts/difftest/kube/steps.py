@@ -24,8 +24,14 @@ class Rejected(Failure):
     """The case asks for something that the test does not do to a real cluster."""
 
 
+def labels_namespace(step: Json) -> bool:
+    """Returns whether a step only labels the namespace of its case, which is deleted with it."""
+    return (step["do"], step.get("kind"), step.get("name")) == ("merge", "Namespace", "$NS") and "sub" not in step \
+        and list(step["body"]) == ["metadata"] and list(step["body"]["metadata"]) == ["labels"]
+
+
 def require_harmless(step: Json) -> None:
-    if step["do"] in ("settle", "get", "list") or not step.get("store"):
+    if step["do"] in ("settle", "get", "list") or not step.get("store") or labels_namespace(step):
         return
     kind, name = step["kind"], step.get("name", "")
     if kind in CALLED or kind == "CustomResourceDefinition":
@@ -119,6 +125,8 @@ class Run:
         response = self.send(step)
         self.own_warnings |= any(map(steady.is_own, response.warnings))
         seen = steady.observed(response, step, not self.settles)
+        if step["kind"] == "Namespace":  # Its warnings name one of the pods.
+            seen["warnings"] = sorted(re.sub(r"^web-[\w-]{5,}", "web-*", one) for one in seen["warnings"])
         return dict(json.loads(json.dumps(seen).replace(pod, "$POD"))) if pod else seen
 
     def send(self, step: Json) -> Response:
@@ -161,6 +169,8 @@ class Run:
 
     def clean_up(self) -> None:
         for path in dict.fromkeys(reversed(self.created)):
+            if self.settles and "/persistentvolumes/" in path:  # Its driver needs it in order to detach it.
+                until(self.cluster, "the detaching of " + path, lambda: not settled.attachments(self.cluster, self.namespace))
             remove(self.cluster, path)
         if self.created and any(step.get("kind") == "Service" for step in self.case):  # A controller may have been too late to see it go.
             remove(self.cluster, KINDS["Endpoints"].path(self.namespace, "thing"))
