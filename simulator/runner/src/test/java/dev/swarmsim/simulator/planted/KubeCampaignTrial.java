@@ -15,8 +15,11 @@ public final class KubeCampaignTrial implements LongFunction<String> {
   private final ScenarioSpec scenario;
 
   public KubeCampaignTrial() throws ScenarioException {
-    scenario =
-        Orchestrators.parser().read(DefaultCampaign.KUBERNETES, DefaultCampaign.kubernetesText());
+    this(DefaultCampaign.kubernetesText());
+  }
+
+  KubeCampaignTrial(String text) throws ScenarioException {
+    scenario = Orchestrators.parser().read(DefaultCampaign.KUBERNETES, text);
   }
 
   @Override

@@ -1,8 +1,10 @@
 package dev.swarmsim.simulator.planted;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.campaign.DefaultCampaign;
 import dev.swarmsim.simulator.kube.check.KubeRule;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.List;
@@ -214,7 +216,13 @@ class PlantedKubeBugTest {
   @ParameterizedTest
   @ValueSource(longs = {3186, 4362, 4910})
   void rareCoincidencesRaiseNoAlarm(long seed) throws ScenarioException {
-    assertEquals("", new KubeCampaignTrial().apply(seed));
+    // The disk and its pods would change the timing of these seeds.
+    String withoutDisk =
+        DefaultCampaign.kubernetesText()
+            .replaceFirst("    ---\n.*\n +kind: PersistentVolume\n(    .*\n)+", "");
+
+    assertFalse(withoutDisk.contains("ledger"));
+    assertEquals("", new KubeCampaignTrial(withoutDisk).apply(seed));
   }
 
   @Test

@@ -282,11 +282,17 @@ final class DockerRuntime implements PodRuntime {
         .filter(
             image ->
                 !image.config().process().getUser().isEmpty()
-                    || image
-                        .origin()
-                        .map(base -> CatalogEntry.of(ImageName.of(base)).isPresent())
-                        .orElse(true))
+                    || image.origin().map(DockerRuntime::hasKnownUser).orElse(true))
         .map(image -> image.config().process().getUser());
+  }
+
+  /**
+   * The catalogue answers for any tag, but does not have the variants that differ in their user.
+   */
+  private static boolean hasKnownUser(String image) {
+    ImageName name = ImageName.of(image);
+    return CatalogEntry.of(name).isPresent()
+        && !name.tag().matches(".*(root|unprivileged|distroless).*");
   }
 
   @Override

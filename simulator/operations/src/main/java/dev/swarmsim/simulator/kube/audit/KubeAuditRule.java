@@ -4,6 +4,7 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.audit.AuditRule;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
+import dev.swarmsim.simulator.kube.rehearsal.KubeUnknowns;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -77,13 +78,22 @@ public enum KubeAuditRule implements AuditRule {
         .filter(rule -> rule == QUORUM || cluster.state().hasQuorum())
         .flatMap(
             rule ->
-                Stream.concat(
-                    rule.finder.apply(cluster),
-                    rule.unexamined(cluster.unknowns().unread(rule.needed))))
+                Stream.concat(rule.finder.apply(cluster), rule.unexamined(rule.lacking(cluster))))
         .sorted(
             Comparator.comparing((Weakness one) -> !one.isDecided())
                 .thenComparing(Weakness::severity))
         .toList();
+  }
+
+  /** Returns what this rule needs and the copy lacks. A rollout needs all that a new pod does. */
+  private List<String> lacking(AuditedKube cluster) {
+    Stream<String> absent =
+        cluster
+            .lasting()
+            .filter(any -> this == UPDATE_STUCK)
+            .flatMap(one -> cluster.state().pods(one).stream().limit(1))
+            .flatMap(pod -> KubeUnknowns.absent(cluster.state(), pod).stream());
+    return Stream.concat(cluster.unknowns().unread(needed).stream(), absent).distinct().toList();
   }
 
   /** Returns the undecided result of this rule, if it lacks some kinds. */

@@ -12,7 +12,6 @@ import dev.swarmsim.simulator.kube.imported.DefaultCluster;
 import dev.swarmsim.simulator.kube.imported.ManifestSet;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
-import dev.swarmsim.simulator.kube.rehearsal.KubeUnknowns;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.kube.rehearsal.KubectlErrors;
 import dev.swarmsim.simulator.kube.rehearsal.WorkloadWatch;
@@ -96,8 +95,6 @@ public record ManifestCheck(Optional<AuditedCopy> before, AuditedCopy after, Lis
             .toList());
     apply(run, "workloads", byPods.get(true));
     var doubts = new ArrayList<>(cluster.isPresent() ? watch.doubts() : run.doubts());
-    objects.forEach(
-        one -> ApiKind.of(one).ifPresent(kind -> doubts.addAll(KubeUnknowns.absent(kind, one))));
     List<String> deciding =
         byPods.get(true).isEmpty() ? manifests.customKinds() : manifests.customWorkloadKinds();
     if (!deciding.isEmpty()) {

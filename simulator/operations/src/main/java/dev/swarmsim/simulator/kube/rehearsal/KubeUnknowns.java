@@ -198,9 +198,21 @@ public final class KubeUnknowns {
   }
 
   /**
-   * Returns a doubt for each part of Kubernetes that an object relies on, and the simulation lacks.
+   * Returns a doubt for each part of Kubernetes that a pod or its account relies on, and the
+   * simulation lacks.
    */
-  public static List<String> absent(ApiKind kind, Tree object) {
+  public static List<String> absent(KubeState state, Tree pod) {
+    Tree account =
+        state
+            .objects()
+            .find(ApiKind.SERVICE_ACCOUNT, pod.namespace(), pod.text("spec.serviceAccountName"))
+            .orElse(Tree.EMPTY);
+    return Stream.concat(
+            absent(ApiKind.POD, pod).stream(), absent(ApiKind.SERVICE_ACCOUNT, account).stream())
+        .toList();
+  }
+
+  private static List<String> absent(ApiKind kind, Tree object) {
     return AbsentPart.neededBy(kind, object).stream()
         .map(part -> part.subject() + ", which swarmsim does not simulate")
         .toList();
@@ -223,13 +235,7 @@ public final class KubeUnknowns {
     if (!pods.isEmpty()) {
       doubts.addAll(unread(ApiKind.QUOTA, ApiKind.LIMIT_RANGE, ApiKind.NAMESPACE));
     }
-    for (Tree pod : pods) {
-      doubts.addAll(absent(ApiKind.POD, pod));
-      before
-          .objects()
-          .find(ApiKind.SERVICE_ACCOUNT, pod.namespace(), pod.text("spec.serviceAccountName"))
-          .ifPresent(account -> doubts.addAll(absent(ApiKind.SERVICE_ACCOUNT, account)));
-    }
+    pods.forEach(pod -> doubts.addAll(absent(before, pod)));
     if (pods.stream().anyMatch(pod -> !Pods.claims(pod).isEmpty())) {
       doubts.addAll(unread(ApiKind.CLAIM, ApiKind.VOLUME, ApiKind.STORAGE_CLASS, ApiKind.CSI_NODE));
     }

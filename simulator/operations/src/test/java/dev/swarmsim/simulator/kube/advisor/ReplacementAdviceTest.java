@@ -17,6 +17,7 @@ import dev.swarmsim.kubernetes.security.PodSecurity;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
+import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.kube.rehearsal.NodeDrain;
 import dev.swarmsim.simulator.kube.rehearsal.TestClusters;
 import dev.swarmsim.simulator.kube.survive.KubeLosses;
@@ -192,5 +193,25 @@ class ReplacementAdviceTest {
         copy.state().objects().podsOn("w1").size(), NodeDrain.evictable(copy.state(), "w1").size());
     assertTrue(copy.drain("w1").finished());
     assertEquals(0, copy.state().objects().podsOn("w1").size());
+  }
+
+  @Test
+  void podThatHasLongWaitedForItsDiskStartsOnceThatIsFree() {
+    String pod =
+        """
+        ---
+        {apiVersion: v1, kind: Pod, metadata: {name: on-NODE},
+         spec: {nodeName: NODE, containers: [{name: a, image: nginx}], volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]}}
+        """;
+    KubeRehearsal copy =
+        copy(
+            DISK + pod.replace("NODE", "w1") + pod.replace("NODE", "w2"),
+            each(ApiKind.POD, one -> one.with("status.startTime", "2025-01-01T00:00:00Z")));
+    var waiting = new KubeWorkload("Pod", "default", "on-w2");
+    assertEquals(0, copy.state().ready(waiting).size());
+
+    assertTrue(copy.drain("w1").finished());
+
+    assertEquals(1, copy.state().ready(waiting).size());
   }
 }

@@ -390,4 +390,12 @@ final class KubeAuditTest {
         found.stream().map(Weakness::id).toList());
     found.forEach(one -> assertEquals(List.of(), one.remedies().get()));
   }
+
+  @Test
+  void podsThatNeedAnAbsentControllerAreUndecided() throws Exception {
+    AuditReport report =
+        check(applied(manifests("", "resourceClaims: [{name: gpu, resourceClaimName: gpu}]", "")));
+
+    assertEquals(List.of("update-stuck:cluster"), ids(report.undecided()));
+  }
 }
