@@ -2,6 +2,7 @@
 
 The real attach/detach controller decides where a disk goes. `Driver` only confirms that, for every CSI driver, as the sidecars
 external-attacher and external-resizer would. It never rejects a second node, so the controller alone keeps a disk on one.
+For classes of the provisioner disks.lab.example, it also creates and deletes volumes, each in the zone of its first pod.
 """
 import re
 import threading
@@ -11,6 +12,8 @@ from typing import Any, Protocol
 Json = dict[str, Any]
 STORAGE = "/apis/storage.k8s.io/v1/"
 VOLUMES = "/api/v1/persistentvolumes"
+PROVISIONER = "disks.lab.example"
+ZONE = "topology.kubernetes.io/zone"
 MANAGED = {"volumes.kubernetes.io/controller-managed-attach-detach": "true"}
 
 
@@ -34,13 +37,41 @@ class Driver:
             time.sleep(0.5)
             volumes = {one["metadata"]["name"]: one for one in (self.api.call("GET", VOLUMES) or {}).get("items", [])
                        if "csi" in one["spec"]}
+            claims = (self.api.call("GET", "/api/v1/persistentvolumeclaims") or {}).get("items", [])
+            for claim in claims:
+                if "volumeName" not in claim["spec"]:
+                    self.provision(claim)
+                elif claim["spec"]["volumeName"] in volumes and claim["status"]["phase"] == "Bound":
+                    self.resize(claim)
             if not volumes or not (attachments := self.api.call("GET", STORAGE + "volumeattachments")):
                 continue
             for name, volume in volumes.items():
                 self.attach(volume, [one for one in attachments["items"] if one["spec"]["source"].get("persistentVolumeName") == name])
-            for claim in (self.api.call("GET", "/api/v1/persistentvolumeclaims") or {}).get("items", []):
-                if claim["spec"].get("volumeName") in volumes and claim["status"]["phase"] == "Bound":
-                    self.resize(claim)
+                if volume["spec"]["csi"]["driver"] == PROVISIONER and volume["status"]["phase"] == "Released" \
+                        and volume["spec"]["persistentVolumeReclaimPolicy"] == "Delete":
+                    self.api.call("DELETE", f"{VOLUMES}/{name}")
+
+    def provision(self, claim: Json) -> None:
+        meta, spec = claim["metadata"], claim["spec"]
+        notes = meta.get("annotations", {})
+        if notes.get("volume.kubernetes.io/storage-provisioner") != PROVISIONER:
+            return
+        storage_class = self.api.call("GET", STORAGE + "storageclasses/" + spec["storageClassName"])
+        node = self.api.call("GET", "/api/v1/nodes/" + notes.get("volume.kubernetes.io/selected-node", "w1"))
+        if not storage_class or not node:
+            return
+        prefix, zone = f"{meta['namespace']}-{meta['name']}-", node["metadata"].get("labels", {}).get(ZONE)
+        terms = [{"matchExpressions": [{"key": ZONE, "operator": "In", "values": [zone]}]}]
+        # The name follows from the claim, so a second attempt creates no second volume.
+        self.api.call("POST", VOLUMES, {
+            "metadata": {"name": prefix + meta["uid"][:5], "generateName": prefix,
+                         "annotations": {"pv.kubernetes.io/provisioned-by": PROVISIONER}},
+            "spec": {"capacity": spec["resources"]["requests"], "accessModes": spec["accessModes"],
+                     "storageClassName": spec["storageClassName"], "persistentVolumeReclaimPolicy": storage_class["reclaimPolicy"],
+                     "claimRef": {"apiVersion": "v1", "kind": "PersistentVolumeClaim"}
+                     | {key: meta[key] for key in ("namespace", "name", "uid")},
+                     "csi": {"driver": PROVISIONER, "volumeHandle": meta["uid"]},
+                     "nodeAffinity": {"required": {"nodeSelectorTerms": terms}} if zone else None}})
 
     def attach(self, volume: Json, attachments: list[Json]) -> None:
         finalizer = "external-attacher/" + re.sub("[^a-zA-Z0-9-]", "-", volume["spec"]["csi"]["driver"])
