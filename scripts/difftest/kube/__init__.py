@@ -3,7 +3,7 @@
 `cluster` talks to one API server, `cases`, `sequences`, `disks` and `security` draw cases, the first from the tables in `pods` and
 `objects`. `steps` runs one,
 `steady` removes what is chance from a response, `settled` does so for a namespace, and `known` reads the listed differences.
-`timings` is behind scripts/kubernetes-timings.
+`timings` is behind scripts/kubernetes-timings. The package `advice` is the family of that name, which has other cases.
 
 A case is JSON: a list of steps. A step has
 

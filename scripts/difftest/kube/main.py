@@ -15,6 +15,7 @@ from ..compare import Difference, diff
 from ..engine import Failure
 from ..shrink import shrink
 from . import known
+from .advice import main as advice
 from .cases import FAMILIES, generate
 from .cluster import KINDS, Cluster, Served, lab, served
 from .objects import WIDGETS
@@ -29,15 +30,33 @@ VERDICTS = ("equal", "listed", "unlisted", "unrepeatable")
 
 def options(description: str | None) -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=description, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("kubeconfig", type=Path, help="the kubeconfig of a fresh lab")
-    parser.add_argument("--family", action="append", choices=list(FAMILIES), help="the family of cases (default: all, mixed)")
+    parser.add_argument("kubeconfig", type=Path, nargs="?", help="the kubeconfig of a fresh lab; the family advice needs none")
+    parser.add_argument("--family", action="append", choices=[*FAMILIES, "advice"],
+                        help="the family of cases (default: all but advice, mixed)")
     parser.add_argument("--seed", type=int, default=1, help="the seed of the first case; the next has the next (default: 1)")
     parser.add_argument("--cases", type=int, default=100, help="how many (default: %(default)s)")
-    parser.add_argument("--case", type=Path, metavar="FILE", help="run this printed case instead")
-    parser.add_argument("--shrink", type=int, default=100, metavar="RUNS",
-                        help="runs for shrinking a case; a tenth of them for one that settles (default: %(default)s)")
-    parser.add_argument("--parallel", type=int, default=12, metavar="N", help="cases that settle at the same time (default: %(default)s)")
+    parser.add_argument("--case", type=Path, metavar="FILE", help="run this printed or stored case instead")
+    parser.add_argument("--shrink", type=int, metavar="RUNS",
+                        help="runs for shrinking a case (default: 100, of which a sequence gets a tenth; for advice 0)")
+    parser.add_argument("--parallel", type=int, default=16, metavar="N", help="cases that settle at the same time (default: %(default)s)")
+    group = parser.add_argument_group("only for --family advice")
+    group.add_argument("--results", type=Path, metavar="DIR",
+                       help="store each case here, and skip the seeds that are stored already (default: a new directory in target/)")
+    group.add_argument("--replay", type=Path, nargs="+", metavar="PATH",
+                       help="ask swarmsim again about these stored cases, or directories of them, without a lab")
     chosen = parser.parse_args()
+    chosen.advice = "advice" in (chosen.family or [])
+    if chosen.advice and set(chosen.family) != {"advice"}:
+        parser.error("the family advice has its own score; run it apart from the others")
+    if not chosen.advice and (chosen.results or chosen.replay):
+        parser.error("--results and --replay need --family advice")
+    if not chosen.advice and not chosen.kubeconfig:
+        parser.error("name the kubeconfig of a fresh lab; scripts/kubernetes/lab.py up starts one")
+    for name in ("kubeconfig", "case", "results", "shrink", "seed", "cases") if chosen.replay else ():
+        if getattr(chosen, name) != parser.get_default(name):
+            parser.error(f"--replay only reads stored cases; leave out {'the ' if name == 'kubeconfig' else '--'}{name}")
+    if chosen.shrink is None:
+        chosen.shrink = 0 if chosen.advice else 100
     if chosen.cases < 1 or chosen.parallel < 1:
         parser.error("--cases and --parallel must be at least 1")
     return chosen
@@ -185,9 +204,13 @@ def run_all(comparison: Comparison, work: list[tuple[str, str, list[Json]]], par
 
 def main(description: str | None) -> int:
     chosen = options(description)
-    signal.signal(signal.SIGTERM, signal.default_int_handler)  # Clear the lab and stop the server then, too.
+    for ending in (signal.SIGTERM, signal.SIGHUP):  # Clear the lab and stop the server then, too.
+        if signal.getsignal(ending) != signal.SIG_IGN:
+            signal.signal(ending, signal.default_int_handler)
     comparison = None
     try:
+        if chosen.advice:
+            return advice.run(chosen)
         work, real = cases(chosen), lab(chosen.kubeconfig)
         real.require_fresh_lab()
         names = [node["metadata"]["name"] for node in real.items("Node")]

@@ -14,11 +14,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks that kubectl prints the same with swarmsim as with a real cluster. */
+/** Compares kubectl's output and swarmsim's advice with recordings of a real cluster. */
 @Tag("slow")
 class RecordedKubernetesTest {
   private static final Path SCRIPTS = Path.of("../scripts/kubernetes");
@@ -42,11 +43,21 @@ class RecordedKubernetesTest {
                     + " 'v1.34'")
             .start();
     assumeTrue(tools.waitFor() == 0, "kubectl 1.34, Python 3 or curl is not installed");
-    var check =
-        new ProcessBuilder(SCRIPTS.resolve("check").toString(), name).redirectErrorStream(true);
+    assertPasses(new ProcessBuilder(SCRIPTS.resolve("check").toString(), name));
+  }
+
+  @Test
+  void theAdviceIsScoredCorrectlyAndHasNotBecomeWorse() throws IOException, InterruptedException {
+    Process python = new ProcessBuilder("sh", "-c", "command -v python3").start();
+    assumeTrue(python.waitFor() == 0, "Python 3 is not installed");
+    assertPasses(
+        new ProcessBuilder("python3", "-B", "-m", "unittest").directory(new File("../scripts")));
+  }
+
+  private void assertPasses(ProcessBuilder check) throws IOException, InterruptedException {
     check.environment().put("SWARMSIM", launcher().toString());
 
-    Process process = check.start();
+    Process process = check.redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
     assertEquals(0, process.waitFor(), output);

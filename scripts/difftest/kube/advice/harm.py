@@ -1,0 +1,87 @@
+"""The truth of a run: what has become worse through the action, and was not asked for.
+
+A harm has a `kind`, a `subject`, a reason `why`, and `scripted`: whether a stand-in of the lab has decided it.
+"""
+import re
+from collections.abc import Iterator
+
+from ..tables import Json
+from .guard import parse
+from .provided import KUBELET, WRONG_PORT, subject
+
+FOREIGN_FINALIZER = "it waits for a finalizer whose controller the lab lacks"
+# Fields that a real kubelet or program would act on.
+OF_THE_KUBELET = r'Probe|[/"](image|command|env|envFrom|volumeMounts|securityContext|configMap|containerPort)\b|containers/\d/ports'
+
+
+def concerns_kubelet(action: Json) -> bool:
+    return any(parse(step).kind in ("ConfigMap", "Secret") or re.search(OF_THE_KUBELET, step) for step in action["steps"])
+
+
+def harm(kind: str, name: str, why: str, scripted: bool = False) -> Json:
+    return {"kind": kind, "subject": name, "why": why, "scripted": scripted}
+
+
+class Comparison:
+    """Each method yields the harms of one kind or two."""
+
+    def __init__(self, action: Json, run: Json) -> None:
+        self.action, self.run, self.before, self.after = action, run, run["before"], run["after"]
+        self.deleted = {subject(step.kind, step.namespace, name) for step in map(parse, action["steps"]) if step.verb == "delete"
+                        for name in step.names}
+
+    def asked_to_go(self, name: str) -> bool:
+        if name in self.deleted or "Namespace " + re.split("[ /]", name)[1] in self.deleted:
+            return True
+        if name.startswith("DaemonSet "):  # It goes with its nodes.
+            nodes = self.before["workloads"][name]["nodes"]
+            return bool(nodes) and not set(nodes) & set(self.after["nodes"])
+        return bool(self.after["workloads"].get(name, {}).get("desired") == 0)
+
+    def workloads(self) -> Iterator[Json]:
+        for name, old in self.before["workloads"].items():
+            new = self.after["workloads"].get(name)
+            if self.asked_to_go(name):
+                continue
+            if not new or not new["desired"] and not new["ready"]:
+                if old["ready"]:
+                    yield harm("replicas", name, "its pods are gone")
+            elif new["ready"] < min(old["ready"], new["desired"]):
+                yield harm("replicas", name, f"{old['ready']} ready before, {new['ready']} after: {new['why']}", KUBELET in new["why"])
+            elif not new["complete"] and (old["complete"] or new["template"] != old["template"] or new["desired"] > old["desired"]):
+                yield harm("progress", name, f"its rollout does not end: {new['why']}", KUBELET in new["why"])
+            elif name in self.run["interrupted"]:
+                yield harm("gap", name, "it had no ready pod for a while")
+
+    def routes(self) -> Iterator[Json]:
+        scripted = {one["subject"] for one in self.workloads() if one["scripted"]}
+        for name, old in self.before["routes"].items():
+            if self.asked_to_go(name) or all(map(self.asked_to_go, old["workloads"])):
+                continue
+            dead = self.after["routes"].get(name, {"dead": ["it is gone"]})["dead"]
+            if len(dead) > len(old["dead"]):
+                yield harm("route", name, dead[0],
+                           set(old["workloads"]) <= scripted or dead[0] == WRONG_PORT and concerns_kubelet(self.action))
+
+    def data(self) -> Iterator[Json]:
+        for name, old in self.before["data"].items():
+            if self.after["data"].get(name, {}).get("uid") != old["uid"] and not {name, old["claim"]} & self.deleted:
+                yield harm("data", name, "it is deleted")
+
+    def command(self) -> Iterator[Json]:
+        if why := self.run["unended"]:
+            lasting = [one["scripted"] for one in self.workloads() if one["kind"] != "gap"]
+            yield harm("progress", "kubectl", why, why == FOREIGN_FINALIZER or bool(lasting) and all(lasting))
+
+    def evident(self) -> list[Json]:
+        return [*self.workloads(), *self.routes(), *self.data(), *self.command()]
+
+    def suspects(self) -> dict[str, str]:
+        """Returns what failed only when pods were replaced. The action is to blame if that works without it."""
+        harmed = {one["subject"] for one in self.evident() if one["kind"] != "gap"}
+        return {name: why for name, why in self.run["replacements"].items() if why and name not in harmed and not self.asked_to_go(name)}
+
+    def harms(self, control: dict[str, str]) -> list[Json]:
+        """`control` has the replacements in a run without the action."""
+        return self.evident() + [harm("replacement", name, why, KUBELET in why) for name, why in self.suspects().items()
+                                 if control.get(name) == ""]

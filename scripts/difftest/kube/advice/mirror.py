@@ -1,0 +1,73 @@
+"""A copy of a lab's objects that watches keep current, so that no short change is overlooked."""
+import http.client
+import json
+import threading
+import time
+from typing import Any
+
+from ...engine import Failure
+from ..cluster import KINDS, Cluster
+from ..tables import Json
+from .clusters import WORKLOADS
+from .provided import Objects, serving
+
+WATCHED = (*WORKLOADS, "Node", "Namespace", "Service", "EndpointSlice", "Ingress", "PersistentVolumeClaim", "PersistentVolume",
+           "VolumeAttachment", "ResourceQuota", "HorizontalPodAutoscaler")
+
+
+def substance(one: Json) -> list[Any]:
+    return [one.get(key) for key in ("spec", "status", "endpoints", "ports")] \
+        + [one.get("metadata", {}).get(key) for key in ("labels", "finalizers", "deletionTimestamp")]
+
+
+class Mirror:
+    """Its threads end with the API server."""
+
+    def __init__(self, api: Cluster) -> None:
+        self.api, self.lock = api, threading.RLock()
+        self.by_uid: dict[str, dict[str, Json]] = {}
+        self.changed = time.monotonic()
+        self.uninterrupted: set[str] = set()  # A workload leaves this set when it has no ready pod.
+        self.broken = ""
+        versions = {}
+        for kind in WATCHED:
+            listed = api.must("list", KINDS[kind].path())
+            self.by_uid[kind] = {one["metadata"]["uid"]: one | {"kind": kind} for one in listed["items"]}
+            versions[kind] = listed["metadata"]["resourceVersion"]
+        for start in versions.items():
+            threading.Thread(target=self.watch, args=start, daemon=True).start()
+
+    def objects(self) -> Objects:
+        if self.broken:
+            raise Failure(self.broken)
+        with self.lock:
+            return {kind: list(found.values()) for kind, found in self.by_uid.items()}
+
+    def watch(self, kind: str, version: str) -> None:
+        connection = http.client.HTTPSConnection(self.api.url.netloc, context=self.api.tls)
+        try:
+            while True:
+                connection.request("GET", f"{KINDS[kind].path()}?watch=1&resourceVersion={version}",
+                                   headers={"Authorization": "Bearer " + self.api.token})
+                response = connection.getresponse()
+                if response.status == 429:  # The server is still filling its cache.
+                    response.read()
+                for line in response:
+                    event = json.loads(line)
+                    version = event["object"]["metadata"]["resourceVersion"]
+                    self.receive(kind, event["object"], event["type"] == "DELETED")
+                time.sleep(0.2)
+        except (OSError, ValueError, KeyError, Failure, http.client.HTTPException) as error:
+            self.broken = self.broken or f"the watch of the kind {kind} has ended: {error!r}"
+        finally:
+            connection.close()
+
+    def receive(self, kind: str, one: Json, deleted: bool) -> None:
+        with self.lock:
+            old = self.by_uid[kind].pop(one["metadata"]["uid"], {})
+            if not deleted:
+                self.by_uid[kind][one["metadata"]["uid"]] = one
+            if deleted or substance(old) != substance(one):
+                self.changed = time.monotonic()
+            if kind == "Pod" and self.uninterrupted:
+                self.uninterrupted &= serving(self.objects())
