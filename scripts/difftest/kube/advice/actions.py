@@ -11,6 +11,7 @@ from ..cluster import Cluster
 from ..tables import Json
 from .clusters import REPLICATED, WORKLOADS, ZONE, RandomCluster
 from .guard import OBJECTS, parse
+from .provided import ready
 
 Place = tuple[str | int, ...]
 SYSTEM = r"cp\d|default|kube-.*|system-.*"
@@ -133,7 +134,7 @@ class Actions:
         return {"steps": [*drain["steps"], f"crash {node}", f"kubectl delete node/{node}"]}
 
     def lose(self, draw: Draw) -> Json | None:
-        if not (node := self.pick(draw, ("Node",))):
+        if not (node := self.pick(draw, ("Node",))) or not ready(node):
             return None
         if draw.chance(0.6) or not (zone := node["metadata"].get("labels", {}).get(ZONE)):
             return {"steps": ["crash " + node["metadata"]["name"]]}

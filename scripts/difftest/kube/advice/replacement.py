@@ -18,7 +18,8 @@ def replace_pod(lab: Lab, name: str, nodes: set[str], turn: int) -> str:
     meta = old[turn % len(old)]["metadata"]
     # A daemon set does not replace a pod on a node that it no longer selects.
     expected = min(len(old), max(1, provided.workload(lab.mirror.objects(), family(lab, name))["desired"]))
-    others = {pod["metadata"]["uid"] for pod in provided.pods(family(lab, name))} - {meta["uid"]}
+    # A pod that has waited for a node may take the free place, and is then the replacement.
+    others = {pod["metadata"]["uid"] for pod in provided.pods(family(lab, name)) if "nodeName" in pod["spec"]} - {meta["uid"]}
     lab.api.send("delete", KINDS["Pod"].path(meta["namespace"], meta["name"]))
     if rest.wait(lab, lambda: sum(pod["metadata"]["uid"] != meta["uid"] for pod in ready_pods(lab, name)) >= expected):
         return ""
