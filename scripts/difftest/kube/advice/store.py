@@ -31,21 +31,36 @@ def write(file: Path, record: Json) -> None:
     partial.replace(file)
 
 
+def load(file: Path) -> Json:
+    content = json.loads(file.read_bytes())
+    if not isinstance(content, dict):
+        raise ValueError("it must hold one JSON object")
+    return content
+
+
+def cause(error: Exception) -> str:
+    if isinstance(error, json.JSONDecodeError):
+        return f"it is not valid JSON at line {error.lineno}, column {error.colno}"
+    if isinstance(error, KeyError):
+        return f"it lacks the field {error}"
+    return str(error.strerror if isinstance(error, OSError) else error)
+
+
 def read(file: Path) -> Json:
     try:
-        record = dict(json.loads(file.read_bytes()))
+        record = load(file)
         if record.get("format") != FORMAT or not record["runs"] or not record["saved"]:
             raise ValueError(f'it needs the format "{FORMAT}", a saved cluster and a run')
         Scored.of(record).describe("", [])
         return record
     except (OSError, ValueError, LookupError, TypeError) as error:
-        raise Failure(f"cannot read a stored case from {file}: {error!r}") from error
+        raise Failure(f"cannot read a stored case from {file}: {cause(error)}; name a file that --results has written") from error
 
 
 def read_case(file: Path) -> Json:
     """Reads a case, alone or from a stored one."""
     try:
-        content = json.loads(file.read_bytes())
+        content = load(file)
         case = dict(content["case"] if "case" in content else content)
         require_contained(case)
         action = case["action"]
@@ -53,4 +68,4 @@ def read_case(file: Path) -> Json:
             raise ValueError(f"an action has one of the kinds {', '.join(KINDS)}, and steps; plan takes only one")
         return case
     except (OSError, ValueError, LookupError, TypeError, Failure) as error:
-        raise Failure(f"cannot read a case of the family advice from {file}: {error!r}") from error
+        raise Failure(f"cannot read a case of the family advice from {file}: {cause(error)}") from error
