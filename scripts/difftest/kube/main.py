@@ -38,7 +38,7 @@ def options(description: str | None) -> argparse.Namespace:
     parser.add_argument("--case", type=Path, metavar="FILE", help="run this printed or stored case instead")
     parser.add_argument("--shrink", type=int, metavar="RUNS",
                         help="runs for shrinking a case (default: 100, of which a sequence gets a tenth; for advice 0)")
-    parser.add_argument("--parallel", type=int, default=16, metavar="N", help="cases that settle at the same time (default: %(default)s)")
+    parser.add_argument("--parallel", type=int, metavar="N", help="cases that settle at the same time (default: 12; for advice 16)")
     group = parser.add_argument_group("only for --family advice")
     group.add_argument("--results", type=Path, metavar="DIR",
                        help="store each case here, and skip the seeds that are stored already (default: a new directory in target/)")
@@ -57,6 +57,8 @@ def options(description: str | None) -> argparse.Namespace:
             parser.error(f"--replay only reads stored cases; leave out {'the ' if name == 'kubeconfig' else '--'}{name}")
     if chosen.shrink is None:
         chosen.shrink = 0 if chosen.advice else 100
+    if chosen.parallel is None:
+        chosen.parallel = 16 if chosen.advice else 12
     if chosen.cases < 1 or chosen.parallel < 1:
         parser.error("--cases and --parallel must be at least 1")
     return chosen
