@@ -89,6 +89,21 @@ class DependencyRulesTest {
   }
 
   @Test
+  void sharedAdviceKnowsNoOrchestrator() {
+    noClasses()
+        .that()
+        .resideInAPackage(
+            "dev.swarmsim.simulator.[advice|advisor|rehearsal|harm|plan|survive|maintenance|audit|drift]..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            "dev.swarmsim.scheduler..",
+            "dev.swarmsim.kubernetes..",
+            "dev.swarmsim.simulator.[swarm|world|kube|kubectl]..")
+        .check(classes);
+  }
+
+  @Test
   void sharedCodeNeverAsksWhichOrchestratorRuns() {
     PlugInRules.NO_CODE_ASKS.check(classes);
   }

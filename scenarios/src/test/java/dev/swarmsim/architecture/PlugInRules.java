@@ -27,14 +27,13 @@ final class PlugInRules {
           "dev\\.swarmsim\\.simulator\\.(orchestrators\\..*|compare\\..*|lesson\\.play\\.LessonStages.*)");
 
   /**
-   * The code that belongs to one orchestrator. It may name that one. The operators' questions are
-   * about a swarm, and the testkit has an entrance for each. A scenario's model defines the
-   * profiles and the default.
+   * The code that belongs to one orchestrator. It may name that one. The testkit has an entrance
+   * for each. A scenario's model defines the profiles and the default.
    */
   private static final Pattern OWN =
       Pattern.compile(
           "dev\\.swarmsim\\.("
-              + "simulator\\.(swarm|world|check|kube|kubectl|rehearsal)\\..*|server\\.(swarm|kube)\\..*"
+              + "simulator\\.(swarm|world|check|kube|kubectl)\\..*|server\\.(swarm|kube)\\..*"
               + "|testkit\\.(SimulatedSwarm|Kubernetes(Builder|Arbitraries)).*|simulator\\.scenario\\.(OrchestratorProfile|ClusterLayout).*)");
 
   private static final Pattern OF_ONE_ORCHESTRATOR =

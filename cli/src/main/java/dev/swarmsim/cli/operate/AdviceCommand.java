@@ -19,7 +19,6 @@ import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.advisor.Advisor;
 import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.rehearsal.SteppedRun;
 import dev.swarmsim.simulator.run.RunResult;
@@ -29,6 +28,7 @@ import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.swarm.advisor.SwarmAdvisor;
+import dev.swarmsim.simulator.swarm.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -202,7 +202,7 @@ abstract class AdviceCommand extends CliCommand {
     R rehearsal = openWithSpare(advisor, scenario);
     ClusterWords words = scenario.orchestrator().words();
     require(
-        !advisor.upkeep().state(rehearsal).nodes().isEmpty(),
+        !rehearsal.state().nodes().isEmpty(),
         "\"%s\" has no %s with a %s that is up".formatted(file, words.cluster(), words.manager()));
     rehearsal
         .failedSetup()

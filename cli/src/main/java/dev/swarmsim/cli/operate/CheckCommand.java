@@ -8,23 +8,20 @@ import dev.swarmsim.cli.text.IoErrorText;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.advisor.Advisor;
 import dev.swarmsim.simulator.audit.AuditReport;
 import dev.swarmsim.simulator.audit.AuditRule;
+import dev.swarmsim.simulator.audit.AuditedCopy;
 import dev.swarmsim.simulator.audit.Auditor;
 import dev.swarmsim.simulator.audit.FindingPattern;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Waiver;
-import dev.swarmsim.simulator.audit.swarm.SwarmCopy;
-import dev.swarmsim.simulator.audit.swarm.SwarmRule;
 import dev.swarmsim.simulator.kube.advisor.KubeAdvisor;
-import dev.swarmsim.simulator.kube.audit.KubeAuditRule;
-import dev.swarmsim.simulator.kube.audit.KubeCopy;
 import dev.swarmsim.simulator.kube.audit.ManifestCheck;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
-import dev.swarmsim.simulator.plan.DeploymentPlan;
+import dev.swarmsim.simulator.plan.Forecast;
+import dev.swarmsim.simulator.plan.Plan;
 import dev.swarmsim.simulator.plan.PlanAdvice;
-import dev.swarmsim.simulator.plan.Planner;
-import dev.swarmsim.simulator.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.rehearsal.StepWords;
 import dev.swarmsim.simulator.rehearsal.SteppedRun;
 import dev.swarmsim.simulator.scenario.Capability;
@@ -160,9 +157,10 @@ public final class CheckCommand extends AdviceCommand {
       scenario.ifPresent(own -> own.orchestrator().require(Capability.KUBERNETES_API, "check -f"));
     }
     try (ExecutorService threads = threads()) {
-      return scenario.filter(own -> own.orchestrator().has(Capability.SWARM_API)).isPresent()
-          ? checkServices(auditor(List.of(SwarmRule.values()), threads), scenario.get())
-          : new OnKubernetes().check(auditor(List.of(KubeAuditRule.values()), threads), scenario);
+      if (!manifests.isEmpty()) {
+        return new OfManifests().check(threads, scenario);
+      }
+      return check(Advisors.of(scenario.orElseThrow().orchestrator()), scenario.get(), threads);
     }
   }
 
@@ -176,14 +174,11 @@ public final class CheckCommand extends AdviceCommand {
   }
 
   /** Apart from the command, whose methods picocli inspects at each start, also for a swarm. */
-  private final class OnKubernetes {
-    int check(Auditor auditor, Optional<ScenarioSpec> scenario) {
-      if (manifests.isEmpty()) {
-        KubeRehearsal rehearsal = open(scenario.orElseThrow());
-        return report(
-            auditor.check(new KubeCopy(rehearsal, zones.labels(rehearsal.state()))),
-            "What will hurt?");
-      }
+  private final class OfManifests {
+    private final KubeAdvisor advisor = new KubeAdvisor();
+
+    int check(Executor threads, Optional<ScenarioSpec> scenario) {
+      Auditor auditor = auditor(advisor.rules(), threads);
       String title = "What will hurt after kubectl apply?";
       ManifestCheck applied;
       try {
@@ -216,7 +211,7 @@ public final class CheckCommand extends AdviceCommand {
     }
 
     private KubeRehearsal open(ScenarioSpec scenario) {
-      KubeRehearsal rehearsal = openWithSpare(new KubeAdvisor(), seeded(scenario));
+      KubeRehearsal rehearsal = openWithSpare(advisor, seeded(scenario));
       noteFailedSetup(rehearsal);
       return rehearsal;
     }
@@ -228,14 +223,12 @@ public final class CheckCommand extends AdviceCommand {
         .ifPresent(error -> note("A step of " + cluster.orElseThrow() + " failed, in " + error));
   }
 
-  private int checkServices(Auditor auditor, ScenarioSpec scenario) {
-    Rehearsal rehearsal = Rehearsal.open(scenario, cancelled());
-    require(
-        !rehearsal.state().nodes().isEmpty(),
-        "\"" + cluster.orElseThrow() + "\" has no swarm with a manager that is up");
-    noteFailedSetup(rehearsal);
+  private <R extends SteppedRun<R>> int check(
+      Advisor<R, ?> advisor, ScenarioSpec scenario, Executor threads) {
+    Auditor auditor = auditor(advisor.rules(), threads);
+    R rehearsal = open(advisor, scenario, cluster.orElseThrow());
     List<String> labels = zones.labels(rehearsal.state());
-    var before = new SwarmCopy(rehearsal, labels);
+    AuditedCopy before = advisor.audit(rehearsal, labels);
     if (stack.isEmpty()) {
       return report(auditor.check(before), "What will hurt?");
     }
@@ -243,17 +236,18 @@ public final class CheckCommand extends AdviceCommand {
     composeFiles.forEach(file -> words.addAll(List.of("-c", file)));
     words.addAll(prune ? List.of("--prune", stack.get()) : List.of(stack.get()));
     var inputs = new ArrayList<Path>();
-    DeploymentPlan plan =
-        Planner.plan(
-            rehearsal.fresh(), new LocalWorkspace(context, inputs::add).command(words), false);
+    Plan plan =
+        advisor.plan(
+            rehearsal.fresh(),
+            new LocalWorkspace(context, inputs::add).command(words).request(false, 0));
     inputs.forEach(this::protect);
     String title = "What will hurt after docker " + StepWords.join(words) + "?";
     if (plan.error().isPresent()) {
-      present(PlanAdvice.of(title, List.of(plan)));
+      present(PlanAdvice.of(title, Forecast.of(List.of(plan))));
       return ExitCode.BLOCKED;
     }
     return report(
-        auditor.checkChange(before, new SwarmCopy(rehearsal.reopen(plan.run()), labels)), title);
+        auditor.checkChange(before, advisor.audit(rehearsal.reopen(plan.run()), labels)), title);
   }
 
   private int report(AuditReport report, String title) {

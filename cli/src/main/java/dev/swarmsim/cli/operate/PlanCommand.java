@@ -7,20 +7,20 @@ import dev.swarmsim.cli.input.ScenarioLoader;
 import dev.swarmsim.cli.operate.kube.Kustomization;
 import dev.swarmsim.cli.text.ShellQuoting;
 import dev.swarmsim.simulator.advice.Advice;
-import dev.swarmsim.simulator.kube.advisor.KubeAdvisor;
-import dev.swarmsim.simulator.kube.plan.KubeForecast;
+import dev.swarmsim.simulator.advisor.Advisor;
 import dev.swarmsim.simulator.kube.rehearsal.KubectlErrors;
 import dev.swarmsim.simulator.kubectl.KubectlCli;
 import dev.swarmsim.simulator.plan.Forecast;
+import dev.swarmsim.simulator.plan.Plan;
 import dev.swarmsim.simulator.plan.PlanAdvice;
-import dev.swarmsim.simulator.plan.PlannedCommand;
-import dev.swarmsim.simulator.plan.Planner;
-import dev.swarmsim.simulator.rehearsal.Rehearsal;
+import dev.swarmsim.simulator.plan.PlanRequest;
+import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.rehearsal.StepWords;
+import dev.swarmsim.simulator.rehearsal.SteppedRun;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.swarm.advisor.SwarmAdvisor;
+import dev.swarmsim.simulator.swarm.plan.PlannedCommand;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Mixin;
@@ -118,6 +119,7 @@ public final class PlanCommand extends AdviceCommand {
   private boolean withValues;
 
   private final CliContext context;
+  private final List<Path> inputs = new ArrayList<>();
   private boolean repeatable;
 
   public PlanCommand(Simulator simulator, CliContext context) {
@@ -133,16 +135,33 @@ public final class PlanCommand extends AdviceCommand {
         !words.isEmpty() || !composeFiles.isEmpty() || applies(),
         "name what to plan: -c FILE STACK, -f FILE, -k DIR, or -- and a docker or kubectl command");
     ScenarioSpec cluster = swarm(swarm);
-    return cluster.orchestrator().has(Capability.KUBERNETES_API)
-        ? planKubectl(cluster, count)
-        : planDocker(cluster, count);
+    Typed typed =
+        cluster.orchestrator().has(Capability.KUBERNETES_API) ? kubectlCommand() : dockerCommand();
+    Forecast forecast =
+        forecast(Advisors.of(cluster.orchestrator()), cluster, typed.request(), count);
+    inputs.forEach(this::protect);
+    Advice advice = PlanAdvice.of(typed.title(), forecast);
+    present(advice);
+    int code = exitCode(advice, forecast.isBlocked(), ExitCode.BLOCKED);
+    return code == ExitCode.SUCCESS && !forecast.changes().isEmpty() ? ExitCode.CHANGES : code;
+  }
+
+  private record Typed(String title, PlanRequest request) {}
+
+  private <R extends SteppedRun<R>> Forecast forecast(
+      Advisor<R, ?> advisor, ScenarioSpec cluster, PlanRequest request, OptionalInt count) {
+    R opened = open(advisor, cluster, swarm);
+    Function<R, Plan> planner = run -> advisor.plan(run, request);
+    return failing > 0
+        ? Forecast.of(Runs.of(opened, count.orElse(FAILING_RUNS), planner).results())
+        : Forecast.of(opened, planner, count);
   }
 
   private boolean applies() {
     return !manifests.isEmpty() || kustomization.isPresent();
   }
 
-  private int planKubectl(ScenarioSpec cluster, OptionalInt count) {
+  private Typed kubectlCommand() {
     require(
         composeFiles.isEmpty() && !prune && !withRegistryAuth && failing == 0,
         "-c, --prune, --with-registry-auth and --failing need a swarm; for Kubernetes use -f, -k,"
@@ -180,12 +199,7 @@ public final class PlanCommand extends AdviceCommand {
           typed.addAll(List.of("-f", "kustomized.yaml"));
           files.put(typed.getLast(), Kustomization.render(directory, context));
         });
-    var forecast =
-        new KubeForecast(open(new KubeAdvisor(), cluster, swarm), typed, files, withValues, count);
-    Advice advice = forecast.advice(title);
-    present(advice);
-    int code = exitCode(advice, forecast.isBlocked(), ExitCode.BLOCKED);
-    return code == ExitCode.SUCCESS && forecast.hasChanges() ? ExitCode.CHANGES : code;
+    return new Typed(title, PlanRequest.of(typed, files, withValues));
   }
 
   /** Replaces the path "-" in each form of kubectl's -f, and returns whether there was one. */
@@ -206,33 +220,22 @@ public final class PlanCommand extends AdviceCommand {
     return paths.replaceAll("(?<=^|,)-(?=,|$)", STANDARD_INPUT);
   }
 
-  private int planDocker(ScenarioSpec cluster, OptionalInt count) {
+  private Typed dockerCommand() {
     require(
         !applies() && namespace.isEmpty(),
         "-f, -k and -n need a Kubernetes cluster; for a swarm use -c FILE STACK");
     List<String> typed = dockerWords();
     repeatable = isPublic(typed);
-    var inputs = new ArrayList<Path>();
+
     PlannedCommand command = new LocalWorkspace(context, inputs::add).command(typed);
-    Rehearsal rehearsal = open(new SwarmAdvisor(), cluster, swarm);
-    Forecast forecast =
-        failing > 0
-            ? Forecast.of(
-                Planner.planFailing(
-                    rehearsal, command, withValues, failing, count.orElse(FAILING_RUNS)))
-            : Forecast.of(rehearsal, command, withValues, count);
-    inputs.forEach(this::protect);
+
     String title =
         "Plan: docker " + (mayRepeatArguments() ? StepWords.join(typed) : command.name() + " ...");
     String share =
         BigDecimal.valueOf(failing).movePointRight(2).stripTrailingZeros().toPlainString();
-    present(
-        PlanAdvice.of(
-            failing > 0 ? title + ", if " + share + "% of new tasks fail" : title, forecast));
-    if (forecast.isBlocked()) {
-      return ExitCode.BLOCKED;
-    }
-    return forecast.changes().isEmpty() ? ExitCode.SUCCESS : ExitCode.CHANGES;
+    return new Typed(
+        failing > 0 ? title + ", if " + share + "% of new tasks fail" : title,
+        command.request(withValues, failing));
   }
 
   private List<String> dockerWords() {

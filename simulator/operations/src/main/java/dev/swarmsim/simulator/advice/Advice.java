@@ -29,6 +29,9 @@ public record Advice(
     Map<String, Object> data,
     Optional<ScenarioSpec> run,
     List<String> undecided) {
+  /** The text of a value that is not shown. */
+  public static final String HIDDEN = "(hidden)";
+
   private static final int MAX_IN_VERDICT = 2;
 
   public Advice {

@@ -1,7 +1,11 @@
 package dev.swarmsim.simulator.advisor;
 
+import dev.swarmsim.simulator.audit.AuditRule;
+import dev.swarmsim.simulator.audit.AuditedCopy;
 import dev.swarmsim.simulator.drift.DriftReport;
 import dev.swarmsim.simulator.maintenance.Upkeep;
+import dev.swarmsim.simulator.plan.Plan;
+import dev.swarmsim.simulator.plan.PlanRequest;
 import dev.swarmsim.simulator.rehearsal.SteppedRun;
 import dev.swarmsim.simulator.scenario.ImportedCluster;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
@@ -28,6 +32,19 @@ public interface Advisor<R extends SteppedRun<R>, N> {
 
   /** Starts a copy, and waits until it has settled. */
   R open(ScenarioSpec cluster, BooleanSupplier cancelled);
+
+  /** Plans a command in one run, to which it stays applied. */
+  Plan plan(R run, PlanRequest request);
+
+  /** Returns the rules of {@code check}. */
+  List<AuditRule> rules();
+
+  /**
+   * Returns a copy as {@code check} uses it.
+   *
+   * @param labels the labels whose nodes fail together
+   */
+  AuditedCopy audit(R opened, List<String> labels);
 
   /** Returns the rules of {@code safe} and {@code reboots}. */
   Upkeep<R, N> upkeep();

@@ -1,7 +1,5 @@
 /**
- * The command {@code diff}: compares two imports of a swarm, without simulating either.
- *
- * <p>Start at {@link dev.swarmsim.simulator.drift.SwarmDrift}.
+ * The report of the command {@code diff}, which compares two imports of one cluster.
  *
  * <p>Internal: not a supported API.
  */

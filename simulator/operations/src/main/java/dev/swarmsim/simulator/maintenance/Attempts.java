@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** The runs of one procedure. Its rating is that of the worst. */
-record Attempts(Runs<Attempt> runs) {
+public record Attempts(Runs<Attempt> runs) {
   Attempt worst() {
     return runs.worst(Attempt.BY_HARM);
   }
@@ -83,7 +83,7 @@ record Attempts(Runs<Attempt> runs) {
    *
    * @param shown the run whose steps are printed
    */
-  JsonObject json(String key, String subject, Attempt shown) {
+  public JsonObject json(String key, String subject, Attempt shown) {
     var ratings = new JsonObject();
     ratings()
         .forEach(same -> ratings.put(same.results().getFirst().rating(), same.results().size()));

@@ -5,7 +5,6 @@ import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.rehearsal.NodeInventory;
 import dev.swarmsim.simulator.rehearsal.Pictures;
-import dev.swarmsim.simulator.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.rehearsal.SteppedRun;
@@ -38,23 +37,12 @@ public final class NodeSafety {
   private NodeSafety() {}
 
   /**
-   * Judges operations on a swarm; the run behind the advice is that of the worst.
+   * Judges operations; the run behind the advice is that of the worst.
    *
    * @param operations empty for all that apply to the node
    * @param downNanos how long a reboot takes
-   * @throws RehearsalException if there is no such node
-   */
-  public static Advice of(
-      Rehearsal swarm, String nameOrId, List<Operation> operations, long downNanos) {
-    return of(
-        new SwarmUpkeep(), swarm.fresh(), nameOrId, operations, downNanos, OptionalInt.empty());
-  }
-
-  /**
-   * Like {@link #of(Rehearsal, String, List, long)}, for any orchestrator, and with a number of
-   * runs for each operation.
-   *
    * @param runs empty for {@link Runs#usualCount}
+   * @throws RehearsalException if there is no such node
    */
   public static <R extends SteppedRun<R>, N> Advice of(
       Upkeep<R, N> upkeep,

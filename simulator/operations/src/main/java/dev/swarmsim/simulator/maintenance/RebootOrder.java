@@ -4,7 +4,6 @@ import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.rehearsal.NodeInventory;
-import dev.swarmsim.simulator.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.rehearsal.SteppedRun;
@@ -33,20 +32,12 @@ public final class RebootOrder {
   private RebootOrder() {}
 
   /**
-   * Finds an order by running it.
-   *
-   * @param downNanos how long a reboot takes
-   * @throws RehearsalException if the swarm is too large
-   */
-  public static Advice of(Rehearsal rehearsal, long downNanos) {
-    return of(new SwarmUpkeep(), rehearsal, downNanos, OptionalInt.empty());
-  }
-
-  /**
    * Finds an order in one run, and tries it in further ones. The steps for a node depend on the
    * tasks that earlier drains have moved to it, so each run chooses its own.
    *
+   * @param downNanos how long a reboot takes
    * @param runs empty for {@link Runs#usualCount}
+   * @throws RehearsalException if the cluster is too large
    */
   public static <R extends SteppedRun<R>, N> Advice of(
       Upkeep<R, N> upkeep, R rehearsal, long downNanos, OptionalInt runs) {

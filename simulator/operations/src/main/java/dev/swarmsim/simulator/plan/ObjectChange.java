@@ -11,25 +11,36 @@ import java.util.stream.Stream;
 /**
  * The effect of a command on one object.
  *
- * @param kind "service", "network", "secret", "config", "node" or "cluster"
+ * @param kind such as "service"
  * @param name the object's name
  * @param operation what happens to it
  * @param settings the settings that differ; for a new service, its image
- * @param rollout for a service, what happens to its tasks
+ * @param rollout for a workload, what happens to its tasks or pods
+ * @param untried those of its images that nothing has run yet
+ * @param generatedName whether it may have another name in each run
  */
 public record ObjectChange(
     String kind,
     String name,
     Operation operation,
     List<Setting> settings,
-    Optional<Rollout> rollout) {
+    Optional<Rollout> rollout,
+    List<String> untried,
+    boolean generatedName) {
+  /** Identifies the object in all runs. */
+  List<String> key() {
+    return List.of(kind, generatedName ? "" : name);
+  }
+
   /** What happens to an object. */
   public enum Operation {
     ADD,
     CHANGE,
     REMOVE,
     /** The service stays as it is, but its tasks stop or start. */
-    RESCHEDULE;
+    RESCHEDULE,
+    /** The object is written, and the copy lacks its earlier version. */
+    UNKNOWN;
 
     /** Returns its sign in a diff. */
     public String sign() {
@@ -38,6 +49,7 @@ public record ObjectChange(
         case REMOVE -> "-";
         case CHANGE -> "~";
         case RESCHEDULE -> ">";
+        case UNKNOWN -> "?";
       };
     }
   }

@@ -1,20 +1,16 @@
 package dev.swarmsim.simulator.plan;
 
-import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.rehearsal.Pictures;
 import dev.swarmsim.simulator.rehearsal.Runs;
-import dev.swarmsim.simulator.rehearsal.Shortfalls;
-import dev.swarmsim.simulator.rehearsal.SwarmState;
-import dev.swarmsim.simulator.rehearsal.Unknowns;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,18 +18,12 @@ import java.util.stream.Stream;
 public final class PlanAdvice {
   private PlanAdvice() {}
 
-  /**
-   * Returns the advice for some runs of one command.
-   *
-   * @param plans one plan, or the runs of {@link Planner#planFailing}
-   */
-  public static Advice of(String title, List<DeploymentPlan> plans) {
-    return of(title, Forecast.of(plans));
-  }
-
   /** Returns the advice; its pictures and the run behind it are those of the worst plan. */
   public static Advice of(String title, Forecast forecast) {
-    DeploymentPlan plan = forecast.worst();
+    Plan plan = forecast.worst();
+    PlanWording wording = plan.wording();
+    PlanWording.Terms terms = wording.terms();
+    var json = new LinkedHashMap<>(PlanJson.of(forecast));
     var blocks = new ArrayList<Block>();
     if (!forecast.changes().isEmpty()) {
       blocks.add(
@@ -42,115 +32,81 @@ public final class PlanAdvice {
                   .map(change -> ChangeText.entry(change, forecast))
                   .toList()));
     }
-    if (!forecast.unchanged().isEmpty()) {
-      blocks.add(
-          new Block.Paragraph(
-              Tone.PLAIN, "Unchanged, no task restarts: " + Prose.list(forecast.unchanged())));
-    }
-    Assumptions.ofUnchanged(plan, forecast.unchanged())
-        .forEach(text -> blocks.add(new Block.Paragraph(Tone.PLAIN, "assumed: " + text)));
-    forecast
-        .keptNetworks()
-        .forEach(
-            (name, settings) ->
-                blocks.add(
-                    new Block.Paragraph(
-                        Tone.WARNING,
-                        "Network %s exists, so the file's %s would have no effect; give it a new name, or remove the stack first."
-                            .formatted(name, String.join(", ", settings)))));
-    if (!plan.orphans().isEmpty()) {
-      blocks.add(
-          new Block.Paragraph(
-              Tone.WARNING,
-              "Not in the file, but kept without --prune: " + Prose.list(plan.orphans())));
-    }
-    List<String> stillShort = stillShort(plan);
-    if (!stillShort.isEmpty()) {
-      blocks.add(
-          new Block.Paragraph(
-              Tone.WARNING, "Short of tasks before and after: " + Prose.list(stillShort)));
-    }
-    plan.warnings()
-        .forEach(text -> blocks.add(new Block.Paragraph(Tone.WARNING, "docker warns: " + text)));
+    blocks.addAll(wording.remarks(forecast, json));
     for (Runs<String> same : forecast.errors()) {
       same.results()
           .getFirst()
           .lines()
           .forEach(
-              line -> blocks.add(new Block.Paragraph(Tone.BAD, same.qualify("docker: " + line))));
+              line ->
+                  blocks.add(
+                      new Block.Paragraph(Tone.BAD, same.qualify(terms.client() + ": " + line))));
     }
-    if (!Forecast.isInert(plan)) {
+    plan.warnings().stream()
+        .limit(terms.maxWarnings())
+        .forEach(
+            text ->
+                blocks.add(new Block.Paragraph(Tone.WARNING, terms.client() + " warns: " + text)));
+    int more = plan.warnings().size() - terms.maxWarnings();
+    if (more > 0) {
+      blocks.add(
+          new Block.Paragraph(
+              Tone.PLAIN, "--format json has " + Prose.count(more, "more warning") + "."));
+    }
+    if (!plan.isInert()) {
       blocks.add(forecast.runs().basis());
     }
     blocks.add(Pictures.chartUntilDone(plan.rollouts().stream().map(Rollout::impact).toList()));
-    blocks.add(Pictures.nodes(plan.before(), plan.after()));
+    blocks.add(wording.nodes());
     List<String> caveats = caveats(forecast);
     Tone tone = forecast.isBlocked() ? Tone.BAD : caveats.isEmpty() ? Tone.GOOD : Tone.WARNING;
     return new Advice(
-        title,
-        tone,
-        Stream.concat(Stream.of(summary(forecast)), caveats.stream())
-                .collect(Collectors.joining(" "))
-            + Unknowns.of(plan.run()).forVerdict(),
-        blocks,
-        PlanJson.of(forecast),
-        Optional.of(plan.run()));
-  }
-
-  private static List<String> stillShort(DeploymentPlan plan) {
-    SwarmState after = plan.after();
-    return plan.unchanged().stream()
-        .filter(
-            name ->
-                after
-                    .store()
-                    .named(ObjectKind.SERVICE, name)
-                    .filter(
-                        service ->
-                            after.isRestarting(service)
-                                || !Shortfalls.pending(after, service).isEmpty())
-                    .isPresent())
-        .toList();
+            title,
+            tone,
+            Stream.concat(Stream.of(summary(forecast)), caveats.stream())
+                    .collect(Collectors.joining(" "))
+                + wording.limits(),
+            blocks,
+            json,
+            Optional.of(plan.run()))
+        .dependingOn(
+            forecast.runs().results().stream().flatMap(one -> one.doubts().stream()).toList());
   }
 
   private static String summary(Forecast forecast) {
-    Optional<Runs<String>> rejected = forecast.runs().having(DeploymentPlan::error);
-    if (rejected.filter(Runs::isAll).isPresent()) {
-      return rejection(forecast);
+    Plan plan = forecast.worst();
+    PlanWording.Terms terms = plan.wording().terms();
+    Optional<Runs<String>> rejected = forecast.runs().having(Plan::error);
+    if (rejected.filter(some -> some.isAll() || !terms.randomOrder()).isPresent()) {
+      return forecast.changes().isEmpty()
+          ? terms.server() + " would reject the command; nothing changes."
+          : plan.wording().halfWay(forecast);
     }
+    long unknown = count(forecast, ObjectChange.Operation.UNKNOWN);
     long rescheduled = count(forecast, ObjectChange.Operation.RESCHEDULE);
     return (forecast.changes().isEmpty()
-            ? "No changes."
+            ? (plan.doubts().isEmpty() ? "No changes." : "No changes on the copy.")
             : "%s to add, %s to change, %s to remove."
                 .formatted(
                     count(forecast, ObjectChange.Operation.ADD),
                     count(forecast, ObjectChange.Operation.CHANGE),
                     count(forecast, ObjectChange.Operation.REMOVE)))
+        + (unknown == 0 ? "" : " " + Prose.count(unknown, "object") + " cannot be compared.")
         + (rescheduled == 0
             ? ""
-            : " Tasks of " + Prose.count(rescheduled, "unchanged service") + " stop or start.")
+            : " %ss of %s stop or start."
+                .formatted(
+                    Prose.capitalized(plan.run().orchestrator().words().unit()),
+                    Prose.count(rescheduled, "unchanged " + terms.workload())))
         + rejected
-            .map(some -> " Docker deploys in random order, and would fail " + some.share() + ".")
+            .map(
+                some ->
+                    " "
+                        + terms.server()
+                        + " deploys in random order, and would fail "
+                        + some.share()
+                        + ".")
             .orElse("");
-  }
-
-  private static String rejection(Forecast forecast) {
-    if (forecast.changes().isEmpty()) {
-      return "Docker would reject the command; nothing changes.";
-    }
-    List<String> uncertain =
-        forecast.changes().stream()
-            .filter(change -> !change.isAll())
-            .map(change -> change.results().getFirst().name())
-            .toList();
-    int certain = forecast.changes().size() - uncertain.size();
-    return "Docker would fail half way"
-        + (certain == 0 ? "." : ", after changing " + Prose.count(certain, "object") + ".")
-        + (uncertain.isEmpty()
-            ? ""
-            : " It deploys in random order, so any of these may have changed by then: "
-                + Prose.list(uncertain)
-                + ".");
   }
 
   /** Returns the sentences of the verdict on harm, and on what the plan cannot promise. */
@@ -158,19 +114,15 @@ public final class PlanAdvice {
     var sentences = new ArrayList<String>();
     forecast
         .runs()
-        .having(
-            plan ->
-                Optional.of(plan).filter(one -> one.error().isEmpty() && !one.after().hasQuorum()))
+        .having(plan -> Optional.of(plan).filter(one -> one.error().isEmpty() && one.losesQuorum()))
         .ifPresent(lost -> sentences.add(withShare("The swarm would have no quorum", lost) + "."));
     var interrupted = new ArrayList<String>();
     var problems = new ArrayList<String>();
-    var untried = new TreeSet<String>();
-    var ineffective = new ArrayList<String>();
-    SwarmState before = forecast.worst().before();
+    PlanWording wording = forecast.worst().wording();
     for (Runs<ObjectChange> change : forecast.changes()) {
       ObjectChange shown = Forecast.shown(change);
       change
-          .having(one -> one.rollout().filter(ChangeText::isInterrupted))
+          .having(one -> one.rollout().filter(Rollout::isInterrupted))
           .ifPresent(gaps -> interrupted.add(withShare(shown.name(), gaps)));
       change
           .grouped(
@@ -185,32 +137,17 @@ public final class PlanAdvice {
               same ->
                   problems.add(
                       withShare(
-                          shown.name() + ": " + ChangeText.ending(same.worst(Rollout.BY_HARM)),
+                          shown.name() + ": " + wording.ending(same.worst(Rollout.BY_HARM)),
                           same)));
-      shown
-          .rollout()
-          .map(Rollout::impact)
-          .ifPresent(
-              impact -> {
-                if (!impact.started().isEmpty()) {
-                  Assumptions.untriedImage(before, impact.service())
-                      .ifPresent(image -> untried.add(image.replaceFirst("@.*", "")));
-                }
-                if (!KeptVolumes.of(before, impact.service()).isEmpty()) {
-                  ineffective.add(shown.name());
-                }
-              });
     }
     addList(sentences, "Interrupted: ", interrupted);
     addList(sentences, "", problems);
-    addList(sentences, "A change of a volume has no effect: ", ineffective);
-    addList(sentences, "A change of a network has no effect: ", forecast.keptNetworks().keySet());
-    addList(sentences, "Assumed to exist and start: ", untried);
+    sentences.addAll(wording.caveats(forecast));
     return sentences;
   }
 
   /** Adds the share of some runs to a text, unless they are all. */
-  public static String withShare(String text, Runs<?> runs) {
+  private static String withShare(String text, Runs<?> runs) {
     return runs.isAll() ? text : text + " (" + runs.share() + ")";
   }
 
@@ -225,5 +162,12 @@ public final class PlanAdvice {
     return forecast.changes().stream()
         .filter(change -> Forecast.shown(change).operation() == operation)
         .count();
+  }
+
+  /** Returns the sentence on images that nothing has run; none without such images. */
+  public static List<String> untried(Stream<String> images) {
+    var sentences = new ArrayList<String>();
+    addList(sentences, "Assumed to exist and start: ", images.distinct().sorted().toList());
+    return sentences;
   }
 }

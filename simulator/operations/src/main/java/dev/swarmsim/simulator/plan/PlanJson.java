@@ -14,7 +14,7 @@ final class PlanJson {
 
   /** Returns the worst result for each object with the range, and the rollouts of each run. */
   static Map<String, Object> of(Forecast forecast) {
-    DeploymentPlan plan = forecast.worst();
+    Plan plan = forecast.worst();
     var json =
         new JsonObject()
             .put("blocked", forecast.isBlocked())
@@ -36,15 +36,17 @@ final class PlanJson {
                 "changes",
                 forecast.changes().stream().map(change -> change(change, forecast)).toList())
             .put("unchanged", forecast.unchanged())
-            .put("assumptions", Assumptions.ofUnchanged(plan, forecast.unchanged()))
-            .put("keptNetworks", forecast.keptNetworks())
-            .put("notInFile", plan.orphans());
+
+            // These three are for PlanWording.remarks to fill in.
+            .put("assumptions", List.of())
+            .put("keptNetworks", Map.of())
+            .put("notInFile", List.of());
     if (forecast.runs().total() > 1) {
       json.put(
           "runs",
           forecast.runs().results().stream()
-              .sorted(Forecast.BY_HARM.reversed())
-              .map(run -> run.rollouts().stream().map(rollout -> rollout(rollout).build()).toList())
+              .sorted(Plan.BY_HARM.reversed())
+              .map(run -> run.rollouts().stream().map(rollout -> rollout.json().build()).toList())
               .toList());
     }
     return json.build();
@@ -59,12 +61,16 @@ final class PlanJson {
             .put("operation", Prose.word(change.operation()))
             .put("inRuns", runs.results().size())
             .put("settings", change.settings().stream().map(ObjectChange.Setting::json).toList())
-            .put("assumptions", forecast.assumptions(runs))
-            .put("warnings", forecast.warnings(runs).stream().map(Block.Paragraph::text).toList());
+            .put("assumptions", forecast.worst().wording().assumptions(runs))
+            .put(
+                "warnings",
+                forecast.worst().wording().warnings(runs).stream()
+                    .map(Block.Paragraph::text)
+                    .toList());
     runs.having(ObjectChange::rollout).ifPresent(rollouts -> json.put("tasks", rollouts(rollouts)));
     forecast
         .withoutNewImage(change)
-        .ifPresent(rollout -> json.put("tasksWithoutImage", rollout(rollout).build()));
+        .ifPresent(rollout -> json.put("tasksWithoutImage", rollout.json().build()));
     return json.build();
   }
 
@@ -74,7 +80,8 @@ final class PlanJson {
         .forEach(
             same ->
                 endings.put(Prose.word(same.results().getFirst().ending()), same.results().size()));
-    return rollout(runs.worst(Rollout.BY_HARM))
+    return runs.worst(Rollout.BY_HARM)
+        .json()
         .put("endings", endings.build())
         .put(
             "range",
@@ -82,14 +89,5 @@ final class PlanJson {
                 .put("pending", runs.range(Rollout::pending))
                 .build())
         .build();
-  }
-
-  private static JsonObject rollout(Rollout rollout) {
-    var json = new JsonObject();
-    rollout.impact().json().forEach(json::put);
-    return json.put("desired", rollout.desired())
-        .put("pending", rollout.pending())
-        .put("ending", Prose.word(rollout.ending()))
-        .put("reason", rollout.reason());
   }
 }

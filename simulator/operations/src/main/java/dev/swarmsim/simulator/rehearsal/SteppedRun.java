@@ -76,6 +76,7 @@ public abstract class SteppedRun<R extends SteppedRun<R>> {
   private final AtomicReference<CompletableFuture<R>> spare = new AtomicReference<>();
   private long nowNanos;
   private boolean timedOut;
+  private int number;
 
   /**
    * Boots a scenario's cluster. Its random faults, clients and expectations are ignored.
@@ -112,6 +113,9 @@ public abstract class SteppedRun<R extends SteppedRun<R>> {
    * @throws RehearsalException if none accepts them
    */
   public abstract String manager();
+
+  /** Returns a copy of the cluster as it is now. */
+  public abstract NodeInventory<?> state();
 
   /** Returns the step for a line of the orchestrator's client. */
   protected abstract Action command(Target node, String line, Optional<Integer> exit);
@@ -178,10 +182,16 @@ public abstract class SteppedRun<R extends SteppedRun<R>> {
    * @return this run
    */
   public final R shuffle(int number) {
+    this.number = number;
     if (number != 0) {
       add(new Action.Shuffle(number), client(Map.of()));
     }
     return self();
+  }
+
+  /** Returns the number of its last {@link #shuffle}. */
+  public final int number() {
+    return number;
   }
 
   /** Returns the virtual time. */

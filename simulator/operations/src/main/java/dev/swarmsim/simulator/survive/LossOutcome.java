@@ -1,7 +1,5 @@
 package dev.swarmsim.simulator.survive;
 
-import dev.swarmsim.scheduler.model.Resources;
-import dev.swarmsim.scheduler.placement.NodeUsage;
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.Comparator;
@@ -79,18 +77,6 @@ public record LossOutcome(
     /** Orders from the emptiest to the fullest. */
     public static final Comparator<Fill> ORDER =
         Comparator.comparingInt(Fill::percent).thenComparingInt(Fill::tasks);
-
-    static Fill of(String name, NodeUsage usage) {
-      Resources total = usage.node().getDescription().getResources();
-      int memory = reserved(total.getMemoryBytes(), usage.available().memoryBytes());
-      int cpu = reserved(total.getNanoCpus(), usage.available().nanoCpus());
-      return new Fill(
-          name, Math.max(memory, cpu), cpu > memory ? "CPU" : "memory", usage.activeTasks());
-    }
-
-    private static int reserved(long total, long available) {
-      return total == 0 ? 0 : (int) Math.round(100.0 * (total - available) / total);
-    }
 
     /** Returns, for example, "w3: 91% of memory". */
     public String brief(String unit) {

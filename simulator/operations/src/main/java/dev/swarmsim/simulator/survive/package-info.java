@@ -1,10 +1,9 @@
 /**
- * Contingency analysis: what each combination of failed nodes or zones does to a swarm.
+ * The command {@code survive}: what each combination of failed nodes or zones does. {@code Losses}
+ * lists the combinations. A run of each would take too long, so a {@code LossStudy} computes their
+ * {@code LossOutcome}s, and verifies some by full runs. Start at {@code SurvivalTable}; {@code
+ * SurvivalAdvice} words it. Partitions and the load on the remaining replicas are not covered.
  *
- * <p>{@code Losses} lists the combinations. A run of each would take too long, so {@code LossModel}
- * computes their {@code LossOutcome}s with the scheduler alone, and {@code LossRun} verifies some
- * by full runs. Start at {@code SurvivalTable}, which does both; {@code SurvivalAdvice} words the
- * result. Partitions and the load on the remaining tasks are not covered. Internal: not a supported
- * API.
+ * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.survive;

@@ -2,13 +2,20 @@ package dev.swarmsim.simulator.kube.advisor;
 
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.advisor.Advisor;
+import dev.swarmsim.simulator.audit.AuditRule;
+import dev.swarmsim.simulator.audit.AuditedCopy;
 import dev.swarmsim.simulator.drift.DriftReport;
 import dev.swarmsim.simulator.imported.HiddenValues;
+import dev.swarmsim.simulator.kube.audit.KubeAuditRule;
+import dev.swarmsim.simulator.kube.audit.KubeCopy;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kube.maintenance.KubeUpkeep;
 import dev.swarmsim.simulator.kube.plan.ClusterDrift;
+import dev.swarmsim.simulator.kube.plan.KubePlanner;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import dev.swarmsim.simulator.kube.survive.KubeLosses;
+import dev.swarmsim.simulator.plan.Plan;
+import dev.swarmsim.simulator.plan.PlanRequest;
 import dev.swarmsim.simulator.scenario.ImportedCluster;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -44,6 +51,21 @@ public final class KubeAdvisor implements Advisor<KubeRehearsal, Tree> {
   @Override
   public KubeRehearsal open(ScenarioSpec cluster, BooleanSupplier cancelled) {
     return KubeRehearsal.open(cluster, cancelled);
+  }
+
+  @Override
+  public Plan plan(KubeRehearsal run, PlanRequest request) {
+    return KubePlanner.plan(run, request);
+  }
+
+  @Override
+  public List<AuditRule> rules() {
+    return List.of(KubeAuditRule.values());
+  }
+
+  @Override
+  public AuditedCopy audit(KubeRehearsal opened, List<String> labels) {
+    return new KubeCopy(opened, labels);
   }
 
   @Override

@@ -138,7 +138,7 @@ public final class ClusterDrift {
   }
 
   private void compare(ApiKind kind, String name, Tree was, Tree is, Optional<String> moves) {
-    String noun = KubePlan.noun(kind);
+    String noun = KubePlanner.noun(kind);
     if (was.isEmpty() || is.isEmpty()) {
       differences.add(
           new DriftReport.Difference(

@@ -3,10 +3,10 @@ package dev.swarmsim.simulator.kube.plan;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.kube.imported.PrivateValues;
 import dev.swarmsim.simulator.plan.ObjectChange;
-import dev.swarmsim.simulator.plan.SpecDiff;
 import dev.swarmsim.simulator.text.NaturalOrder;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +101,7 @@ final class ObjectDiff {
 
   private static Optional<String> shown(String value) {
     return Optional.ofNullable(value)
-        .map(text -> PLACEHOLDER.matcher(text).replaceAll(SpecDiff.HIDDEN));
+        .map(text -> PLACEHOLDER.matcher(text).replaceAll(Advice.HIDDEN));
   }
 
   /**

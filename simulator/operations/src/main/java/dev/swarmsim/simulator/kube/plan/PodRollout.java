@@ -10,37 +10,16 @@ import dev.swarmsim.simulator.kube.rehearsal.KubeUnknowns;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.kube.rehearsal.PodShortfalls;
 import dev.swarmsim.simulator.kube.rehearsal.WorkloadImpact;
-import dev.swarmsim.simulator.plan.ChangeText;
 import dev.swarmsim.simulator.plan.Rollout;
-import dev.swarmsim.simulator.rehearsal.Runs;
-import dev.swarmsim.simulator.rehearsal.ServiceImpact;
-import dev.swarmsim.simulator.text.Prose;
-import dev.swarmsim.simulator.text.json.JsonObject;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * What Kubernetes does with a workload's pods after a command.
- *
- * @param reason why it does not converge; empty if it does
- * @param doubt why the real one may converge nevertheless
- */
-record PodRollout(
-    WorkloadImpact impact,
-    int desired,
-    int pending,
-    Rollout.Ending ending,
-    String reason,
-    Optional<String> doubt) {
-  /** Orders the rollouts of one workload from the least harmful to the most. */
-  static final Comparator<PodRollout> BY_HARM =
-      Comparator.comparing(PodRollout::ending)
-          .thenComparing(PodRollout::impact, ServiceImpact.BY_HARM);
+/** Reads how the rollout of a workload has ended. */
+final class PodRollout {
+  private PodRollout() {}
 
   /** Judges a workload by the state in which the cluster has settled. */
-  static PodRollout of(
+  static Rollout of(
       WorkloadImpact impact, KubeState before, KubeState after, KubeUnknowns unknowns) {
     KubeWorkload workload = impact.workload();
     int desired = after.desired(workload);
@@ -69,7 +48,7 @@ record PodRollout(
         ending = Rollout.Ending.UNFINISHED;
       } else if (object.flag("spec.paused")
           && !object.tree("spec.template").equals(before.object(workload).tree("spec.template"))) {
-        return new PodRollout(
+        return new Rollout(
             impact,
             desired,
             0,
@@ -79,9 +58,9 @@ record PodRollout(
       }
     }
     if (ending == Rollout.Ending.CONVERGED) {
-      return new PodRollout(impact, desired, 0, ending, "", Optional.empty());
+      return new Rollout(impact, desired, 0, ending, "", Optional.empty());
     }
-    return new PodRollout(
+    return new Rollout(
         impact,
         desired,
         pending,
@@ -112,60 +91,5 @@ record PodRollout(
                                 .objects()
                                 .find(ApiKind.SECRET, pod.namespace(), secret.text("secretName"))
                                 .isEmpty()));
-  }
-
-  boolean isBlocked() {
-    return ending != Rollout.Ending.CONVERGED && doubt.isEmpty();
-  }
-
-  boolean isInterrupted() {
-    return impact.hasGap() && desired > 0;
-  }
-
-  /** Returns what must be equal in two runs for their rollouts to be reported as one. */
-  List<Object> outcome() {
-    return List.of(
-        ending, impact.hasGap(), impact.stopped().size(), impact.started().size(), pending);
-  }
-
-  JsonObject json() {
-    var json = new JsonObject();
-    impact.json().forEach(json::put);
-    return json.put("desired", desired)
-        .put("pending", pending)
-        .put("ending", Prose.word(ending))
-        .put("reason", reason);
-  }
-
-  String endingText() {
-    String verb = doubt.isPresent() ? "may" : "would";
-    return switch (ending) {
-      case CONVERGED -> "it would converge";
-      case PENDING -> Prose.count(pending, "pod") + " " + verb + " stay pending";
-      case FAILING -> "pods " + verb + " never become ready";
-      case ROLLED_BACK, PAUSED, UNFINISHED -> "the rollout " + verb + " be stuck";
-    };
-  }
-
-  /** Describes the pods of some runs that ended alike. */
-  static String text(Runs<PodRollout> runs) {
-    PodRollout worst = runs.worst(BY_HARM);
-    WorkloadImpact impact = worst.impact;
-    int replaced = Math.min(impact.stopped().size(), impact.started().size());
-    var parts = new ArrayList<String>();
-    ChangeText.addCount(parts, replaced, "pod", "replaced");
-    ChangeText.addCount(parts, impact.started().size() - replaced, "pod", "started");
-    ChangeText.addCount(parts, impact.stopped().size() - replaced, "pod", "stopped");
-    if (parts.isEmpty()) {
-      return impact.before() == 0 ? "no pod is ready" : "no pod restarts";
-    }
-    ChangeText.addCount(parts, impact.before() - impact.stopped().size(), "pod", "untouched");
-    parts.add(
-        runs.duration(one -> one.impact.durationNanos())
-            + (impact.started().isEmpty() ? "" : " (start time assumed)"));
-    if (!impact.stopped().isEmpty() && worst.desired > 0) {
-      parts.add(impact.lowPoint());
-    }
-    return String.join(", ", parts);
   }
 }

@@ -1,7 +1,7 @@
 /**
- * The commands {@code plan} and {@code diff} for Kubernetes. {@code KubePlan} runs a kubectl
- * command once, and {@code KubeForecast} reports several such runs. {@code ClusterDrift} compares
- * two cluster files. {@code ObjectDiff} keeps private values out of both.
+ * The commands {@code plan} and {@code diff} for Kubernetes. {@code KubePlanner} runs a kubectl
+ * command once, and {@code ClusterDrift} compares two cluster files. {@code ObjectDiff} keeps
+ * private values out of both.
  *
  * <p>Internal: not a supported API.
  */

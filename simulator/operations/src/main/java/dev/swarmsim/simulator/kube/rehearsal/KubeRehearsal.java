@@ -98,7 +98,7 @@ public final class KubeRehearsal extends SteppedRun<KubeRehearsal> {
     return quiescence.isReached(nowNanos());
   }
 
-  /** Returns a copy of the cluster as it is now. */
+  @Override
   public KubeState state() {
     if (state == null || stateNanos != nowNanos()) {
       state = new KubeState(probe);

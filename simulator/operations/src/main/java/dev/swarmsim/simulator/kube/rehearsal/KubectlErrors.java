@@ -2,8 +2,8 @@ package dev.swarmsim.simulator.kube.rehearsal;
 
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.cluster.CommandEnd;
-import dev.swarmsim.simulator.plan.SpecDiff;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -156,7 +156,7 @@ public record KubectlErrors(List<String> lines, List<String> doubts) {
     String first = message.lines().findFirst().orElse("");
     Matcher cause = CAUSE.matcher(first);
     if (!cause.matches()) {
-      return withoutInput(isPrivate ? first.replaceAll(QUOTED, SpecDiff.HIDDEN) : first);
+      return withoutInput(isPrivate ? first.replaceAll(QUOTED, Advice.HIDDEN) : first);
     }
     String value = cause.group(2);
     String detail = Objects.requireNonNullElse(cause.group(3), "");
@@ -164,7 +164,7 @@ public record KubectlErrors(List<String> lines, List<String> doubts) {
       return cause.group(1) + value + withoutInput(detail);
     }
     // The detail may repeat the value.
-    return cause.group(1) + SpecDiff.HIDDEN + withoutInput(detail.replace(value, SpecDiff.HIDDEN));
+    return cause.group(1) + Advice.HIDDEN + withoutInput(detail.replace(value, Advice.HIDDEN));
   }
 
   /**
@@ -192,11 +192,11 @@ public record KubectlErrors(List<String> lines, List<String> doubts) {
         ? line
         : line.substring(0, start.start()).strip()
             + " "
-            + SpecDiff.HIDDEN
+            + Advice.HIDDEN
             + "; --with-values shows it";
   }
 
   private static String withoutInput(String message) {
-    return INPUT.matcher(message).replaceAll(SpecDiff.HIDDEN);
+    return INPUT.matcher(message).replaceAll(Advice.HIDDEN);
   }
 }

@@ -2,16 +2,23 @@ package dev.swarmsim.simulator.swarm.advisor;
 
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.simulator.advisor.Advisor;
+import dev.swarmsim.simulator.audit.AuditRule;
+import dev.swarmsim.simulator.audit.AuditedCopy;
 import dev.swarmsim.simulator.drift.DriftReport;
-import dev.swarmsim.simulator.drift.SwarmDrift;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.imported.SwarmFile;
-import dev.swarmsim.simulator.maintenance.SwarmUpkeep;
-import dev.swarmsim.simulator.rehearsal.Rehearsal;
+import dev.swarmsim.simulator.plan.Plan;
+import dev.swarmsim.simulator.plan.PlanRequest;
 import dev.swarmsim.simulator.scenario.ImportedCluster;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.survive.SwarmLosses;
+import dev.swarmsim.simulator.swarm.audit.SwarmCopy;
+import dev.swarmsim.simulator.swarm.audit.SwarmRule;
+import dev.swarmsim.simulator.swarm.maintenance.SwarmUpkeep;
+import dev.swarmsim.simulator.swarm.plan.Planner;
+import dev.swarmsim.simulator.swarm.plan.SwarmDrift;
+import dev.swarmsim.simulator.swarm.rehearsal.Rehearsal;
+import dev.swarmsim.simulator.swarm.survive.SwarmLosses;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +53,21 @@ public final class SwarmAdvisor implements Advisor<Rehearsal, Node> {
   @Override
   public Rehearsal open(ScenarioSpec cluster, BooleanSupplier cancelled) {
     return Rehearsal.open(cluster, cancelled);
+  }
+
+  @Override
+  public Plan plan(Rehearsal run, PlanRequest request) {
+    return Planner.plan(run, request);
+  }
+
+  @Override
+  public List<AuditRule> rules() {
+    return List.of(SwarmRule.values());
+  }
+
+  @Override
+  public AuditedCopy audit(Rehearsal opened, List<String> labels) {
+    return new SwarmCopy(opened, labels);
   }
 
   @Override

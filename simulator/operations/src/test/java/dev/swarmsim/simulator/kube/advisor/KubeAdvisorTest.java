@@ -24,7 +24,6 @@ import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kube.imported.PrivateValues;
 import dev.swarmsim.simulator.kube.maintenance.KubeUpkeep;
 import dev.swarmsim.simulator.kube.plan.ClusterDrift;
-import dev.swarmsim.simulator.kube.plan.KubeForecast;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.kube.rehearsal.TestClusters;
@@ -265,8 +264,7 @@ class KubeAdvisorTest {
   }
 
   private static Advice kubectl(KubeRehearsal copy, String line) {
-    return new KubeForecast(copy, DockerCommandLine.parse(line), Map.of(), false, OptionalInt.of(1))
-        .advice("");
+    return Questions.plan(copy, DockerCommandLine.parse(line), Map.of());
   }
 
   private static ClusterFile keyed(ClusterFile file, String key) {

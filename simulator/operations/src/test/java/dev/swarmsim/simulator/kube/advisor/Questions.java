@@ -7,10 +7,13 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.kube.maintenance.KubeUpkeep;
-import dev.swarmsim.simulator.kube.plan.KubeForecast;
+import dev.swarmsim.simulator.kube.plan.KubePlanner;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import dev.swarmsim.simulator.kube.rehearsal.TestClusters;
 import dev.swarmsim.simulator.maintenance.NodeSafety;
+import dev.swarmsim.simulator.plan.Forecast;
+import dev.swarmsim.simulator.plan.PlanAdvice;
+import dev.swarmsim.simulator.plan.PlanRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -40,13 +43,16 @@ final class Questions {
   }
 
   static Advice plan(KubeRehearsal copy, String manifests) {
-    return new KubeForecast(
+    return plan(copy, List.of("apply", "-f", "new.yaml"), Map.of("new.yaml", manifests));
+  }
+
+  static Advice plan(KubeRehearsal copy, List<String> words, Map<String, String> files) {
+    return PlanAdvice.of(
+        "",
+        Forecast.of(
             copy,
-            List.of("apply", "-f", "new.yaml"),
-            Map.of("new.yaml", manifests),
-            false,
-            OptionalInt.of(1))
-        .advice("");
+            run -> KubePlanner.plan(run, PlanRequest.of(words, files, false)),
+            OptionalInt.of(1)));
   }
 
   static String text(Advice advice) {

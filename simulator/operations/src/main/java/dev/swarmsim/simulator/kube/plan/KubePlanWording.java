@@ -1,0 +1,91 @@
+package dev.swarmsim.simulator.kube.plan;
+
+import dev.swarmsim.simulator.advice.Block;
+import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.kube.rehearsal.KubeState;
+import dev.swarmsim.simulator.kube.rehearsal.WorkloadImpact;
+import dev.swarmsim.simulator.plan.ChangeText;
+import dev.swarmsim.simulator.plan.Forecast;
+import dev.swarmsim.simulator.plan.ObjectChange;
+import dev.swarmsim.simulator.plan.PlanAdvice;
+import dev.swarmsim.simulator.plan.PlanWording;
+import dev.swarmsim.simulator.plan.Rollout;
+import dev.swarmsim.simulator.rehearsal.Runs;
+import dev.swarmsim.simulator.text.Prose;
+import java.util.List;
+import java.util.Optional;
+
+/** Words the plan of a kubectl command. */
+record KubePlanWording(KubeState before, KubeState after) implements PlanWording {
+  /** kubectl may warn of each object, as when helm has created them. */
+  private static final int MAX_WARNINGS = 3;
+
+  @Override
+  public Terms terms() {
+    return new Terms("kubectl", "Kubernetes", "workload", List.of(), false, MAX_WARNINGS);
+  }
+
+  @Override
+  public String ending(Rollout rollout) {
+    String verb = rollout.doubt().isPresent() ? "may" : "would";
+    return switch (rollout.ending()) {
+      case CONVERGED -> "it would converge";
+      case PENDING -> Prose.count(rollout.pending(), "pod") + " " + verb + " stay pending";
+      case FAILING -> "pods " + verb + " never become ready";
+      case ROLLED_BACK, PAUSED, UNFINISHED -> "the rollout " + verb + " be stuck";
+    };
+  }
+
+  @Override
+  public Optional<String> course(Runs<Rollout> runs, ObjectChange.Operation operation) {
+    Rollout worst = runs.worst(Rollout.BY_HARM);
+    var impact = (WorkloadImpact) worst.impact();
+    List<String> counts = ChangeText.counts(worst);
+    if (impact.workload().isJob()) {
+      return Optional.empty();
+    } else if (counts.isEmpty()) {
+      return Optional.of(impact.before() == 0 ? "no pod is ready" : "no pod restarts");
+    }
+    return Optional.of(ChangeText.course(runs, counts, "(start time assumed)"));
+  }
+
+  @Override
+  public String withoutImage(Rollout rollout) {
+    return "the rollout is stuck with %s of %s ready"
+        .formatted(rollout.impact().after(), rollout.desired());
+  }
+
+  @Override
+  public String halfWay(Forecast forecast) {
+    return "kubectl would fail, after changing "
+        + Prose.count(forecast.changes().size(), "object")
+        + ".";
+  }
+
+  @Override
+  public List<String> assumptions(Runs<ObjectChange> change) {
+    return Forecast.shown(change).untried().stream()
+        .map(image -> image + " can be pulled and starts; no pod has run it")
+        .toList();
+  }
+
+  @Override
+  public List<Block.Paragraph> warnings(Runs<ObjectChange> change) {
+    return Forecast.shown(change).operation() != ObjectChange.Operation.UNKNOWN
+        ? List.of()
+        : List.of(
+            new Block.Paragraph(
+                Tone.PLAIN, "its kind was not read, so it may be new, changed or the same"));
+  }
+
+  @Override
+  public List<String> caveats(Forecast forecast) {
+    return PlanAdvice.untried(
+        forecast.changes().stream().flatMap(change -> Forecast.shown(change).untried().stream()));
+  }
+
+  @Override
+  public Block nodes() {
+    return before.picture(after);
+  }
+}

@@ -1,0 +1,62 @@
+package dev.swarmsim.simulator.plan;
+
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a command does in one run.
+ *
+ * @param changes the affected objects; after an error, those that were changed before it
+ * @param errors those of the client
+ * @param unchanged the objects that it submits as they are
+ * @param doubts what the result depends on and the copy lacks
+ * @param run the scenario that repeats the run
+ */
+public record Plan(
+    List<ObjectChange> changes,
+    List<String> errors,
+    List<String> warnings,
+    List<String> unchanged,
+    boolean losesQuorum,
+    List<String> doubts,
+    PlanWording wording,
+    ScenarioSpec run) {
+  /** Orders plans from the least harmful to the most. */
+  static final Comparator<Plan> BY_HARM =
+      Comparator.comparing((Plan plan) -> !plan.errors().isEmpty())
+          .thenComparing(Plan::isBlocked)
+          .thenComparing(
+              plan ->
+                  plan.rollouts().stream()
+                      .map(Rollout::ending)
+                      .max(Comparator.naturalOrder())
+                      .orElse(Rollout.Ending.CONVERGED))
+          .thenComparingInt(
+              plan ->
+                  plan.rollouts().stream()
+                      .mapToInt(rollout -> rollout.impact().before() - rollout.impact().fewest())
+                      .sum())
+          .thenComparingInt(plan -> plan.changes().size());
+
+  /** Returns the rollouts of all affected workloads. */
+  public List<Rollout> rollouts() {
+    return changes.stream().flatMap(change -> change.rollout().stream()).toList();
+  }
+
+  /** Returns the errors as one text; empty if the command succeeds. */
+  public Optional<String> error() {
+    return errors.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", errors));
+  }
+
+  /** Returns whether the command is rejected, costs the quorum or does not converge. */
+  public boolean isBlocked() {
+    return !errors.isEmpty() || losesQuorum || rollouts().stream().anyMatch(Rollout::isBlocked);
+  }
+
+  /** Returns whether no other run can end differently. */
+  boolean isInert() {
+    return changes.isEmpty() && (errors.isEmpty() || !wording.terms().randomOrder());
+  }
+}

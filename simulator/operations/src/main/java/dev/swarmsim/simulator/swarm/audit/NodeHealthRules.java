@@ -1,0 +1,195 @@
+package dev.swarmsim.simulator.swarm.audit;
+
+import dev.swarmsim.scheduler.Defaults;
+import dev.swarmsim.scheduler.model.ClusterSpec;
+import dev.swarmsim.scheduler.model.Node;
+import dev.swarmsim.scheduler.model.NodeStatus;
+import dev.swarmsim.simulator.audit.Remedy;
+import dev.swarmsim.simulator.audit.Severity;
+import dev.swarmsim.simulator.audit.Weakness;
+import dev.swarmsim.simulator.scenario.NodeFault;
+import dev.swarmsim.simulator.scenario.Target;
+import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
+import dev.swarmsim.simulator.text.Prose;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds nodes that are down, and certificates near their end. */
+final class NodeHealthRules {
+  private static final Duration WEEK = Duration.ofDays(7);
+  private static final Duration MONTH = Duration.ofDays(30);
+  private static final Duration QUARTER = Duration.ofDays(90);
+
+  /** A node renews its certificate after 80% of its validity at the latest. */
+  private static final int VALIDITY_PER_RESERVE = 5;
+
+  private NodeHealthRules() {}
+
+  static Stream<Weakness> down(AuditedSwarm swarm) {
+    return downNodes(swarm)
+        .filter(node -> !mayExpire(swarm, node))
+        .map(node -> down(swarm, node, SwarmRule.NODE_DOWN, Severity.LOW, ""));
+  }
+
+  static Stream<Weakness> certificates(AuditedSwarm swarm) {
+    Stream<Weakness> ofNodes =
+        downNodes(swarm)
+            .filter(node -> mayExpire(swarm, node))
+            .map(
+                node ->
+                    down(swarm, node, SwarmRule.CERTIFICATE, Severity.MEDIUM, expiry(swarm, node)));
+    return Stream.concat(
+        Stream.of(root(swarm), shortValidity(swarm)).flatMap(Optional::stream), ofNodes);
+  }
+
+  private static Stream<Node> downNodes(AuditedSwarm swarm) {
+    return swarm.state().nodes().stream().filter(node -> !swarm.state().isUp(node));
+  }
+
+  private static Weakness down(
+      AuditedSwarm swarm, Node node, SwarmRule rule, Severity severity, String more) {
+    SwarmState state = swarm.state();
+    Duration time = downTime(swarm, node);
+    Remedy remove = Remedy.of("node", "rm", state.reference(node));
+    Remedy remedy =
+        SwarmState.isManager(node)
+            ? Remedy.of("node", "demote", state.reference(node)).then(remove)
+            : remove;
+    return new Weakness(
+        rule,
+        severity,
+        state.name(node),
+        state.name(node)
+            + (time.toHours() == 0
+                ? " is down."
+                : " has been down for at least " + words(time) + ".")
+            + more,
+        new Weakness.Visible("node", "ls"),
+        () -> List.of(remedy.provided("This is for a node that will not return.")),
+        "Otherwise start it.");
+  }
+
+  /** Marking a node as down is an update, so it has been down since its last one or longer. */
+  private static Duration downTime(AuditedSwarm swarm, Node node) {
+    return Duration.ofNanos(Math.max(0, swarm.nowNanos() - node.getMeta().getUpdatedAt()));
+  }
+
+  private static Duration validity(AuditedSwarm swarm) {
+    ClusterSpec spec = swarm.state().store().cluster().orElseThrow().getSpec();
+    return Duration.ofNanos(
+        spec.hasNodeCertificateExpiry()
+            ? spec.getNodeCertificateExpiry()
+            : Defaults.NODE_CERTIFICATE_EXPIRY_NANOS);
+  }
+
+  private static Duration reserve(AuditedSwarm swarm) {
+    return validity(swarm).dividedBy(VALIDITY_PER_RESERVE);
+  }
+
+  private static boolean mayExpire(AuditedSwarm swarm, Node node) {
+    return reserve(swarm).minus(downTime(swarm, node)).compareTo(WEEK) < 0;
+  }
+
+  private static String expiry(AuditedSwarm swarm, Node node) {
+    Duration earliest = reserve(swarm).minus(downTime(swarm, node));
+    Duration latest = validity(swarm).minus(downTime(swarm, node));
+    if (latest.isNegative()) {
+      return " Its certificate has expired, so it must leave the swarm and join again.";
+    }
+    return " It cannot renew its certificate, which %s. It must then leave the swarm and join again."
+        .formatted(
+            earliest.isNegative()
+                ? "may have expired, and will within " + words(latest)
+                : "expires in " + words(earliest) + " to " + words(latest));
+  }
+
+  private static Optional<Weakness> root(AuditedSwarm swarm) {
+    return swarm
+        .rootValidity()
+        .map(
+            left ->
+                new Weakness(
+                    SwarmRule.CERTIFICATE,
+                    left.compareTo(MONTH) < 0
+                        ? Severity.CRITICAL
+                        : left.compareTo(QUARTER) < 0 ? Severity.HIGH : Severity.LOW,
+                    "root-ca",
+                    "The root certificate %s. Without a valid one, no node can connect to another."
+                        .formatted(
+                            left.isNegative()
+                                ? "has expired"
+                                : "expires " + words(left) + " after the import"),
+                    new Weakness.Visible("swarm", "ca"),
+                    () ->
+                        left.isNegative()
+                            ? List.of()
+                            : List.of(
+                                Remedy.of("swarm", "ca", "--rotate")
+                                    .provided(
+                                        "This creates a self-signed root and new join tokens.")),
+                    "To keep your own authority, rotate with --ca-cert and --ca-key. A rotation"
+                        + " ends only when all nodes are up."));
+  }
+
+  private static Optional<Weakness> shortValidity(AuditedSwarm swarm) {
+    Duration validity = validity(swarm);
+    if (validity.compareTo(WEEK) >= 0) {
+      return Optional.empty();
+    }
+    Node node =
+        Collections.min(
+            swarm.liveNodes(),
+            Comparator.comparing(SwarmState::isManager).thenComparing(swarm.state()::leads));
+    String name = swarm.state().name(node);
+    Duration outage = validity.multipliedBy(2);
+    var trial =
+        new WeaknessTrial(
+            "outage",
+            name + " is off for " + words(outage),
+            run -> {
+              // Certificates get a new validity only when they are renewed.
+              run.skip(validity.toNanos());
+              run.shutDown(name);
+              run.skip(outage.toNanos());
+              run.inject(new NodeFault.Restart(new Target.Node(name)));
+            },
+            0,
+            run ->
+                Optional.of("its certificate has expired, and it cannot return")
+                    .filter(
+                        text ->
+                            !run.after().hasQuorum()
+                                || run.after().node(name).getStatus().getState()
+                                    != NodeStatus.State.READY));
+    return Optional.of(
+        new Weakness(
+            SwarmRule.CERTIFICATE,
+            Severity.MEDIUM,
+            AuditedSwarm.SUBJECT,
+            "Node certificates are valid for %s, so an outage of %s can outlast one."
+                .formatted(words(validity), words(reserve(swarm))),
+            trial,
+            () ->
+                List.of(
+                    Remedy.of("swarm", "update", "--cert-expiry", "2160h")
+                        .provided("Each node gets the new validity at its next renewal.")),
+            ""));
+  }
+
+  /** Rounds down to days, hours, minutes or seconds. */
+  private static String words(Duration time) {
+    if (time.toDays() >= 2) {
+      return Prose.count(time.toDays(), "day");
+    }
+    if (time.toHours() >= 1) {
+      return Prose.count(time.toHours(), "hour");
+    }
+    return time.toMinutes() >= 1
+        ? Prose.count(time.toMinutes(), "minute")
+        : Prose.count(time.toSeconds(), "second");
+  }
+}

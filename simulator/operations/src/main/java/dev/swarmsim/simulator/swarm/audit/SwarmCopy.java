@@ -1,0 +1,151 @@
+package dev.swarmsim.simulator.swarm.audit;
+
+import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.simulator.audit.AuditedCopy;
+import dev.swarmsim.simulator.audit.CapacityReport;
+import dev.swarmsim.simulator.audit.SideEffect;
+import dev.swarmsim.simulator.audit.Weakness;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.swarm.rehearsal.Impact;
+import dev.swarmsim.simulator.swarm.rehearsal.ImpactWatch;
+import dev.swarmsim.simulator.swarm.rehearsal.Rehearsal;
+import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
+import dev.swarmsim.simulator.swarm.rehearsal.Unknowns;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** A rehearsal of a swarm, as {@code check} uses it. */
+public final class SwarmCopy implements AuditedCopy {
+  private static final Terms TERMS = new Terms("swarm", "docker", "stack file", "stackFile");
+
+  /**
+   * The nodes and tasks that the batches of one rule simulate, unless that leaves fewer than two.
+   */
+  private static final int BUDGET = 3_000;
+
+  private final Rehearsal run;
+  private final List<String> labels;
+
+  /** The swarm as it was last read; null before that. */
+  private AuditedSwarm audited;
+
+  /**
+   * Wraps a rehearsal.
+   *
+   * @param labels the labels whose nodes fail together
+   */
+  public SwarmCopy(Rehearsal run, List<String> labels) {
+    this.run = run;
+    this.labels = labels;
+  }
+
+  private AuditedSwarm audited() {
+    if (audited == null || audited.nowNanos() != run.nowNanos()) {
+      audited = new AuditedSwarm(run, labels);
+    }
+    return audited;
+  }
+
+  @Override
+  public Terms terms() {
+    return TERMS;
+  }
+
+  @Override
+  public AuditedCopy fresh() {
+    return new SwarmCopy(run.fresh(), labels);
+  }
+
+  @Override
+  public ScenarioSpec scenario() {
+    return run.scenario();
+  }
+
+  @Override
+  public List<Weakness> suspects() {
+    return SwarmRule.suspects(audited());
+  }
+
+  @Override
+  public boolean hasQuorum() {
+    return audited().state().hasQuorum();
+  }
+
+  @Override
+  public Optional<CapacityReport> capacity() {
+    return hasQuorum() && audited().knowsServices()
+        ? Optional.of(SwarmCapacity.of(audited()))
+        : Optional.empty();
+  }
+
+  @Override
+  public List<String> remarks() {
+    return labels.isEmpty() && audited().state().nodes().size() > 1 ? List.of(NO_ZONES) : List.of();
+  }
+
+  @Override
+  public String caveat() {
+    return audited().knowsServices()
+        ? Unknowns.of(run.scenario()).forVerdict()
+        : " Only nodes were checked: the import lacks the settings of services.";
+  }
+
+  @Override
+  public Object batch(Weakness weakness) {
+    return List.of(
+        weakness.rule(),
+        weakness.proof() instanceof Weakness.Trial trial ? trial.batch() : weakness.id());
+  }
+
+  @Override
+  public boolean affords(int ofRule, int ofAll) {
+    SwarmState state = audited().state();
+    int size = state.nodes().size() + state.store().all(ObjectKind.TASK).size();
+    return ofRule <= Math.max(2, BUDGET / size);
+  }
+
+  @Override
+  public void type(List<String> words) {
+    WeaknessTrial.type(run, words);
+  }
+
+  @Override
+  public void settle() {
+    run.settle();
+  }
+
+  @Override
+  public List<SideEffect> effectsOf(Runnable steps) {
+    ImpactWatch watch = run.watch();
+    steps.run();
+    watch.close();
+    var effects = new ArrayList<SideEffect>();
+    for (Impact impact :
+        watch.impacts().stream().filter(one -> !one.stopped().isEmpty()).toList()) {
+      effects.add(new SideEffect.Restart(impact.name(), impact.hasGap() ? impact.lowPoint() : ""));
+      if (PlacementRules.mayLeaveData(audited(), impact.service())) {
+        effects.add(
+            new SideEffect.Caution(
+                Optional.of(impact.name()),
+                "Fix " + SwarmRule.DATA_LEFT_BEHIND.id() + ":" + impact.name() + " first."));
+      }
+    }
+    return effects;
+  }
+
+  @Override
+  public Function<Weakness.Trial, Optional<String>> play(
+      List<Weakness.Trial> batch, Runnable recovery) {
+    List<WeaknessTrial> trials = batch.stream().map(WeaknessTrial.class::cast).toList();
+    SwarmState before = run.state();
+    ImpactWatch watch = run.watch();
+    trials.forEach(trial -> trial.start().accept(run));
+    run.pass(trials.getFirst().waitNanos());
+    run.settle();
+    recovery.run();
+    var aftermath = new WeaknessTrial.Aftermath(before, run.state(), watch.impacts());
+    return trial -> ((WeaknessTrial) trial).harm().apply(aftermath);
+  }
+}

@@ -1,0 +1,243 @@
+package dev.swarmsim.simulator.swarm.audit;
+
+import static dev.swarmsim.simulator.swarm.audit.DockerRemedies.ofStack;
+import static dev.swarmsim.simulator.swarm.audit.ServiceTraits.name;
+
+import dev.swarmsim.scheduler.Defaults;
+import dev.swarmsim.scheduler.model.HealthCheck;
+import dev.swarmsim.scheduler.model.PortConfig;
+import dev.swarmsim.scheduler.model.RestartPolicy;
+import dev.swarmsim.scheduler.model.Service;
+import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.scheduler.model.TaskState;
+import dev.swarmsim.scheduler.model.TaskStatus;
+import dev.swarmsim.scheduler.model.UpdateStatus;
+import dev.swarmsim.simulator.audit.Remedy;
+import dev.swarmsim.simulator.audit.Severity;
+import dev.swarmsim.simulator.audit.Weakness;
+import dev.swarmsim.simulator.engine.ImageName;
+import dev.swarmsim.simulator.scenario.ContainerFault;
+import dev.swarmsim.simulator.swarm.rehearsal.Shortfalls;
+import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
+import dev.swarmsim.simulator.text.Prose;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Finds services that do not run, are not restarted, or have no health check. */
+final class TaskHealthRules {
+  /** Longer than the three probes and the stop that a check with Docker's defaults needs. */
+  private static final long HANG_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+  /** A task that has run for longer is meant to last. */
+  private static final long ONE_OFF_NANOS = TimeUnit.MINUTES.toNanos(30);
+
+  private static final String OWN_CHECK = "YOUR-CHECK";
+  private static final Set<Integer> HTTP_PORTS = Set.of(80, 3000, 5000, 8000, 8080, 9000, 9090);
+  private static final Map<String, String> CHECKS_BY_IMAGE =
+      Map.of(
+          "redis",
+          "redis-cli ping",
+          "postgres",
+          "pg_isready",
+          "mysql",
+          "mysqladmin ping",
+          "rabbitmq",
+          "rabbitmq-diagnostics -q ping");
+
+  private TaskHealthRules() {}
+
+  static Optional<Weakness> notRunning(AuditedSwarm swarm, Service service) {
+    SwarmState state = swarm.state();
+    int running = state.running(service).size();
+    boolean waits =
+        running < state.desired(service) && !Shortfalls.pending(state, service).isEmpty();
+    boolean fails =
+        (running < state.desired(service) || state.isRestarting(service))
+            && hasFailed(state, service);
+    if (!waits && !fails) {
+      return Optional.empty();
+    }
+    String reason = Shortfalls.reason(state, service);
+    return Optional.of(
+        new Weakness(
+            SwarmRule.NOT_RUNNING,
+            running == 0 || state.isRestarting(service) ? Severity.CRITICAL : Severity.HIGH,
+            name(service),
+            state.isRestarting(service)
+                ? "The tasks of %s keep failing: %s.".formatted(name(service), reason)
+                : "%s runs %s of %s: %s."
+                    .formatted(
+                        name(service),
+                        running,
+                        Prose.count(state.desired(service), "task"),
+                        reason),
+            new Weakness.Visible("service", "ps", "--no-trunc", name(service)),
+            () -> {
+              var remedies = new ArrayList<Remedy>();
+              if (!waits || service.getUpdateStatus().getState() == UpdateStatus.State.UPDATING) {
+                rollback(service).ifPresent(remedies::add);
+              }
+              if (!waits) {
+                remedies.add(
+                    DockerRemedies.update(service, "--force")
+                        .provided("The cause of the failure must be gone."));
+              } else if (reason.contains("insufficient resources")) {
+                remedies.addAll(PlacementRemedies.moreRoom(swarm, service));
+              } else if (swarm.eligible(service).isEmpty()
+                  && SwarmState.localVolumes(service).isEmpty()) {
+                remedies.addAll(PlacementRemedies.morePlaces(swarm, service, List.of()));
+              }
+              if (waits && running > 0 && service.getSpec().hasReplicated()) {
+                remedies.add(
+                    DockerRemedies.scale(service, running).provided("That many must be enough."));
+              }
+              return remedies;
+            },
+            waits
+                ? "Or provide a node that meets its requirements."
+                : "Its logs show why tasks fail: docker service logs " + name(service)));
+  }
+
+  /** A service whose latest task has completed is a one-off or runs on a schedule. */
+  private static boolean hasFailed(SwarmState state, Service service) {
+    return state.store().tasksOfService(service.getId()).stream()
+        .map(Task::getStatus)
+        .filter(status -> status.getStateValue() > TaskState.RUNNING_VALUE)
+        .max(Comparator.comparingLong(TaskStatus::getTimestamp))
+        .filter(
+            status ->
+                status.getState() == TaskState.FAILED || status.getState() == TaskState.REJECTED)
+        .isPresent();
+  }
+
+  /** Returns the rollback of a service, if its last change was one of its tasks. */
+  static Optional<Remedy> rollback(Service service) {
+    return service.hasPreviousSpec()
+            && !service.getPreviousSpec().getTask().equals(service.getSpec().getTask())
+        ? Optional.of(
+            Remedy.of("service", "rollback", name(service))
+                .inSource(ofStack(service, "undo the last change")))
+        : Optional.empty();
+  }
+
+  static Optional<Weakness> noReplacement(AuditedSwarm swarm, Service service) {
+    boolean never =
+        Defaults.restartCondition(service.getSpec().getTask()) == RestartPolicy.Condition.NONE;
+    if (runsOnce(swarm, service)) {
+      return Optional.empty();
+    }
+    Remedy remedy =
+        never
+            ? DockerRemedies.update(service, "--restart-condition", "on-failure")
+                .inSource(ofStack(service, "set deploy.restart_policy.condition: on-failure"))
+            : DockerRemedies.update(service, "--restart-max-attempts", "0")
+                .inSource(ofStack(service, "remove deploy.restart_policy.max_attempts"));
+    return swarm
+        .setback(service, Shortfalls.NOT_REPLACED::equals)
+        .map(
+            setback ->
+                new Weakness(
+                    SwarmRule.NO_REPLACEMENT,
+                    Severity.HIGH,
+                    name(service),
+                    name(service)
+                        + (never
+                            ? " has the restart condition none."
+                            : " has used up its restart attempts."),
+                    WeaknessTrial.powerCut(setback.loss(), run -> run.shortage(service)),
+                    () -> List.of(remedy),
+                    ""));
+  }
+
+  /**
+   * Returns whether a service looks like a migration. Its program does not end on the copy, so only
+   * visitors, replicas or the age of its task show that it is meant to last.
+   */
+  private static boolean runsOnce(AuditedSwarm swarm, Service service) {
+    return Defaults.restartCondition(service.getSpec().getTask()) == RestartPolicy.Condition.NONE
+        && swarm.state().desired(service) == 1
+        && service.getSpec().getEndpoint().getPortsCount() == 0
+        && !ServiceTraits.isBehindTraefik(service)
+        && swarm.state().running(service).stream()
+            .allMatch(task -> swarm.nowNanos() - task.getMeta().getCreatedAt() < ONE_OFF_NANOS);
+  }
+
+  /** Any setting of a health check, even one that disables it, shows that it was thought of. */
+  static Optional<Weakness> noHealthCheck(AuditedSwarm swarm, Service service) {
+    if (!swarm.runs(service)
+        || runsOnce(swarm, service)
+        || !ServiceTraits.container(service)
+            .getHealthCheck()
+            .equals(HealthCheck.getDefaultInstance())
+        || swarm.state().isProbed(service)) {
+      return Optional.empty();
+    }
+    long slot = swarm.state().running(service).getFirst().getSlot();
+    var hang =
+        new ContainerFault.Hang(List.of(slot == 0 ? name(service) : name(service) + "." + slot));
+    var trial =
+        new WeaknessTrial(
+            "hangs",
+            "a container of it hangs",
+            run -> run.inject(hang),
+            HANG_NANOS,
+            run ->
+                run.on(service).filter(impact -> !impact.stopped().isEmpty()).isPresent()
+                    ? Optional.empty()
+                    : Optional.of(
+                        "its task still counts as running after " + Prose.duration(HANG_NANOS)));
+    return Optional.of(
+        new Weakness(
+            SwarmRule.NO_HEALTH_CHECK,
+            Severity.LOW,
+            name(service),
+            name(service) + " has no health check, unless its image has one.",
+            trial,
+            () -> healthChecks(service),
+            "If the image has a HEALTHCHECK, waive this."));
+  }
+
+  private static List<Remedy> healthChecks(Service service) {
+    Optional<String> guess =
+        Optional.ofNullable(
+                CHECKS_BY_IMAGE.get(
+                    ImageName.of(ServiceTraits.container(service).getImage()).repository()))
+            .or(
+                () ->
+                    service.getSpec().getEndpoint().getPortsList().stream()
+                        .filter(
+                            port ->
+                                port.getProtocol() == PortConfig.Protocol.TCP
+                                    && HTTP_PORTS.contains(port.getTargetPort()))
+                        .findFirst()
+                        .map(
+                            port ->
+                                "wget -qO /dev/null %1$s || curl -fso /dev/null %1$s"
+                                    .formatted("http://127.0.0.1:" + port.getTargetPort() + "/")));
+    return Stream.concat(guess.stream(), Stream.of(OWN_CHECK))
+        .map(
+            check ->
+                DockerRemedies.update(
+                        service,
+                        "--health-cmd",
+                        check,
+                        "--health-interval",
+                        "10s",
+                        "--health-start-period",
+                        "1m")
+                    .provided(
+                        check.equals(OWN_CHECK)
+                            ? "Put in a command of the image that fails when the service does not"
+                                + " answer."
+                            : "Try the command with docker exec first, since your image does not"
+                                + " run here.")
+                    .inSource(ofStack(service, "add the same as healthcheck")))
+        .toList();
+  }
+}

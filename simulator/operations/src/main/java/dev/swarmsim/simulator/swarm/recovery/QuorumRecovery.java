@@ -1,0 +1,172 @@
+package dev.swarmsim.simulator.swarm.recovery;
+
+import dev.swarmsim.scheduler.model.Node;
+import dev.swarmsim.simulator.advice.Advice;
+import dev.swarmsim.simulator.advice.Block;
+import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.rehearsal.RehearsalException;
+import dev.swarmsim.simulator.rehearsal.Runs;
+import dev.swarmsim.simulator.scenario.NodeFault;
+import dev.swarmsim.simulator.scenario.Target;
+import dev.swarmsim.simulator.swarm.rehearsal.Rehearsal;
+import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
+import dev.swarmsim.simulator.swarm.rehearsal.Unknowns;
+import dev.swarmsim.simulator.text.Prose;
+import dev.swarmsim.simulator.text.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
+
+/** Tries the ways to restore a lost quorum, each on its own copy of the swarm. */
+public final class QuorumRecovery {
+  private static final String TITLE = "How does the swarm get its quorum back?";
+
+  private QuorumRecovery() {}
+
+  /**
+   * Returns the steps and losses of each way. The tone is good if there is a quorum already, and
+   * bad if no way works.
+   *
+   * @param lost machines that lose power first
+   * @param survivor the manager on which to force a new cluster; empty for the first
+   */
+  public static Advice of(Rehearsal rehearsal, List<String> lost, Optional<String> survivor) {
+    return of(rehearsal, lost, survivor, OptionalInt.empty());
+  }
+
+  /**
+   * Like {@link #of(Rehearsal, List, Optional)}, with a number of runs for each way.
+   *
+   * @param runs empty for {@link Runs#usualCount}
+   */
+  public static Advice of(
+      Rehearsal rehearsal, List<String> lost, Optional<String> survivor, OptionalInt runs) {
+    SwarmState state = crash(rehearsal, lost).state();
+    List<Node> up = state.managers().stream().filter(state::isUp).toList();
+    List<String> down =
+        state.managers().stream().filter(node -> !state.isUp(node)).map(state::name).toList();
+    String count = up.size() + " of " + Prose.count(state.managers().size(), "manager") + " up";
+    JsonObject data =
+        new JsonObject()
+            .put("quorum", state.hasQuorum())
+            .put("managersUp", up.stream().map(state::name).toList())
+            .put("managersDown", down)
+            .put("ways", List.of());
+    if (state.hasQuorum()) {
+      return new Advice(
+          TITLE,
+          Tone.GOOD,
+          "The swarm has a quorum ("
+              + count
+              + "). If machines have failed since the import, name them with --down.",
+          List.of(),
+          data.build(),
+          Optional.of(rehearsal.scenario()));
+    }
+    if (state.spareManagers() >= 0) {
+      return new Advice(
+          TITLE,
+          Tone.BAD,
+          "There is no leader despite "
+              + count
+              + ". Check TCP port 2377 between them, autolock, clocks and disks; do not force a new"
+              + " cluster.",
+          List.of(),
+          data.build(),
+          Optional.of(rehearsal.scenario()));
+    }
+    Node base = survivor(state, up.isEmpty() ? state.managers() : up, survivor);
+    int runCount = runs.orElseGet(() -> Runs.usualCount(state, 2));
+    Function<Rehearsal, RecoveryAttempt.Result> restart =
+        run -> RecoveryRoutes.restart(new RecoveryAttempt(crash(run, lost)), down);
+    var ways = new ArrayList<RecoveryWay>();
+    ways.add(
+        new RecoveryWay(
+            "restart", "If managers can be started again", Runs.of(rehearsal, runCount, restart)));
+    if (state.managers().size() > 1) {
+      ways.add(
+          new RecoveryWay(
+              "force-new-cluster",
+              "If they are gone for good",
+              Runs.of(rehearsal.fresh(), runCount, run -> force(crash(run, lost), base))));
+    }
+    var blocks = new ArrayList<Block>();
+    blocks.add(
+        new Block.Paragraph(
+            Tone.PLAIN,
+            "No quorum: %s; down: %s. Running containers continue, but nothing is replaced or changed. Do not restart the nodes that are up."
+                .formatted(count, Prose.list(down))));
+    if (up.isEmpty()) {
+      blocks.add(
+          new Block.Paragraph(
+              Tone.BAD,
+              "Without a manager's disk or a backup of /var/lib/docker/swarm, all services, secrets"
+                  + " and configs are lost: create a new swarm and deploy again."));
+    }
+    Unknowns unknowns = Unknowns.of(rehearsal.scenario());
+    ways.forEach(way -> blocks.addAll(way.blocks(unknowns)));
+    blocks.add(ways.getFirst().runs().basis());
+    data.put("ways", ways.stream().map(way -> way.json(unknowns)).toList())
+        .put("runCount", runCount);
+    boolean works = ways.stream().anyMatch(RecoveryWay::works);
+    return new Advice(
+        TITLE,
+        works ? Tone.WARNING : Tone.BAD,
+        works ? verdict(state, down, base, ways) : "No way restores the quorum in the simulation.",
+        blocks,
+        data.build(),
+        Optional.of(ways.getLast().worst().run()));
+  }
+
+  private static Rehearsal crash(Rehearsal rehearsal, List<String> lost) {
+    SwarmState state = rehearsal.state();
+    List<String> names =
+        lost.stream().map(state::node).filter(state::isUp).map(state::name).distinct().toList();
+    if (!names.isEmpty()) {
+      rehearsal.inject(new NodeFault.Crash(Target.named(names)));
+      rehearsal.settle();
+    }
+    return rehearsal;
+  }
+
+  private static Node survivor(SwarmState state, List<Node> candidates, Optional<String> named) {
+    Node node = named.map(state::node).orElseGet(candidates::getFirst);
+    if (!candidates.contains(node)) {
+      throw new RehearsalException(
+          "--from must be a surviving manager: "
+              + Prose.list(candidates.stream().map(state::name).toList()));
+    }
+    return node;
+  }
+
+  private static RecoveryAttempt.Result force(Rehearsal rehearsal, Node base) {
+    var attempt = new RecoveryAttempt(rehearsal);
+    if (!attempt.before().isUp(base)) {
+      String name = attempt.before().name(base);
+      attempt.instruct(
+          "start "
+              + name
+              + ", or restore a backup of its /var/lib/docker/swarm on a machine with its address");
+      attempt.start(name);
+    }
+    return RecoveryRoutes.force(attempt, base);
+  }
+
+  private static String verdict(
+      SwarmState state, List<String> down, Node base, List<RecoveryWay> ways) {
+    if (!ways.getFirst().works()) {
+      return "Force a new cluster on " + state.name(base) + ".";
+    }
+    int needed = -state.spareManagers();
+    return "Start "
+        + (needed == 1
+            ? String.join(" or ", down)
+            : (needed < down.size() ? needed + " of " : "") + Prose.list(down))
+        + "."
+        + (ways.size() > 1 && ways.getLast().works()
+            ? " Only if that is impossible, force a new cluster on " + state.name(base) + "."
+            : "");
+  }
+}

@@ -1,0 +1,64 @@
+package dev.swarmsim.simulator.swarm.rehearsal;
+
+import dev.swarmsim.scheduler.model.Service;
+import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.simulator.advice.Block;
+import dev.swarmsim.simulator.rehearsal.ServiceImpact;
+import dev.swarmsim.simulator.text.Prose;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * The effect of some steps on one service.
+ *
+ * @param service its latest version
+ * @param levels the number of running tasks over time, from the start of the watch
+ * @param stopped the tasks that ran at the start and no longer do
+ * @param started the tasks that run at the end and did not at the start
+ * @param failed how many tasks failed or were rejected
+ * @param gapNanos the total time between the last task stopping and another running
+ * @param durationNanos the time until its last change
+ */
+public record Impact(
+    Service service,
+    List<Block.Point> levels,
+    List<Task> stopped,
+    List<Task> started,
+    int failed,
+    long gapNanos,
+    long durationNanos)
+    implements ServiceImpact {
+
+  @Override
+  public String unit() {
+    return "task";
+  }
+
+  @Override
+  public String name() {
+    return ObjectKind.SERVICE.name(service);
+  }
+
+  /** Returns a warning if tasks have moved to nodes that lack the data of their local volumes. */
+  public Optional<String> dataLeftBehind(SwarmState before) {
+    List<String> volumes = SwarmState.localVolumes(service);
+    var from = new TreeSet<String>();
+    stopped.forEach(task -> from.add(before.name(task.getNodeId())));
+    started.forEach(task -> from.remove(before.name(task.getNodeId())));
+    return volumes.isEmpty()
+            || from.isEmpty()
+            || started.isEmpty()
+            || !service.getSpec().hasReplicated()
+        ? Optional.empty()
+        : Optional.of(
+            "%s moves, but its local volume %s stays on %s"
+                .formatted(name(), Prose.list(volumes), Prose.list(from)));
+  }
+
+  /** Returns an impact that was measured on a swarm. */
+  public static Impact of(ServiceImpact measured) {
+    return (Impact) measured;
+  }
+}

@@ -1,0 +1,147 @@
+package dev.swarmsim.simulator.swarm.rehearsal;
+
+import dev.swarmsim.scheduler.model.Node;
+import dev.swarmsim.scheduler.model.NodeStatus;
+import dev.swarmsim.scheduler.model.Service;
+import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.scheduler.model.TaskState;
+import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.scheduler.store.StoreEvent;
+import dev.swarmsim.scheduler.store.StoreView;
+import dev.swarmsim.simulator.check.StoreCommit;
+import dev.swarmsim.simulator.rehearsal.LevelLog;
+import dev.swarmsim.simulator.text.NaturalOrder;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Measures each service's running tasks, from its creation until it is closed. */
+public final class ImpactWatch {
+  private final SwarmProbe probe;
+  private final long startNanos;
+  private final Map<String, Gauge> gauges = new TreeMap<>();
+  private final Map<String, Long> markedDown = new TreeMap<>();
+  private boolean closed;
+
+  ImpactWatch(SwarmProbe probe, long startNanos) {
+    this.probe = probe;
+    this.startNanos = startNanos;
+    StoreView store = probe.store();
+    for (Service service : store.all(ObjectKind.SERVICE)) {
+      gauges.put(
+          service.getId(),
+          new Gauge(
+              service,
+              store.tasksOfService(service.getId()).stream().filter(probe::isRunning).toList()));
+    }
+  }
+
+  /** Returns the impact so far on each service that changed or whose tasks did, by name. */
+  public List<Impact> impacts() {
+    return gauges.values().stream()
+        .filter(gauge -> gauge.log.changedNanos() > 0)
+        .map(Gauge::impact)
+        .sorted(Comparator.comparing(Impact::name, NaturalOrder.INSTANCE))
+        .toList();
+  }
+
+  /** Returns when nodes were first marked down, in virtual nanoseconds by node id. */
+  public Map<String, Long> markedDown() {
+    return new TreeMap<>(markedDown);
+  }
+
+  /** Stops measuring. */
+  public void close() {
+    closed = true;
+  }
+
+  boolean isClosed() {
+    return closed;
+  }
+
+  void committed(StoreCommit commit) {
+    var touched = new LinkedHashSet<Gauge>();
+
+    for (StoreEvent<?> event : commit.events()) {
+      if (event.object() instanceof Service service) {
+        Gauge gauge = gauges.computeIfAbsent(service.getId(), id -> new Gauge(service, List.of()));
+        gauge.service = service;
+        if (event.after().isEmpty()) {
+          gauge.running.clear();
+        }
+        touched.add(gauge);
+      } else if (event.object() instanceof Task task && gauges.containsKey(task.getServiceId())) {
+        Gauge gauge = gauges.get(task.getServiceId());
+        gauge.apply(event.about(ObjectKind.TASK).orElseThrow());
+        touched.add(gauge);
+      } else if (event.object() instanceof Node node
+          && isDown(node)
+          && event.before().filter(old -> !isDown((Node) old)).isPresent()) {
+        markedDown.putIfAbsent(node.getId(), commit.timeNanos());
+      }
+    }
+    touched.forEach(gauge -> gauge.sample(commit.timeNanos() - startNanos));
+  }
+
+  private static boolean isDown(Node node) {
+    return node.getStatus().getState() == NodeStatus.State.DOWN;
+  }
+
+  /** Drops the tasks of stopped machines, which the managers notice only later. */
+  void machinesChanged(long nowNanos) {
+    for (Gauge gauge : gauges.values()) {
+      if (gauge.running.values().removeIf(task -> !probe.isRunning(task))) {
+        gauge.sample(nowNanos - startNanos);
+      }
+    }
+  }
+
+  /** The measurements of one service. */
+  private final class Gauge {
+    private final Map<String, Task> initial = new TreeMap<>();
+    private final Map<String, Task> running = new TreeMap<>();
+    private final LevelLog log;
+    private Service service;
+    private int failed;
+
+    Gauge(Service service, List<Task> tasks) {
+      this.service = service;
+      tasks.forEach(task -> initial.put(task.getId(), task));
+      running.putAll(initial);
+      this.log = new LevelLog(tasks.size());
+    }
+
+    void apply(StoreEvent<Task> event) {
+      Task task = event.object();
+      if (event.after().isPresent() && probe.isRunning(task)) {
+        running.put(task.getId(), task);
+      } else {
+        running.remove(task.getId());
+      }
+      if (Quiescence.isExit(event) && task.getStatus().getState() != TaskState.COMPLETE) {
+        failed++;
+      }
+    }
+
+    void sample(long nanos) {
+      log.sample(nanos, running.size());
+    }
+
+    Impact impact() {
+      return new Impact(
+          service,
+          log.levels(),
+          without(initial, running),
+          without(running, initial),
+          failed,
+          log.gapNanos(),
+          log.changedNanos());
+    }
+  }
+
+  private static List<Task> without(Map<String, Task> tasks, Map<String, Task> excluded) {
+    return tasks.values().stream().filter(task -> !excluded.containsKey(task.getId())).toList();
+  }
+}

@@ -1,0 +1,339 @@
+package dev.swarmsim.simulator.swarm.rehearsal;
+
+import dev.swarmsim.scheduler.model.Driver;
+import dev.swarmsim.scheduler.model.Mount;
+import dev.swarmsim.scheduler.model.Node;
+import dev.swarmsim.scheduler.model.NodeSpec;
+import dev.swarmsim.scheduler.model.Service;
+import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.scheduler.model.TaskState;
+import dev.swarmsim.scheduler.model.TaskStatus;
+import dev.swarmsim.scheduler.placement.NodeUsage;
+import dev.swarmsim.scheduler.placement.PlacementExplainer;
+import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.scheduler.store.Store;
+import dev.swarmsim.scheduler.store.StoreView;
+import dev.swarmsim.simulator.advice.Block;
+import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.rehearsal.NodeInventory;
+import dev.swarmsim.simulator.scenario.ClusterWords;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
+import dev.swarmsim.simulator.text.NaturalOrder;
+import dev.swarmsim.simulator.text.Prose;
+import dev.swarmsim.simulator.world.node.Machine;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** An immutable copy of a swarm's objects, with the nodes that are up and the tasks that run. */
+public final class SwarmState implements NodeInventory<Node> {
+  private final StoreView store;
+  private final SortedMap<String, Node> nodes = new TreeMap<>(NaturalOrder.INSTANCE);
+  private final Map<String, String> names = new HashMap<>();
+  private final Set<String> up = new HashSet<>();
+  private final Map<String, List<Task>> running = new HashMap<>();
+  private final Map<String, String> healthAssumptions = new HashMap<>();
+  private final Set<String> probed = new HashSet<>();
+  private final Set<String> restarting;
+  private final List<Node> managers;
+  private final Optional<String> leader;
+  private final int quorum;
+
+  SwarmState(SwarmProbe probe, Set<String> restarting) {
+    probe.refresh();
+    this.store = Store.restore(((Store) probe.store()).save());
+    this.restarting = Set.copyOf(restarting);
+    // A machine that joined again has two nodes; the live one gets the machine's name.
+    for (Node node :
+        store.all(ObjectKind.NODE).stream()
+            .sorted(Comparator.comparing(one -> !probe.isUp(one.getId())))
+            .toList()) {
+      String name =
+          probe
+              .machine(node.getId())
+              .map(Machine::hostname)
+              .filter(host -> !nodes.containsKey(host))
+              .orElse(node.getId());
+      names.put(node.getId(), name);
+      nodes.put(name, node);
+      if (probe.isUp(node.getId())) {
+        up.add(node.getId());
+      }
+    }
+    for (Service service : store.all(ObjectKind.SERVICE)) {
+      running.put(
+          service.getId(),
+          store.tasksOfService(service.getId()).stream().filter(probe::isRunning).toList());
+      if (running(service).stream().anyMatch(probe::isProbed)) {
+        probed.add(service.getId());
+      }
+      running(service).stream()
+          .filter(
+              task ->
+                  task.getSpec()
+                      .getContainer()
+                      .getHealthCheck()
+                      .equals(service.getSpec().getTask().getContainer().getHealthCheck()))
+          .flatMap(task -> probe.healthAssumption(task).stream())
+          .findFirst()
+          .ifPresent(needed -> healthAssumptions.put(service.getId(), needed));
+    }
+    // After --force-new-cluster, the dropped managers keep their role but have no vote.
+    Set<String> members = probe.members();
+    this.managers =
+        nodes.values().stream()
+            .filter(node -> members.isEmpty() ? isManager(node) : members.contains(node.getId()))
+            .toList();
+    this.leader = probe.world().leader().filter(name -> probe.isWritable());
+    this.quorum = probe.world().settings().raft().quorumRule().quorum(Math.max(1, managers.size()));
+  }
+
+  /** Returns whether a task should run, now or after its restart delay. */
+  public static boolean isDesired(Task task) {
+    return task.getDesiredStateValue() <= TaskState.COMPLETE_VALUE;
+  }
+
+  /** Returns whether a node has the role of a manager; only {@link #managers} vote. */
+  public static boolean isManager(Node node) {
+    return node.getRole() == NodeSpec.Role.MANAGER;
+  }
+
+  /** Returns the named volumes that a service writes to and that exist per node. */
+  public static List<String> localVolumes(Service service) {
+    return service.getSpec().getTask().getContainer().getMountsList().stream()
+        .filter(
+            mount ->
+                mount.getType() == Mount.Type.VOLUME
+                    && !mount.getReadOnly()
+                    && !mount.getSource().isEmpty())
+        .filter(mount -> isLocal(mount.getVolume().getDriver()))
+        .map(Mount::getSource)
+        .toList();
+  }
+
+  /** With options, the local driver usually mounts a network file system. */
+  private static boolean isLocal(Driver driver) {
+    return (driver.getName().isEmpty() || driver.getName().equals("local"))
+        && driver.getOptionsCount() == 0;
+  }
+
+  /** Returns all objects. */
+  public StoreView store() {
+    return store;
+  }
+
+  @Override
+  public List<Node> nodes() {
+    return List.copyOf(nodes.values());
+  }
+
+  /** Returns the services, ordered by name. */
+  public List<Service> services() {
+    return store.all(ObjectKind.SERVICE).stream()
+        .sorted(Comparator.comparing(ObjectKind.SERVICE::name, NaturalOrder.INSTANCE))
+        .toList();
+  }
+
+  /** Returns the name of a node's machine, which is unique, unlike its host name. */
+  public String name(String nodeId) {
+    return names.getOrDefault(nodeId, nodeId);
+  }
+
+  @Override
+  public String name(Node node) {
+    return name(node.getId());
+  }
+
+  /** Returns what to call a node in a docker command: its host name if unique, else its id. */
+  public String reference(Node node) {
+    String host = node.getDescription().getHostname();
+    long sharing =
+        nodes.values().stream()
+            .filter(other -> other.getDescription().getHostname().equals(host))
+            .count();
+    return sharing == 1 && !host.isEmpty() && !host.startsWith("-") ? host : node.getId();
+  }
+
+  @Override
+  public Node node(String nameOrId) {
+    return Optional.ofNullable(nodes.get(name(nameOrId))).orElseThrow(() -> missing(nameOrId));
+  }
+
+  @Override
+  public ClusterWords words() {
+    return OrchestratorProfile.SWARM.words();
+  }
+
+  /** Returns a node's own labels, and those of its Engine. */
+  @Override
+  public Map<String, String> labels(Node node) {
+    var labels = new TreeMap<>(node.getDescription().getEngineLabelsMap());
+    labels.putAll(node.getSpec().getAnnotations().getLabelsMap());
+    return labels;
+  }
+
+  @Override
+  public Optional<String> label(Node node, String name) {
+    return PlacementExplainer.spreadValue(name, node)
+        .or(() -> Optional.ofNullable(labels(node).get(name)));
+  }
+
+  @Override
+  public long size() {
+    return (long) nodes.size() + store.all(ObjectKind.TASK).size();
+  }
+
+  @Override
+  public boolean isUp(Node node) {
+    return up.contains(node.getId());
+  }
+
+  @Override
+  public List<Node> managers() {
+    return managers;
+  }
+
+  /** Returns the leader's name; empty without a quorum. */
+  public Optional<String> leader() {
+    return leader;
+  }
+
+  /** Returns whether a node is the leader. */
+  public boolean leads(Node node) {
+    return leader.equals(Optional.of(name(node)));
+  }
+
+  @Override
+  public boolean hasQuorum() {
+    return leader.isPresent();
+  }
+
+  @Override
+  public int spareManagers() {
+    return (int) managers.stream().filter(this::isUp).count() - quorum;
+  }
+
+  /** Returns the tasks of a service that run, are healthy and are not being stopped. */
+  public List<Task> running(Service service) {
+    return running.getOrDefault(service.getId(), List.of());
+  }
+
+  /** Returns what a service's health check needs, if it has passed only by assumption. */
+  public Optional<String> healthAssumption(Service service) {
+    return Optional.ofNullable(healthAssumptions.get(service.getId()));
+  }
+
+  /** Returns whether a service's containers run a health check, its own or that of its image. */
+  public boolean isProbed(Service service) {
+    return probed.contains(service.getId());
+  }
+
+  /** Returns how many tasks a service should run; for jobs, the unfinished ones. */
+  public int desired(Service service) {
+    if (service.getSpec().hasReplicated()) {
+      return (int) service.getSpec().getReplicated().getReplicas();
+    }
+    return (int)
+        store.tasksOfService(service.getId()).stream()
+            .filter(task -> isDesired(task) && task.getStatus().getState() != TaskState.COMPLETE)
+            .map(task -> task.getSlot() + "/" + task.getNodeId())
+            .distinct()
+            .count();
+  }
+
+  /** Returns whether a service is in a restart loop. */
+  public boolean isRestarting(Service service) {
+    return restarting.contains(service.getId());
+  }
+
+  /** Returns whether a service's running tasks stay as they are while nothing else happens. */
+  public boolean isSteady(Service service) {
+    return !service.hasJobStatus() && !isRestarting(service);
+  }
+
+  /** Returns a new usage for the scheduler: this node object, with the tasks that its node has. */
+  public NodeUsage usage(Node node) {
+    var usage = new NodeUsage(node);
+    for (Task task : store.tasksOfNode(node.getId())) {
+      if (NodeUsage.isCharged(task)) {
+        usage.add(task);
+      }
+    }
+    return usage;
+  }
+
+  /** Returns a task like the one that the orchestrator creates in the slot of an old one. */
+  public static Task replacement(Service service, Task old) {
+    return old.toBuilder()
+        .clearNodeId()
+        .clearAssignedGeneric()
+        .setSpec(service.getSpec().getTask())
+        .setSpecVersion(service.getSpecVersion())
+        .setEndpoint(service.getEndpoint())
+        .setStatus(TaskStatus.newBuilder().setState(TaskState.PENDING))
+        .build();
+  }
+
+  /** Returns a map of the tasks that stay, stop and start on each node. */
+  public static Block.NodeMap picture(SwarmState before, SwarmState after) {
+    Map<String, Map<String, String>> earlier = tasksByNode(before);
+    Map<String, Map<String, String>> later = tasksByNode(after);
+    var cards = new ArrayList<Block.Card>();
+    for (String id :
+        Stream.concat(before.nodes().stream(), after.nodes().stream())
+            .map(Node::getId)
+            .distinct()
+            .toList()) {
+      Map<String, String> old = earlier.getOrDefault(id, Map.of());
+      Map<String, String> now = later.getOrDefault(id, Map.of());
+      Optional<Node> node = after.store().get(ObjectKind.NODE, id);
+      cards.add(
+          new Block.Card(
+              (node.isPresent() ? after : before).name(id),
+              node.map(found -> status(after, found)).orElse("removed"),
+              node.filter(after::isUp).isPresent() ? Tone.PLAIN : Tone.BAD,
+              services(old, now::containsKey),
+              services(old, task -> !now.containsKey(task)),
+              services(now, task -> !old.containsKey(task))));
+    }
+    return new Block.NodeMap(cards);
+  }
+
+  private static String status(SwarmState state, Node node) {
+    String role = state.leads(node) ? "leader" : Prose.word(node.getRole());
+    if (!state.isUp(node)) {
+      return role + ", down";
+    }
+    NodeSpec.Availability availability = node.getSpec().getAvailability();
+    return availability == NodeSpec.Availability.ACTIVE
+        ? role
+        : role + ", " + Prose.word(availability);
+  }
+
+  /** Returns service names by node id and task id. */
+  private static Map<String, Map<String, String>> tasksByNode(SwarmState state) {
+    var nodes = new HashMap<String, Map<String, String>>();
+    for (Service service : state.services()) {
+      for (Task task : state.running(service)) {
+        nodes
+            .computeIfAbsent(task.getNodeId(), id -> new LinkedHashMap<>())
+            .put(task.getId(), ObjectKind.SERVICE.name(service));
+      }
+    }
+    return nodes;
+  }
+
+  private static List<String> services(Map<String, String> tasks, Predicate<String> taskId) {
+    return tasks.keySet().stream().filter(taskId).map(tasks::get).toList();
+  }
+}
