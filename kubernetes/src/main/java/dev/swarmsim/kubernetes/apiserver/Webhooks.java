@@ -19,6 +19,11 @@ import java.util.stream.Stream;
  */
 public record Webhooks(ObjectCache objects) {
   /**
+   * The subresources that are created for each pod that starts: the pod itself, and its binding.
+   */
+  public static final List<String> OF_NEW_PODS = List.of("", "binding");
+
+  /**
    * A write, as webhooks select it.
    *
    * @param operation CREATE, UPDATE or DELETE

@@ -29,7 +29,7 @@ import java.util.function.Consumer;
 final class NodeMonitor implements Controller {
   private static final long PERIOD_NANOS = 5 * Times.SECOND;
   private static final long STARTUP_GRACE_NANOS = Times.MINUTE;
-  private static final long TAINT_INTERVAL_NANOS = 10 * Times.SECOND;
+
   private static final long NEVER = 0;
 
   /** A lease is renewed every 10.4 s at the latest, and seen at the next look. */
@@ -42,7 +42,7 @@ final class NodeMonitor implements Controller {
 
   /** The rate at which a zone's nodes are tainted. */
   private static final class Pace {
-    private long intervalNanos = TAINT_INTERVAL_NANOS;
+    private long intervalNanos = Nodes.TAINT_INTERVAL_NANOS;
     private long nextNanos;
 
     boolean allows(long nowNanos) {
@@ -199,9 +199,9 @@ final class NodeMonitor implements Controller {
     List<Tree> counted = zone.stream().filter(Nodes::countsForZone).toList();
     if (!Nodes.isDisrupted(
         counted.stream().filter(node -> !isReady(node)).count(), counted.size())) {
-      return TAINT_INTERVAL_NANOS;
+      return Nodes.TAINT_INTERVAL_NANOS;
     }
-    return counted.size() > Nodes.LARGE_ZONE ? 10 * TAINT_INTERVAL_NANOS : NEVER;
+    return counted.size() > Nodes.LARGE_ZONE ? 10 * Nodes.TAINT_INTERVAL_NANOS : NEVER;
   }
 
   private void taint(Tree node, Pace pace, SyncPlan plan) {

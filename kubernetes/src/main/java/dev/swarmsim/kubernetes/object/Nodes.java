@@ -11,6 +11,9 @@ public final class Nodes {
   /** A disrupted zone of at most this many nodes evicts nothing. */
   public static final int LARGE_ZONE = 50;
 
+  /** The time between the taints of two lost nodes of one zone. */
+  public static final long TAINT_INTERVAL_NANOS = 10 * Times.SECOND;
+
   public static final String HOSTNAME = "kubernetes.io/hostname";
   public static final String ZONE = "topology.kubernetes.io/zone";
   public static final String CONTROL_PLANE = "node-role.kubernetes.io/control-plane";

@@ -77,6 +77,15 @@ public record NetworkPolicies(ObjectCache objects) {
         rule -> hasPort(rule, to.pod(), protocol, port));
   }
 
+  /** Returns whether the policies of a pod let no client at all connect to a port. */
+  public boolean closes(Tree pod, String protocol, int port) {
+    List<Tree> policies = selecting(pod, "Ingress");
+    return !policies.isEmpty()
+        && policies.stream()
+            .flatMap(policy -> policy.trees("spec.ingress").stream())
+            .noneMatch(rule -> hasPort(rule, pod, protocol, port));
+  }
+
   private boolean allows(
       List<Tree> policies, String rules, String peers, End other, Predicate<Tree> hasPort) {
     return policies.isEmpty()

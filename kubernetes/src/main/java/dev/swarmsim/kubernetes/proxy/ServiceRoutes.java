@@ -182,6 +182,11 @@ public final class ServiceRoutes {
     return published(port, (service, offered) -> offered.count("nodePort"));
   }
 
+  /** Returns the ready endpoints of a service's port, on all nodes. */
+  public List<Backend> ready(Tree service, Tree offered) {
+    return backends(service, offered, false, "conditions.ready");
+  }
+
   /** Returns the ready endpoints, or else those that still serve while they terminate. */
   private List<Backend> backends(Tree service, Tree offered, String policy) {
     boolean local = service.text(policy).equals("Local");

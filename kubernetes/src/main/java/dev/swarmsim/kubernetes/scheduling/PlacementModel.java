@@ -9,8 +9,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -57,6 +59,44 @@ public final class PlacementModel {
   public Optional<Unplaced> refusal(Tree pod) {
     PodDemand demand = PodDemand.of(pod);
     return best(demand).isPresent() ? Optional.empty() : Optional.of(unplaced(demand));
+  }
+
+  /**
+   * Returns why a pod has no node once its predecessor is gone, even if it preempts all that it
+   * may; empty if it has one.
+   *
+   * @param old empty if it replaces no pod
+   */
+  public Optional<String> refusalInPlaceOf(Tree old, Tree pod) {
+    PodDemand demand = PodDemand.of(pod);
+    var removed = new ArrayList<Map.Entry<PodDemand, NodeLoad>>();
+    Consumer<Tree> remove =
+        one ->
+            cluster
+                .remove(one.uid())
+                .ifPresent(node -> removed.add(Map.entry(PodDemand.of(one), node)));
+    remove.accept(old);
+    Optional<String> refusal = obstacle(demand);
+    if (refusal.isPresent() && !pod.text("spec.preemptionPolicy").equals("Never")) {
+      objects.all(ApiKind.POD).stream()
+          .filter(one -> one.number("spec.priority") < demand.priority())
+          .forEach(remove);
+      refusal = refusal.filter(any -> obstacle(demand).isPresent());
+    }
+    removed.forEach(one -> cluster.add(one.getKey(), one.getValue()));
+    return refusal;
+  }
+
+  private Optional<String> obstacle(PodDemand demand) {
+    var filters = new NodeFilters(demand, cluster, objects);
+    return filters
+        .obstacle()
+        .or(
+            () ->
+                filters.candidates().stream().anyMatch(node -> filters.refusal(node) == null)
+                    ? Optional.empty()
+                    : Optional.of(
+                        "no node is available: " + String.join(", ", unplaced(demand).reasons())));
   }
 
   /** Counts the further pods like this one that fit, up to a maximum. */

@@ -5,6 +5,13 @@ import java.util.Optional;
 /** Something else that a fix does, or needs. */
 public sealed interface SideEffect {
   /**
+   * Harm for which a fix is not offered.
+   *
+   * @param subject the name of what is harmed, as findings have it
+   */
+  record Damage(String subject) implements SideEffect {}
+
+  /**
    * The restart of a workload.
    *
    * @param gap says for how long it was interrupted; may be empty

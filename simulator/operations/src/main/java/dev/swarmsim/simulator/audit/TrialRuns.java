@@ -102,8 +102,8 @@ final class TrialRuns {
   }
 
   /**
-   * Applies remedies together. One works if the rule no longer finds the weakness, the remedy
-   * breaks no workload, and the trial then does no harm. A recovery need only end the harm.
+   * Applies remedies together. One works if the rule no longer finds the weakness, the judge finds
+   * no harm in the remedy, and the trial then does no harm. A recovery need only end the harm.
    */
   private Map<String, ExaminedWeakness.Fix> attempt(Map<Weakness, Remedy> remedies) {
     if (remedies.isEmpty()) {
@@ -114,6 +114,9 @@ final class TrialRuns {
     var rejected = new HashSet<Remedy>();
     List<SideEffect> sideEffects =
         run.effectsOf(() -> apply(run, remedies.values(), false, rejected));
+    if (sideEffects.stream().anyMatch(SideEffect.Damage.class::isInstance)) {
+      return withoutHarmful(remedies, sideEffects);
+    }
     List<Weakness> remaining = run.suspects();
     Set<String> remainingIds = remaining.stream().map(Weakness::id).collect(Collectors.toSet());
     List<Weakness> added =
@@ -153,6 +156,32 @@ final class TrialRuns {
       }
     }
     return fixes.keySet().stream().collect(Collectors.toMap(Weakness::id, fixes::get));
+  }
+
+  /**
+   * Tries remedies again that do harm together: without those that harm their own subjects, or else
+   * each half.
+   */
+  private Map<String, ExaminedWeakness.Fix> withoutHarmful(
+      Map<Weakness, Remedy> remedies, List<SideEffect> effects) {
+    var fixes = new HashMap<String, ExaminedWeakness.Fix>();
+    var first = new LinkedHashMap<Weakness, Remedy>();
+    var second = new LinkedHashMap<Weakness, Remedy>();
+    remedies.forEach(
+        (weakness, remedy) ->
+            (effects.contains(new SideEffect.Damage(weakness.subject())) ? first : second)
+                .put(weakness, remedy));
+    if (!first.isEmpty()) {
+      return attempt(second);
+    } else if (remedies.size() > 1) {
+      while (first.size() < second.size()) {
+        Map.Entry<Weakness, Remedy> moved = second.pollFirstEntry();
+        first.put(moved.getKey(), moved.getValue());
+      }
+      fixes.putAll(attempt(first));
+      fixes.putAll(attempt(second));
+    }
+    return fixes;
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.maintenance;
 
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.rehearsal.ServiceImpact;
 import dev.swarmsim.simulator.text.Prose;
@@ -92,6 +93,7 @@ public record Attempts(Runs<Attempt> runs) {
         .put("rating", worst().assessment().rating())
         .put("ratings", ratings.build())
         .put("findings", findings().stream().map(Block.Paragraph::text).toList())
+        .put("harms", Harm.json(runs.map(Attempt::harms)))
         .put(
             "steps",
             shown.assessment().commands().stream()

@@ -11,6 +11,7 @@ import dev.swarmsim.simulator.scenario.ClusterWords;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,8 +41,8 @@ public final class RebootOrder {
    * @throws RehearsalException if the cluster is too large
    */
   public static <R extends SteppedRun<R>, N> Advice of(
-      Upkeep<R, N> upkeep, R rehearsal, long downNanos, OptionalInt runs) {
-    NodeInventory<N> before = upkeep.state(rehearsal);
+      Upkeep<R, N> upkeep, R opened, long downNanos, OptionalInt runs) {
+    NodeInventory<N> before = upkeep.state(opened);
     ClusterWords words = before.words();
     List<N> waiting = before.nodes().stream().filter(before::isUp).toList();
     if (waiting.size() > MAX_NODES) {
@@ -49,9 +50,10 @@ public final class RebootOrder {
           "the %s has %s, and a reboot order is limited to %s; check single nodes with the command safe"
               .formatted(words.cluster(), Prose.count(waiting.size(), "live node"), MAX_NODES));
     }
-    Supplier<List<Block>> pictures = upkeep.pictures(rehearsal);
-    List<Turn<N>> first = rebootAll(upkeep, rehearsal, waiting, upkeep::next, downNanos);
-    List<N> order = first.stream().map(Turn::node).toList();
+    Pass<R, N> found = search(upkeep, opened, waiting, downNanos);
+    R rehearsal = found.run();
+    List<Turn<N>> first = found.turns();
+    List<N> order = found.order();
     Runs<List<Turn<N>>> all =
         Runs.after(
             first,
@@ -74,7 +76,7 @@ public final class RebootOrder {
               (state.hasQuorum() ? "Down, so left out: " : "Left out: ") + Prose.list(skipped)));
     }
     blocks.add(all.basis());
-    blocks.addAll(pictures.get());
+    blocks.addAll(found.pictures().get());
     return new Advice(
             "In which order can the nodes be rebooted?",
             turns.values().stream()
@@ -108,12 +110,53 @@ public final class RebootOrder {
       Upkeep<R, N> upkeep, R run, List<N> nodes, BiFunction<R, List<N>, N> choice, long downNanos) {
     var waiting = new ArrayList<>(nodes);
     var turns = new ArrayList<Turn<N>>();
-    while (!waiting.isEmpty() && upkeep.state(run).hasQuorum()) {
+    while (!waiting.isEmpty() && run.state().hasQuorum()) {
       N node = choice.apply(run, waiting);
       waiting.remove(node);
       turns.add(new Turn<>(node, upkeep.upgrade(run, node, downNanos)));
     }
     return turns;
+  }
+
+  /** One run through all nodes. */
+  private record Pass<R, N>(R run, Supplier<List<Block>> pictures, List<Turn<N>> turns) {
+    List<N> order() {
+      return turns.stream().map(Turn::node).toList();
+    }
+
+    long hanging() {
+      return turns.stream().filter(turn -> turn.attempt().hangs()).count();
+    }
+  }
+
+  /**
+   * Finds an order. Nodes whose drains hang are tried again at the end, when the other drains may
+   * have made room. That is a new run, so that the steps that are printed need no drain that fails.
+   */
+  private static <R extends SteppedRun<R>, N> Pass<R, N> search(
+      Upkeep<R, N> upkeep, R opened, List<N> nodes, long downNanos) {
+    var first =
+        new Pass<>(
+            opened,
+            upkeep.pictures(opened),
+            rebootAll(upkeep, opened, nodes, upkeep::next, downNanos));
+    List<N> postponed =
+        first.turns().stream()
+            .sorted(Comparator.comparing(turn -> turn.attempt().hangs()))
+            .map(Turn::node)
+            .toList();
+    if (postponed.equals(first.order())) {
+      return first;
+    }
+    R run = opened.fresh();
+    var second =
+        new Pass<>(
+            run,
+            upkeep.pictures(run),
+            rebootAll(upkeep, run, postponed, (unused, rest) -> rest.getFirst(), downNanos));
+    return second.turns().size() == postponed.size() && second.hanging() < first.hanging()
+        ? second
+        : first;
   }
 
   /** Returns the run whose steps are printed: the first, in which the order was found. */

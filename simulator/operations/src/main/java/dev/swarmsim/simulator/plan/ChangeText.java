@@ -44,8 +44,8 @@ public final class ChangeText {
       if (rollout.ending() != Rollout.Ending.CONVERGED) {
         effects.add(
             new Block.Paragraph(
-                rollout.isBlocked() ? Tone.BAD : Tone.WARNING,
-                same.qualify(wording.ending(rollout) + ": " + rollout.reason())));
+                forecast.isToBlame(rollout) && rollout.doubt().isEmpty() ? Tone.BAD : Tone.WARNING,
+                same.qualify(ending(rollout, forecast) + ": " + rollout.reason())));
       }
     }
     effects.addAll(wording.warnings(runs));
@@ -105,5 +105,10 @@ public final class ChangeText {
       parts.add(
           (parts.isEmpty() ? Prose.count(count, unit) : Integer.toString(count)) + " " + what);
     }
+  }
+
+  static String ending(Rollout rollout, Forecast forecast) {
+    return forecast.worst().wording().ending(rollout)
+        + (forecast.isToBlame(rollout) ? "" : ", as before");
   }
 }

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.plan;
 
+import dev.swarmsim.simulator.harm.Threshold;
 import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.rehearsal.SteppedRun;
 import dev.swarmsim.simulator.text.NaturalOrder;
@@ -7,8 +8,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The plans of one command in several runs. */
 public final class Forecast {
@@ -22,11 +25,18 @@ public final class Forecast {
 
   private final Runs<Plan> runs;
   private final Plan worst;
+  private final Set<String> harmed;
   private final List<Runs<ObjectChange>> changes;
   private final Optional<Plan> withoutNewImages;
 
   private Forecast(Runs<Plan> runs, Optional<Plan> withoutNewImages) {
     this.runs = runs;
+    this.harmed =
+        runs.results().stream()
+            .flatMap(plan -> plan.harms().stream())
+            .filter(Threshold.PLAN::counts)
+            .map(harm -> harm.subject().name())
+            .collect(Collectors.toSet());
     this.worst = runs.worst(Plan.BY_HARM);
     this.withoutNewImages = withoutNewImages;
     List<String> kinds = worst.wording().terms().kinds();
@@ -88,7 +98,7 @@ public final class Forecast {
     return changes;
   }
 
-  /** Returns whether any run is rejected, costs the quorum or does not converge. */
+  /** Returns whether any run is rejected, or does harm that fails a plan. */
   public boolean isBlocked() {
     return runs.results().stream().anyMatch(Plan::isBlocked);
   }
@@ -148,5 +158,13 @@ public final class Forecast {
             rollout ->
                 change.rollout().map(Rollout::reason).filter(rollout.reason()::equals).isEmpty())
         .findFirst();
+  }
+
+  /**
+   * Returns whether a rollout that does not converge is due to the command, and not to earlier
+   * trouble.
+   */
+  boolean isToBlame(Rollout rollout) {
+    return harmed.contains(rollout.impact().name());
   }
 }

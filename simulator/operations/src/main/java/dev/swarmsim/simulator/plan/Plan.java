@@ -1,9 +1,14 @@
 package dev.swarmsim.simulator.plan;
 
+import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.Threshold;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What a command does in one run.
@@ -19,7 +24,7 @@ public record Plan(
     List<String> errors,
     List<String> warnings,
     List<String> unchanged,
-    boolean losesQuorum,
+    List<Harm> harms,
     List<String> doubts,
     PlanWording wording,
     ScenarioSpec run) {
@@ -50,13 +55,38 @@ public record Plan(
     return errors.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", errors));
   }
 
-  /** Returns whether the command is rejected, costs the quorum or does not converge. */
+  /** Returns whether the command is rejected, or does harm that fails a plan. */
   public boolean isBlocked() {
-    return !errors.isEmpty() || losesQuorum || rollouts().stream().anyMatch(Rollout::isBlocked);
+    return !errors.isEmpty() || Threshold.PLAN.fails(harms);
   }
 
   /** Returns whether no other run can end differently. */
   boolean isInert() {
     return changes.isEmpty() && (errors.isEmpty() || !wording.terms().randomOrder());
+  }
+
+  /** Returns the harms that no rollout shows. Without a quorum, the client's error says so. */
+  List<Harm> furtherHarms() {
+    Set<String> shown =
+        changes.stream()
+            .filter(
+                change ->
+                    change
+                        .rollout()
+                        .filter(one -> one.ending() != Rollout.Ending.CONVERGED)
+                        .isPresent())
+            .map(change -> change.kind().toLowerCase(Locale.ROOT) + " " + change.name())
+            .collect(Collectors.toSet());
+    return harms.stream()
+        .filter(
+            harm ->
+                switch (harm.kind()) {
+                  case GAP, DATA_LEFT -> false;
+                  case QUORUM -> errors.isEmpty();
+                  case REPLICAS, PROGRESS ->
+                      !shown.contains(harm.subject().kind() + " " + harm.subject().name());
+                  case DATA_DELETED, DATA_DISCARDED, ROUTE, REPLACEMENT, QUORUM_GAP -> true;
+                })
+        .toList();
   }
 }

@@ -3,6 +3,8 @@ package dev.swarmsim.simulator.plan;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.Threshold;
 import dev.swarmsim.simulator.rehearsal.Pictures;
 import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.text.Prose;
@@ -32,6 +34,14 @@ public final class PlanAdvice {
                   .map(change -> ChangeText.entry(change, forecast))
                   .toList()));
     }
+    blocks.addAll(
+        forecast
+            .runs()
+            .findings(
+                one ->
+                    one.furtherHarms().stream()
+                        .map(harm -> Threshold.PLAN.finding(harm, harm.text()))
+                        .toList()));
     blocks.addAll(wording.remarks(forecast, json));
     for (Runs<String> same : forecast.errors()) {
       same.results()
@@ -112,10 +122,12 @@ public final class PlanAdvice {
   /** Returns the sentences of the verdict on harm, and on what the plan cannot promise. */
   private static List<String> caveats(Forecast forecast) {
     var sentences = new ArrayList<String>();
-    forecast
-        .runs()
-        .having(plan -> Optional.of(plan).filter(one -> one.error().isEmpty() && one.losesQuorum()))
-        .ifPresent(lost -> sentences.add(withShare("The swarm would have no quorum", lost) + "."));
+    addList(
+        sentences,
+        "Harm: ",
+        forecast.runs().grouped(Plan::furtherHarms, Harm::key).stream()
+            .map(same -> withShare(same.results().getFirst().effect(), same))
+            .toList());
     var interrupted = new ArrayList<String>();
     var problems = new ArrayList<String>();
     PlanWording wording = forecast.worst().wording();
@@ -137,7 +149,9 @@ public final class PlanAdvice {
               same ->
                   problems.add(
                       withShare(
-                          shown.name() + ": " + wording.ending(same.worst(Rollout.BY_HARM)),
+                          shown.name()
+                              + ": "
+                              + ChangeText.ending(same.worst(Rollout.BY_HARM), forecast),
                           same)));
     }
     addList(sentences, "Interrupted: ", interrupted);

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.plan;
 
 import dev.swarmsim.simulator.advice.Block;
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.rehearsal.ServiceImpact;
 import dev.swarmsim.simulator.text.Prose;
@@ -32,6 +33,7 @@ final class PlanJson {
                                 .build())
                     .toList())
             .put("warnings", plan.warnings())
+            .put("harms", Harm.json(forecast.runs().map(Plan::harms)))
             .put(
                 "changes",
                 forecast.changes().stream().map(change -> change(change, forecast)).toList())

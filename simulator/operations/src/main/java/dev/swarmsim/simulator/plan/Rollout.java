@@ -57,10 +57,6 @@ public record Rollout(
     return Math.min(impact.stopped().size(), impact.started().size());
   }
 
-  boolean isBlocked() {
-    return ending != Ending.CONVERGED && doubt.isEmpty();
-  }
-
   boolean isInterrupted() {
     return impact.hasGap() && desired > 0;
   }

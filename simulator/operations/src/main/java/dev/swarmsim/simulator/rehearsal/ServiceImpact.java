@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /**
  * The effect of some steps on one service or workload of any orchestrator. A task or pod counts as
@@ -67,6 +68,11 @@ public interface ServiceImpact {
   /** Returns whether the service ran at the start and had no running task at some time. */
   default boolean hasGap() {
     return before() > 0 && fewest() == 0;
+  }
+
+  /** Returns the length of its gaps; 0 for one that has not ended, and empty if it had none. */
+  default OptionalLong gap() {
+    return hasGap() ? OptionalLong.of(gapNanos()) : OptionalLong.empty();
   }
 
   /** Describes the lowest point, such as "never fewer than 4 of 6 running". */

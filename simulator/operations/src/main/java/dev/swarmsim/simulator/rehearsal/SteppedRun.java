@@ -328,6 +328,11 @@ public abstract class SteppedRun<R extends SteppedRun<R>> {
     return nowNanos < deadlineNanos;
   }
 
+  /** Records that a caller has stopped waiting for a cluster that is still changing. */
+  public final void timeOut() {
+    timedOut = true;
+  }
+
   /** Returns whether any wait for the cluster to be quiet has ended at its limit. */
   public final boolean hasTimedOut() {
     return timedOut;

@@ -1,8 +1,11 @@
 package dev.swarmsim.simulator.survive;
 
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.Threshold;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,61 +14,98 @@ import java.util.stream.Stream;
 /**
  * The state in which a cluster settles after a failure.
  *
- * @param quorum whether it can still be changed
- * @param shortages the services that run fewer tasks than before, by name
- * @param interrupted the services that lose all their tasks until replacements run
- * @param withoutData the services with a task that moves away from its local volume
+ * @param harms the worst kind first
  * @param fullest the fullest remaining node, if any remains
- * @param gapNanos how long interrupted services have no task, by name, as far as it is known
- * @param uncertain what may end a shortage in the real cluster, by service
  * @param doubts what may make the real outcome worse
  */
-public record LossOutcome(
-    boolean quorum,
-    List<Shortage> shortages,
-    List<String> interrupted,
-    List<String> withoutData,
-    Optional<Fill> fullest,
-    Map<String, Long> gapNanos,
-    Map<String, String> uncertain,
-    List<String> doubts) {
+public record LossOutcome(List<Harm> harms, Optional<Fill> fullest, List<String> doubts) {
 
-  /** Creates an outcome without times, which depends on nothing unknown. */
-  public LossOutcome(
-      boolean quorum,
-      List<Shortage> shortages,
-      List<String> interrupted,
-      List<String> withoutData,
-      Optional<Fill> fullest) {
-    this(quorum, shortages, interrupted, withoutData, fullest, Map.of(), Map.of(), List.of());
+  /** Returns whether the cluster can still be changed. */
+  public boolean quorum() {
+    return harms.isEmpty() || harms.getFirst().kind() != Harm.Kind.QUORUM;
+  }
+
+  private Stream<Harm> of(Harm.Kind kind) {
+    return harms.stream().filter(harm -> harm.kind() == kind);
+  }
+
+  /** Returns the services that run fewer tasks than before, by name. */
+  public List<Shortage> shortages() {
+    return of(Harm.Kind.REPLICAS)
+        .map(
+            harm ->
+                new Shortage(
+                    harm.subject().name(),
+                    harm.extent().ready(),
+                    harm.extent().desired(),
+                    harm.reason().text(),
+                    harm.isCertain()))
+        .toList();
+  }
+
+  /** Returns how long the services that recover have no task, by name; 0 if that is unknown. */
+  public Map<String, Long> gapNanos() {
+    var gaps = new LinkedHashMap<String, Long>();
+    of(Harm.Kind.GAP).forEach(harm -> gaps.put(harm.subject().name(), harm.extent().gapNanos()));
+    of(Harm.Kind.REPLICAS).forEach(harm -> gaps.remove(harm.subject().name()));
+    return gaps;
+  }
+
+  /** Returns the services that lose all their tasks until replacements run. */
+  public List<String> interrupted() {
+    return List.copyOf(gapNanos().keySet());
+  }
+
+  /** Returns the services with a task that moves away from its local volume. */
+  public List<String> withoutData() {
+    return of(Harm.Kind.DATA_LEFT).map(harm -> harm.subject().name()).toList();
+  }
+
+  /** Returns the lasting harms besides the quorum and the shortages. */
+  public List<Harm> others() {
+    return harms.stream()
+        .filter(
+            harm ->
+                Threshold.SURVIVE.counts(harm) && !harm.is(Harm.Kind.QUORUM, Harm.Kind.REPLICAS))
+        .toList();
+  }
+
+  /** Returns whether the length of a gap is known. */
+  boolean isTimed() {
+    return of(Harm.Kind.GAP).anyMatch(harm -> harm.extent().gapNanos() > 0);
   }
 
   /** Returns the shortages that depend on nothing unknown. */
   public List<Shortage> certain() {
-    return shortages.stream().filter(one -> !uncertain.containsKey(one.service())).toList();
+    return shortages().stream().filter(Shortage::certain).toList();
   }
 
   /** Returns all that it depends on and the copy lacks. */
   public List<String> undecided() {
-    return Stream.concat(uncertain.values().stream(), doubts.stream()).distinct().sorted().toList();
+    return Stream.concat(Harm.doubts(harms).stream(), doubts.stream()).distinct().sorted().toList();
   }
 
   /** Orders from harmless to worst. */
   public static final Comparator<LossOutcome> BY_HARM =
-      Comparator.comparing((LossOutcome outcome) -> !outcome.quorum)
+      Comparator.comparing((LossOutcome outcome) -> !outcome.quorum())
           .thenComparing(LossOutcome::isHarmful)
           .thenComparingLong(
-              outcome -> outcome.shortages.stream().filter(one -> one.running == 0).count())
+              outcome ->
+                  outcome.of(Harm.Kind.REPLICAS).filter(one -> one.extent().ready() == 0).count())
           .thenComparingInt(
               outcome ->
-                  outcome.shortages.stream().mapToInt(one -> one.desired - one.running).sum())
-          .thenComparingInt(outcome -> outcome.withoutData.size())
-          .thenComparingInt(outcome -> outcome.interrupted.size())
+                  outcome
+                      .of(Harm.Kind.REPLICAS)
+                      .mapToInt(one -> one.extent().desired() - one.extent().ready())
+                      .sum())
+          .thenComparingInt(outcome -> outcome.others().size())
+          .thenComparingLong(outcome -> outcome.of(Harm.Kind.DATA_LEFT).count())
+          .thenComparingLong(outcome -> outcome.of(Harm.Kind.GAP).count())
           .thenComparing(
               outcome -> outcome.fullest.orElse(null), Comparator.nullsFirst(Fill.ORDER));
 
   /** A service that stays short of tasks, and why. */
-  public record Shortage(String service, int running, int desired, String reason) {
+  public record Shortage(String service, int running, int desired, String reason, boolean certain) {
     /** Returns, for example, "web 4/6". */
     public String brief() {
       return service + " " + running + "/" + desired;
@@ -84,30 +124,32 @@ public record LossOutcome(
     }
   }
 
-  /** Returns whether the quorum or tasks are lost until a node returns. */
+  /** Returns whether any harm lasts until a node returns. */
   public boolean isHarmful() {
-    return !quorum || !certain().isEmpty();
+    return Threshold.SURVIVE.fails(harms);
   }
 
   /** Returns the lasting harm in words, such as "quorum lost" and "web 4/6". */
   public List<String> harm() {
-    return Stream.concat(
-            quorum ? Stream.empty() : Stream.of("quorum lost"),
-            shortages.stream().map(Shortage::brief))
+    return Stream.of(
+            Stream.of("quorum lost").filter(any -> !quorum()),
+            shortages().stream().map(Shortage::brief),
+            others().stream().map(Harm::effect))
+        .flatMap(texts -> texts)
         .toList();
   }
 
   /** Returns the harm that rescheduling ends or hides, in words. */
   public List<String> warnings() {
     return Stream.concat(
-            withoutData.stream().map(name -> name + " moves without its volume"),
-            interrupted.stream()
+            withoutData().stream().map(name -> name + " moves without its volume"),
+            gapNanos().entrySet().stream()
                 .map(
-                    name ->
-                        name
+                    gap ->
+                        gap.getKey()
                             + " is interrupted"
-                            + (gapNanos.containsKey(name)
-                                ? " for about " + Prose.duration(gapNanos.get(name))
+                            + (gap.getValue() > 0
+                                ? " for about " + Prose.duration(gap.getValue())
                                 : "")))
         .toList();
   }

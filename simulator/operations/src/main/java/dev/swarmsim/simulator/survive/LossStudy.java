@@ -28,6 +28,11 @@ public interface LossStudy<N> {
     return Optional.empty();
   }
 
+  /** Returns sentences on what the computed outcomes assume. */
+  default List<String> assumptions() {
+    return List.of();
+  }
+
   /** Returns the services that are short before any failure. */
   List<String> alreadyShort();
 }

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.survive;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.rehearsal.NodeInventory;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.JsonObject;
@@ -79,6 +80,7 @@ public final class SurvivalAdvice<N> {
       }
     }
     addAlreadyShort();
+    table.study().assumptions().forEach(text -> blocks.add(new Block.Paragraph(Tone.PLAIN, text)));
     addMatrix();
     addRuns();
     Map<String, Object> data =
@@ -168,13 +170,9 @@ public final class SurvivalAdvice<N> {
         Stream.concat(
                 outcome.shortages().stream()
                     .sorted(Comparator.comparing(shortage -> shortage.running() > 0))
-                    .map(
-                        shortage ->
-                            shortage.brief()
-                                + (outcome.uncertain().containsKey(shortage.service())
-                                    ? " (undecided)"
-                                    : "")),
-                outcome.warnings().stream())
+                    .map(shortage -> shortage.brief() + (shortage.certain() ? "" : " (undecided)")),
+                Stream.concat(
+                    outcome.others().stream().map(Harm::effect), outcome.warnings().stream()))
             .toList();
     String unharmed =
         outcome.quorum()
@@ -298,12 +296,11 @@ public final class SurvivalAdvice<N> {
             .put("short", outcome.shortages().stream().map(SurvivalAdvice::json).toList())
             .put("interrupted", outcome.interrupted())
             .put("withoutData", outcome.withoutData())
+            .put("harms", outcome.harms().stream().map(harm -> harm.json().build()).toList())
             .put("dependsOnTiming", one.varies());
-    if (!outcome.gapNanos().isEmpty()) {
+    if (outcome.isTimed()) {
       var seconds = new JsonObject();
-      outcome
-          .interrupted()
-          .forEach(name -> seconds.put(name, Prose.seconds(outcome.gapNanos().get(name))));
+      outcome.gapNanos().forEach((name, nanos) -> seconds.put(name, Prose.seconds(nanos)));
       json.put("gapSeconds", seconds.build());
     }
     if (!outcome.undecided().isEmpty()) {

@@ -34,7 +34,7 @@ public record SurvivalTable<N>(LossStudy<N> study, List<Case<N>> cases) {
       boolean worse = differs && LossOutcome.BY_HARM.compare(full.outcome(), outcome) > 0;
       return new Case<>(
           loss,
-          worse || (!differs && !full.outcome().gapNanos().isEmpty()) ? full.outcome() : outcome,
+          worse || (!differs && full.outcome().isTimed()) ? full.outcome() : outcome,
           varies || differs,
           Optional.of(full));
     }
@@ -91,7 +91,7 @@ public record SurvivalTable<N>(LossStudy<N> study, List<Case<N>> cases) {
     return cases.stream().filter(one -> one.run().isPresent()).toList();
   }
 
-  /** Returns the failures that cost the quorum or tasks, the worst first. */
+  /** Returns the failures with lasting harm, the worst first. */
   public List<Case<N>> harmful() {
     return cases.stream().filter(one -> one.outcome().isHarmful()).toList();
   }

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.survive;
 
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.rehearsal.NodeInventory;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
@@ -32,6 +33,11 @@ final class WeakPoints {
                     .filter(shortage -> !subjects.contains(shortage.service()))
                     .toList()));
         one.outcome().certain().forEach(shortage -> subjects.add(shortage.service()));
+        for (Harm harm : one.outcome().others()) {
+          if (harm.isCertain() && subjects.add(harm.key())) {
+            sentences.add("without " + loss.name() + ", " + harm.text());
+          }
+        }
       } else if (subjects.add(
           "quorum by " + (loss.parts().size() == 1 ? loss.unit() : Loss.NODE))) {
         sentences.add(quorum(state, loss));

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.kube.imported;
 
+import dev.swarmsim.kubernetes.object.Conditions;
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Times;
@@ -66,6 +67,11 @@ public final class ObservedPrograms {
   /** The images whose own user has satisfied {@code runAsNonRoot}; never iterated. */
   private final Set<String> nonRootImages = new HashSet<>();
 
+  /**
+   * By workload and container, the shortest time from a start until it was ready; never iterated.
+   */
+  private final Map<List<Object>, Long> startNanos = new HashMap<>();
+
   private final ImportedDisks disks;
 
   ObservedPrograms(ClusterCapture capture) {
@@ -103,6 +109,7 @@ public final class ObservedPrograms {
 
   private void add(Tree pod, Tree container, Program program) {
     programs.put(key(pod.uid(), container), program);
+    measureStart(pod, container);
     missingImages.merge(
         container.text("image"), program.state() == State.LACKS_IMAGE, Boolean::logicalAnd);
     Tree security = Pods.securityContext(pod, container);
@@ -127,11 +134,47 @@ public final class ObservedPrograms {
   }
 
   /**
+   * The date of a pod's readiness is that of its last change. A failed probe can only have made it
+   * later, so the shortest time counts, and none that is longer than a start is likely to be.
+   */
+  private void measureStart(Tree pod, Tree container) {
+    String started = status(pod, container.text("name")).text("state.running.startedAt");
+    if (Conditions.holds(pod, "ContainersReady")
+        && !started.isEmpty()
+        && (container.has("readinessProbe") || container.has("startupProbe"))) {
+      long lastStartNanos =
+          statuses(pod).stream()
+              .mapToLong(one -> Times.parse(one.text("state.running.startedAt")))
+              .max()
+              .orElseThrow();
+      long nanos =
+          Times.parse(Conditions.find(pod, "ContainersReady").text("lastTransitionTime"))
+              - lastStartNanos;
+      if (nanos >= 0 && nanos <= STABLE_NANOS && !isInit(pod, container)) {
+        startNanos.merge(startKey(pod, container), nanos, Math::min);
+      }
+    }
+  }
+
+  /** Another version of a program is taken to start as slowly as this one. */
+  private static List<Object> startKey(Tree pod, Tree container) {
+    return specKey(pod, Tree.of("name", container.text("name")));
+  }
+
+  /**
+   * Returns how long a container of any pod takes to pass its probes, if an imported pod of its
+   * workload shows that.
+   */
+  public Optional<Long> startNanos(Tree pod, Tree container) {
+    return Optional.ofNullable(startNanos.get(startKey(pod, container)));
+  }
+
+  /**
    * It outlasts {@code rollout restart}. The mounts are left out, since a token's has a random
    * name.
    */
   private static List<Object> specKey(Tree pod, Tree container) {
-    String owner = Owners.controller(pod).text("name");
+    String owner = Owners.controller(pod).text("name", pod.name());
     return List.of(
         pod.namespace(),
         owner.replace("-" + pod.labels().value("pod-template-hash"), "-"),
@@ -246,7 +289,7 @@ public final class ObservedPrograms {
   }
 
   /** Returns whether an imported pod is meant to run, and has a container that does not work. */
-  boolean keepsFailing(Tree pod) {
+  public boolean keepsFailing(Tree pod) {
     return Pods.isActive(pod) && has(pod, state -> state != State.WORKS);
   }
 

@@ -63,6 +63,8 @@ record ContainerProbes(PodHost host, Timers timers) {
                   late
                       ? "timed out after " + Times.duration(timeoutNanos)
                       : "the scenario's health says so"));
+    } else if (isStarting(container.get().container(), handler)) {
+      done.accept(PodRuntime.Health.FAILED, "the imported pods took longer to start");
     } else if (observed.isPresent()) {
       done.accept(
           observed.get(),
@@ -74,6 +76,21 @@ record ContainerProbes(PodHost host, Timers timers) {
     } else {
       connect(container.get(), handler, done);
     }
+  }
+
+  private boolean isStarting(Container own, Tree handler) {
+    return host.imported()
+        .flatMap(
+            node ->
+                host.sandbox(PodHost.label(own, PodHost.POD_UID))
+                    .filter(
+                        sandbox ->
+                            node.isStarting(
+                                sandbox.pod(),
+                                PodHost.label(own, ContainerLaunches.CONTAINER_NAME),
+                                handler,
+                                host.nowNanos() - own.startedAtNanos())))
+        .isPresent();
   }
 
   private Optional<PodRuntime.Health> observed(Container own, Tree handler) {

@@ -375,6 +375,37 @@ public final class ImportedNode {
         .map(program -> new SimAnnotations.Exit(program.exitCode(), program.runNanos()));
   }
 
+  /**
+   * Returns whether a probe fails because its container is younger than the imported ones were when
+   * they became ready. These passed at a tick, so half a period is taken off, and a second for the
+   * rounding of dates.
+   */
+  boolean isStarting(Tree pod, String name, Tree probe, long ageNanos) {
+    return !continues(pod.uid())
+        && probe.text("kind").matches("startup|readiness")
+        && programs
+            .startNanos(pod, Tree.of("name", name))
+            .filter(
+                nanos ->
+                    ageNanos
+                        < Math.min(nanos, patienceNanos(probe))
+                            - Times.seconds(probe.number("periodSeconds")) / 2
+                            - Times.SECOND)
+            .isPresent();
+  }
+
+  /**
+   * A pod's time also covers its other probes and containers, so it is no reason to fail a startup
+   * probe for good.
+   */
+  private static long patienceNanos(Tree probe) {
+    return probe.text("kind").equals("readiness")
+        ? Long.MAX_VALUE
+        : Times.seconds(
+            probe.number("initialDelaySeconds")
+                + probe.number("periodSeconds") * (probe.number("failureThreshold") - 1));
+  }
+
   /** Returns the result of a probe or a hook; empty if it is to be run. */
   Optional<PodRuntime.Health> health(Tree pod, String name, Tree handler) {
     Tree container =

@@ -291,4 +291,8 @@ public final class PodHost {
     networks.wipe();
     containerIds.clear();
   }
+
+  long nowNanos() {
+    return infrastructure.nowNanos();
+  }
 }

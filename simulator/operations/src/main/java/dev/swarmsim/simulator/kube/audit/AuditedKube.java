@@ -7,6 +7,7 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.scheduling.PlacementModel;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.audit.Weakness;
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.kube.imported.ClusterCapture;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kube.imported.DefaultCluster;
@@ -20,7 +21,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -146,10 +146,12 @@ final class AuditedKube {
 
   /** Returns a workload's name in ids, with its kind if another has the same name. */
   String subject(KubeWorkload workload) {
-    return workload.label()
-        + (namesakes.getOrDefault(workload.label(), 0L) > 1
-            ? "." + workload.kind().toLowerCase(Locale.ROOT)
-            : "");
+    return subject(workload.subject());
+  }
+
+  String subject(Harm.Subject subject) {
+    return subject.name()
+        + (namesakes.getOrDefault(subject.name(), 0L) > 1 ? "." + subject.kind() : "");
   }
 
   /** Returns the workloads whose pods are meant to keep running. */

@@ -5,6 +5,9 @@ import dev.swarmsim.simulator.audit.AuditedCopy;
 import dev.swarmsim.simulator.audit.CapacityReport;
 import dev.swarmsim.simulator.audit.SideEffect;
 import dev.swarmsim.simulator.audit.Weakness;
+import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.Threshold;
+import dev.swarmsim.simulator.kube.harm.KubeObservations;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import dev.swarmsim.simulator.kube.rehearsal.WorkloadWatch;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
@@ -167,6 +170,10 @@ public final class KubeCopy implements AuditedCopy {
     steps.run();
     watch.close();
     var effects = new ArrayList<SideEffect>();
+    List<Harm> harms = new KubeObservations(run, watch).harms();
+    harms.stream()
+        .filter(Threshold.CHECK::fails)
+        .forEach(harm -> effects.add(new SideEffect.Damage(audited().subject(harm.subject()))));
     watch.impacts().stream()
         .filter(impact -> !impact.stopped().isEmpty() && !impact.workload().isJob())
         .forEach(
@@ -175,7 +182,8 @@ public final class KubeCopy implements AuditedCopy {
                     new SideEffect.Restart(
                         audited().subject(impact.workload()),
                         impact.hasGap() ? impact.lowPoint() : "")));
-    List<String> unknown = watch.doubts();
+    List<String> unknown =
+        Stream.concat(watch.doubts().stream(), Harm.doubts(harms).stream()).distinct().toList();
     if (!unknown.isEmpty()) {
       effects.add(
           new SideEffect.Caution(
@@ -199,7 +207,9 @@ public final class KubeCopy implements AuditedCopy {
     if (run.hasTimedOut()) {
       throw new RehearsalException("its result depends on " + KubeRehearsal.STILL_CHANGING);
     }
-    var aftermath = new KubeTrial.KubeAftermath(watch, run.state());
+    var aftermath =
+        new KubeTrial.KubeAftermath(
+            watch, run.state(), new KubeObservations(run, watch).evidentHarms());
     return trial -> ((KubeTrial) trial).harm().apply(aftermath);
   }
 }

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.kube.audit;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.cluster.CommandEnd;
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
@@ -45,11 +46,19 @@ record KubeTrial(
   }
 
   /** The cluster after the trials of a batch, and what has happened since their start. */
-  record KubeAftermath(WorkloadWatch watch, KubeState after) {
+  record KubeAftermath(WorkloadWatch watch, KubeState after, List<Harm> harms) {
+    /** Returns the effect on a workload, if the judge finds one of these harms to it. */
+    Optional<WorkloadImpact> harmed(KubeWorkload workload, Harm.Kind... kinds) {
+      Harm.Subject subject = workload.subject();
+      return harms.stream()
+          .filter(harm -> harm.subject().equals(subject) && harm.is(kinds))
+          .findFirst()
+          .map(any -> watch.impact(workload));
+    }
+
     /** Returns the harm if a workload has fewer ready pods in the end. */
     Optional<String> shortage(KubeWorkload workload) {
-      return Optional.of(watch.impact(workload))
-          .filter(impact -> impact.after() < impact.before())
+      return harmed(workload, Harm.Kind.REPLICAS)
           .map(
               impact ->
                   "%s stays at %s of %s: %s"
@@ -67,16 +76,15 @@ record KubeTrial(
 
     /** Returns the harm if none of a workload's pods is ready for a while. */
     Optional<String> gap(KubeWorkload workload) {
-      return Optional.of(watch.impact(workload))
+      return harmed(workload, Harm.Kind.GAP, Harm.Kind.REPLICAS)
           .filter(WorkloadImpact::hasGap)
           .map(WorkloadImpact::lowPoint);
     }
 
     /** Returns the harm if a workload's rollout has not finished. */
     Optional<String> unfinished(KubeWorkload workload) {
-      return UnfinishedRolloutRule.isUnfinished(after.object(workload))
-          ? Optional.of("the rollout never finishes: " + PodShortfalls.reason(after, workload))
-          : Optional.empty();
+      return harmed(workload, Harm.Kind.PROGRESS, Harm.Kind.REPLICAS)
+          .map(any -> "the rollout never finishes: " + PodShortfalls.reason(after, workload));
     }
   }
 

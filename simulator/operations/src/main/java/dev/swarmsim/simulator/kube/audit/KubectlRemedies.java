@@ -9,6 +9,7 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.object.TreeJson;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.audit.Remedy;
+import dev.swarmsim.simulator.kube.harm.PodLevels;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import java.util.ArrayList;
@@ -79,14 +80,6 @@ final class KubectlRemedies {
                 .formatted(owner.text("kind"), owner.text("name")));
   }
 
-  /** Returns whether a change of a workload's template replaces its pods. */
-  static boolean rolls(Tree object) {
-    return Stream.of(ApiKind.DEPLOYMENT, ApiKind.STATEFUL_SET, ApiKind.DAEMON_SET)
-            .anyMatch(kind -> kind.kind().equals(object.text("kind")))
-        && !object.flag("spec.paused")
-        && !object.text("spec.updateStrategy.type").equals("OnDelete");
-  }
-
   /** Returns the change of a workload's replicas, which its autoscaler owns if it has one. */
   static Remedy scale(AuditedKube cluster, KubeWorkload workload, int replicas) {
     Tree object = cluster.state().object(workload);
@@ -128,7 +121,7 @@ final class KubectlRemedies {
                 Stream.of(Nodes.HOSTNAME))
             .distinct()
             .toList();
-    return !rolls(object) || PodTraits.diskClaim(cluster.state(), workload).isPresent()
+    return !PodLevels.rolls(object) || PodTraits.diskClaim(cluster.state(), workload).isPresent()
         ? List.of()
         : Stream.of("ScheduleAnyway", "DoNotSchedule")
             .map(
@@ -203,7 +196,7 @@ final class KubectlRemedies {
         changes.add("%s: %s in the container %s".formatted(path, less, container.text("name")));
       }
     }
-    return containers.isEmpty() || !rolls(object)
+    return containers.isEmpty() || !PodLevels.rolls(object)
         ? Optional.empty()
         : Optional.of(
             patch(
@@ -268,7 +261,7 @@ final class KubectlRemedies {
       patch = patch.with(POD + Nodes.REQUIRED_AFFINITY, Tree.Null.NULL);
       removed.add(POD + Nodes.REQUIRED_AFFINITY);
     }
-    if (!removed.isEmpty() && rolls(object)) {
+    if (!removed.isEmpty() && PodLevels.rolls(object)) {
       remedies.add(
           patch(object, patch, "remove " + String.join(" and ", removed))
               .provided("It must be able to run on any node."));
@@ -281,7 +274,7 @@ final class KubectlRemedies {
     Tree object = state.object(workload);
     ApiKind history =
         workload.is(ApiKind.DEPLOYMENT) ? ApiKind.REPLICA_SET : ApiKind.CONTROLLER_REVISION;
-    if (!rolls(object) || state.objects().ownedBy(history, object.uid()).size() < 2) {
+    if (!PodLevels.rolls(object) || state.objects().ownedBy(history, object.uid()).size() < 2) {
       return Stream.empty();
     }
     Remedy undo = command(object, "rollout undo");

@@ -6,6 +6,7 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
+import dev.swarmsim.simulator.kube.harm.PodLevels;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.scenario.ContainerFault;
@@ -68,10 +69,8 @@ final class NoProbeRule {
             workload.label() + " is behind a service, and has no probe.",
             trial,
             () ->
-                KubectlRemedies.rolls(object)
-                    ? probes(object, containers, ports.getFirst())
-                    : List.of(),
-            KubectlRemedies.rolls(object)
+                PodLevels.rolls(object) ? probes(object, containers, ports.getFirst()) : List.of(),
+            PodLevels.rolls(object)
                 ? ""
                 : "Add a readinessProbe to its template, and delete its pods one by one."));
   }

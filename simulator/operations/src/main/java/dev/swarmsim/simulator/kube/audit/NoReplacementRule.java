@@ -5,6 +5,7 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
+import dev.swarmsim.simulator.kube.harm.PodLevels;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.survive.Loss;
 import java.util.ArrayList;
@@ -99,7 +100,7 @@ final class NoReplacementRule {
             "The only pod of %s tolerates a lost node for ever.".formatted(workload.label()),
             trial,
             () ->
-                KubectlRemedies.rolls(object)
+                PodLevels.rolls(object)
                     ? List.of(
                         KubectlRemedies.set(
                             object, KubectlRemedies.POD + "tolerations", tolerations))

@@ -9,6 +9,7 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
+import dev.swarmsim.simulator.kube.harm.PodLevels;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.kube.rehearsal.PodShortfalls;
@@ -132,7 +133,7 @@ final class NotRunningRule {
       remedies.add(KubectlRemedies.forceDelete(state, stranded));
     }
     if (state.pending(workload).isEmpty()
-        || UnfinishedRolloutRule.isUnfinished(object)
+        || PodLevels.isUnfinished(object)
         || state.ready(workload).isEmpty()) {
       KubectlRemedies.undo(state, workload).forEach(remedies::add);
     }

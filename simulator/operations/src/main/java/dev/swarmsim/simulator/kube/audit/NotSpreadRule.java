@@ -4,6 +4,7 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
+import dev.swarmsim.simulator.kube.harm.PodLevels;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +56,7 @@ final class NotSpreadRule {
             Stream.of(object)
                 .filter(
                     any ->
-                        KubectlRemedies.rolls(object)
+                        PodLevels.rolls(object)
                             && object.has(KubectlRemedies.POD + "topologySpreadConstraints"))
                 .map(any -> KubectlRemedies.command(object, "rollout restart")),
             KubectlRemedies.spread(cluster, workload).stream())

@@ -10,6 +10,7 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.catalog.PublicImage;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.engine.ImageNameValidator;
+import dev.swarmsim.simulator.kube.harm.KubeRoutes;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.kube.rehearsal.PodShortfalls;
@@ -116,7 +117,10 @@ final class PodTraits {
           "is behind the %s service %s".formatted(service.text("spec.type"), service.name()));
     }
     return cluster.state().objects().in(ApiKind.INGRESS, service.namespace()).stream()
-        .filter(ingress -> backends(ingress).anyMatch(service.name()::equals))
+        .filter(
+            ingress ->
+                KubeRoutes.backends(ingress)
+                    .anyMatch(one -> one.text("name").equals(service.name())))
         .map(ingress -> "is behind the Ingress " + ingress.name())
         .findFirst()
         .or(
@@ -130,14 +134,6 @@ final class PodTraits {
                                 + hook.text("name")
                                 + ", without which writes fail,")
                     .findFirst());
-  }
-
-  private static Stream<String> backends(Tree ingress) {
-    return Stream.concat(
-        Stream.of(ingress.text("spec.defaultBackend.service.name")),
-        ingress.trees("spec.rules").stream()
-            .flatMap(rule -> rule.trees("http.paths").stream())
-            .map(path -> path.text("backend.service.name")));
   }
 
   /** Returns whether a write fails if this webhook cannot be called. */

@@ -5,6 +5,7 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
+import dev.swarmsim.simulator.kube.harm.PodLevels;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import java.util.List;
 import java.util.Optional;
@@ -24,8 +25,8 @@ final class RolloutGapRule {
     int replicas = cluster.state().desired(workload);
     boolean recreates = object.text("spec.strategy.type").equals("Recreate");
     if (!workload.is(ApiKind.DEPLOYMENT)
-        || !KubectlRemedies.rolls(object)
-        || UnfinishedRolloutRule.isUnfinished(object)
+        || !PodLevels.rolls(object)
+        || PodLevels.isUnfinished(object)
         || (!recreates
             && Percentages.of(
                     object.at("spec.strategy.rollingUpdate.maxUnavailable"), replicas, false)

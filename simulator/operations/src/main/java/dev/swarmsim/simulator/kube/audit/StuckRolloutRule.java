@@ -9,6 +9,7 @@ import dev.swarmsim.kubernetes.rules.QuotaScopes;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
+import dev.swarmsim.simulator.kube.harm.PodLevels;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ final class StuckRolloutRule {
                 !state.ready(one).isEmpty()
                     && state.ready(one).size() == state.desired(one)
                     && startsFirst(state.object(one))
-                    && !UnfinishedRolloutRule.isUnfinished(state.object(one)))
+                    && !PodLevels.isUnfinished(state.object(one)))
         .flatMap(
             one ->
                 noPlace(cluster, one)
@@ -46,7 +47,7 @@ final class StuckRolloutRule {
 
   /** Returns whether a rollout removes no old pod before a new one is ready. */
   private static boolean startsFirst(Tree object) {
-    if (!KubectlRemedies.rolls(object)) {
+    if (!PodLevels.rolls(object)) {
       return false;
     }
     Tree rolling = object.tree("spec.strategy.rollingUpdate");

@@ -6,6 +6,7 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
+import dev.swarmsim.simulator.kube.harm.PodLevels;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.survive.Loss;
@@ -123,7 +124,7 @@ final class TiedVolumeRule {
                             "path",
                             "/EXPORT/" + volume.text("persistentVolumeClaim.claimName"))))
             .toList();
-    return shared.isEmpty() || !workload.is(ApiKind.DEPLOYMENT) || !KubectlRemedies.rolls(object)
+    return shared.isEmpty() || !workload.is(ApiKind.DEPLOYMENT) || !PodLevels.rolls(object)
         ? List.of()
         : List.of(
             KubectlRemedies.patch(

@@ -4,6 +4,7 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
+import dev.swarmsim.simulator.kube.harm.PodLevels;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.kube.rehearsal.PodShortfalls;
@@ -23,23 +24,7 @@ final class UnfinishedRolloutRule {
   }
 
   static boolean applies(KubeState state, KubeWorkload workload) {
-    return isUnfinished(state.object(workload)) && !state.ready(workload).isEmpty();
-  }
-
-  /** Returns whether a workload has pods of an older template that it is meant to replace. */
-  static boolean isUnfinished(Tree object) {
-    Tree status = object.tree("status");
-    return switch (object.text("kind")) {
-      case "Deployment" -> status.number("replicas") > status.number("updatedReplicas");
-      case "StatefulSet" ->
-          KubectlRemedies.rolls(object)
-              && object.number("spec.updateStrategy.rollingUpdate.partition") == 0
-              && status.number("replicas") > status.number("updatedReplicas");
-      case "DaemonSet" ->
-          KubectlRemedies.rolls(object)
-              && status.number("currentNumberScheduled") > status.number("updatedNumberScheduled");
-      default -> false;
-    };
+    return PodLevels.isUnfinished(state.object(workload)) && !state.ready(workload).isEmpty();
   }
 
   private static Weakness weakness(AuditedKube cluster, KubeWorkload workload) {

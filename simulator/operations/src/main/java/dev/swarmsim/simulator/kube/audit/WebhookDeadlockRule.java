@@ -22,17 +22,6 @@ import java.util.stream.Stream;
  * Finds webhooks that must admit their own pods, and so cannot return once all of these are gone.
  */
 final class WebhookDeadlockRule {
-  private static final List<Tree> POD_CREATION =
-      List.of(
-          Tree.of(
-              "operations",
-              List.of("CREATE"),
-              "apiGroups",
-              List.of(""),
-              "apiVersions",
-              List.of("v1"),
-              "resources",
-              List.of("pods")));
 
   private WebhookDeadlockRule() {}
 
@@ -80,7 +69,7 @@ final class WebhookDeadlockRule {
                     run.outage(first)
                         .map(
                             any ->
-                                "none can be created again: the API server fails to call the"
+                                "none can start again: the API server fails to call the"
                                     + " webhook"));
     return Optional.of(
         new Weakness(
@@ -99,11 +88,31 @@ final class WebhookDeadlockRule {
     return PodTraits.isRequired(hook)
         && !pods.isEmpty()
         && pods.stream()
-            .allMatch(
-                pod ->
-                    !KubeWorkload.isMirror(pod)
-                        && new Webhooks(state.objects())
-                            .selects(hook, "CREATE", ApiKind.POD.resource(), "", List.of(pod)));
+            .allMatch(pod -> !KubeWorkload.isMirror(pod) && !resources(state, hook, pod).isEmpty());
+  }
+
+  /** Returns the resources whose creation a webhook must admit before a pod starts. */
+  private static List<String> resources(KubeState state, Tree hook, Tree pod) {
+    return Webhooks.OF_NEW_PODS.stream()
+        .filter(
+            part ->
+                new Webhooks(state.objects())
+                    .selects(hook, "CREATE", ApiKind.POD.resource(), part, List.of(pod)))
+        .map(part -> part.isEmpty() ? "pods" : "pods/" + part)
+        .toList();
+  }
+
+  private static List<Tree> rulesForNewPods(KubeState state, Tree hook) {
+    return List.of(
+        Tree.of(
+            "operations",
+            List.of("CREATE"),
+            "apiGroups",
+            List.of(""),
+            "apiVersions",
+            List.of("v1"),
+            "resources",
+            resources(state, hook, backends(state, hook).getFirst())));
   }
 
   private static List<Tree> backends(KubeState state, Tree hook) {
@@ -137,7 +146,10 @@ final class WebhookDeadlockRule {
             .put(
                 "webhooks",
                 hooks.stream()
-                    .map(hook -> hook.put("rules", POD_CREATION).put("matchConditions", null))
+                    .map(
+                        hook ->
+                            hook.put("rules", rulesForNewPods(run.state(), hook))
+                                .put("matchConditions", null))
                     .toList());
     KubeTrial.type(run, List.of("apply", "-f", "-", "<<<", reduced.toString()));
   }

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.kube.plan;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
+import dev.swarmsim.simulator.kube.rehearsal.KubeUnknowns;
 import dev.swarmsim.simulator.kube.rehearsal.WorkloadImpact;
 import dev.swarmsim.simulator.plan.ChangeText;
 import dev.swarmsim.simulator.plan.Forecast;
@@ -13,10 +14,13 @@ import dev.swarmsim.simulator.plan.Rollout;
 import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Words the plan of a kubectl command. */
-record KubePlanWording(KubeState before, KubeState after) implements PlanWording {
+record KubePlanWording(
+    KubeState before, KubeState after, KubeUnknowns unknowns, List<String> assumed)
+    implements PlanWording {
   /** kubectl may warn of each object, as when helm has created them. */
   private static final int MAX_WARNINGS = 3;
 
@@ -46,7 +50,7 @@ record KubePlanWording(KubeState before, KubeState after) implements PlanWording
     } else if (counts.isEmpty()) {
       return Optional.of(impact.before() == 0 ? "no pod is ready" : "no pod restarts");
     }
-    return Optional.of(ChangeText.course(runs, counts, "(start time assumed)"));
+    return Optional.of(ChangeText.course(runs, counts, unknowns.startTime(impact.started())));
   }
 
   @Override
@@ -76,6 +80,12 @@ record KubePlanWording(KubeState before, KubeState after) implements PlanWording
         : List.of(
             new Block.Paragraph(
                 Tone.PLAIN, "its kind was not read, so it may be new, changed or the same"));
+  }
+
+  @Override
+  public List<Block> remarks(Forecast forecast, Map<String, Object> json) {
+    json.put("assumptions", assumed);
+    return assumed.stream().<Block>map(text -> new Block.Paragraph(Tone.WARNING, text)).toList();
   }
 
   @Override

@@ -4,8 +4,11 @@ import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.rules.PodAdmission;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.cluster.CommandEnd;
+import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.kube.harm.KubeObservations;
 import dev.swarmsim.simulator.kube.imported.ImportedKinds;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
@@ -19,9 +22,9 @@ import dev.swarmsim.simulator.kubectl.KubectlCli;
 import dev.swarmsim.simulator.plan.ObjectChange;
 import dev.swarmsim.simulator.plan.Plan;
 import dev.swarmsim.simulator.plan.PlanRequest;
-import dev.swarmsim.simulator.plan.Rollout;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.rehearsal.StepWords;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.NaturalOrder;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +52,8 @@ public final class KubePlanner {
   }
 
   /**
-   * Plans a command, which stays applied to the rehearsal.
+   * Plans a command, which stays applied to the rehearsal. Some pods may have been replaced
+   * afterwards.
    *
    * @throws RehearsalException if it is invalid or only reads
    */
@@ -58,14 +62,16 @@ public final class KubePlanner {
     boolean withValues = request.withValues();
     WorkloadWatch watch = rehearsal.watch();
     KubeState before = watch.before();
-    KubeUnknowns unknowns = KubeUnknowns.of(rehearsal.scenario());
+    KubeUnknowns unknowns = rehearsal.unknowns();
     CommandEnd end = rehearsal.kubectl(words, request.files());
     KubeState submitted = rehearsal.state();
+    List<UserWrite> writes = watch.writes();
+    List<String> assumed = rehearsal.releaseNodes(watch);
     rehearsal.settle();
     watch.close();
     KubeState after = rehearsal.state();
-    KubectlErrors errors =
-        KubectlErrors.of(words, end, watch.writes(), unknowns::knows, withValues);
+    var observations = new KubeObservations(rehearsal, watch);
+    KubectlErrors errors = KubectlErrors.of(words, end, writes, unknowns::knows, withValues);
     var doubts = new TreeSet<>(watch.doubts());
     doubts.addAll(errors.doubts());
     var changes = new TreeMap<String, ObjectChange>(NaturalOrder.INSTANCE);
@@ -82,9 +88,7 @@ public final class KubePlanner {
         .filter(Matcher::matches)
         .forEach(line -> unchanged.add(line.group(1)));
     for (UserWrite write :
-        watch.writes().stream()
-            .filter(one -> one.result().succeeded() && !one.isEviction())
-            .toList()) {
+        writes.stream().filter(one -> one.result().succeeded() && !one.isEviction()).toList()) {
       ApiKind kind = write.request().kind();
       String namespace = write.request().namespace();
       String key =
@@ -132,14 +136,14 @@ public final class KubePlanner {
               name,
               unknowns.knows(kind) ? operation : ObjectChange.Operation.UNKNOWN,
               unknowns.knows(kind) ? settings : List.of(),
-              hasPods
-                  ? Optional.of(PodRollout.of(watch.impact(workload), before, after, unknowns))
-                  : Optional.empty(),
+              hasPods ? Optional.of(observations.rollout(workload)) : Optional.empty(),
               ObjectDiff.images(now).stream()
                   .filter(image -> !removed && !tried.contains(image))
                   .toList(),
               false));
     }
+    removedWith(before, after, observations)
+        .forEach(one -> changes.putIfAbsent(one.kind() + " " + one.name(), one));
     for (WorkloadImpact impact : watch.impacts()) {
       String kind =
           impact.workload().builtIn().map(KubePlanner::noun).orElse(impact.workload().kind());
@@ -151,14 +155,15 @@ public final class KubePlanner {
                 impact.name(),
                 ObjectChange.Operation.RESCHEDULE,
                 List.of(),
-                Optional.of(PodRollout.of(impact, before, after, unknowns)),
+                Optional.of(observations.rollout(impact.workload())),
                 List.of(),
                 false));
       }
     }
-    changes
-        .values()
-        .forEach(change -> change.rollout().flatMap(Rollout::doubt).ifPresent(doubts::add));
+    ScenarioSpec run = rehearsal.scenario();
+    List<Harm> harms = observations.finalHarms();
+    doubts.addAll(Harm.doubts(harms));
+    doubts.addAll(rehearsal.doubts());
     // No import has secrets or roles. They decide the answer only if nothing else changes.
     if (changes.values().stream()
         .allMatch(one -> one.operation() == ObjectChange.Operation.UNKNOWN)) {
@@ -170,10 +175,51 @@ public final class KubePlanner {
         errors.lines(),
         KubectlErrors.warnings(end, withValues),
         List.copyOf(unchanged),
-        false,
+        harms,
         List.copyOf(doubts),
-        new KubePlanWording(before, after),
-        rehearsal.scenario());
+        new KubePlanWording(before, after, unknowns, assumed),
+        run);
+  }
+
+  /**
+   * Returns what has gone with a namespace or a workload, except what Kubernetes itself had created
+   * and has no data.
+   */
+  private static List<ObjectChange> removedWith(
+      KubeState before, KubeState after, KubeObservations observations) {
+    var removed = new ArrayList<ObjectChange>();
+    for (ApiKind kind : ImportedKinds.ALL) {
+      for (Tree old : before.objects().unsorted(kind)) {
+        if (after.has(kind, old)) {
+          continue;
+        }
+        boolean withNamespace =
+            kind.isNamespaced()
+                && after
+                    .objects()
+                    .find(ApiKind.NAMESPACE, "", old.namespace())
+                    .map(Tree::isDeleting)
+                    .orElse(true);
+        boolean own =
+            Owners.controller(old).isEmpty()
+                && !old.name()
+                    .equals(kind == ApiKind.SERVICE_ACCOUNT ? "default" : PodAdmission.ROOT_CA);
+        if ((withNamespace && own) || (kind == ApiKind.CLAIM && !ApiKind.POD.controls(old))) {
+          removed.add(
+              new ObjectChange(
+                  noun(kind),
+                  old.key(),
+                  ObjectChange.Operation.REMOVE,
+                  List.of(),
+                  Optional.of(new KubeWorkload(kind.kind(), old.namespace(), old.name()))
+                      .filter(one -> one.builtIn().isPresent())
+                      .map(observations::rollout),
+                  List.of(),
+                  false));
+        }
+      }
+    }
+    return removed;
   }
 
   /** Returns a line that ends: kubectl would wait for ever for a finalizer or a budget. */

@@ -181,7 +181,8 @@ final class AdmissionDoubts {
     }
     for (Gate gate : gates(before)) {
       for (Tree pod : pods) {
-        if (!selects(before, gate, "CREATE", ApiKind.POD, "", List.of(pod))) {
+        if (Webhooks.OF_NEW_PODS.stream()
+            .noneMatch(part -> selects(before, gate, "CREATE", ApiKind.POD, part, List.of(pod)))) {
           continue;
         }
         Optional<Tree> old =
@@ -224,7 +225,7 @@ final class AdmissionDoubts {
   }
 
   /** Returns the template from which an imported pod was created; empty if it is unknown. */
-  private Tree importedTemplate(Tree pod) {
+  Tree importedTemplate(Tree pod) {
     Tree owner = Owners.controller(pod);
     String revision = pod.labels().value("controller-revision-hash");
     ClusterCapture known = capture.orElseThrow();

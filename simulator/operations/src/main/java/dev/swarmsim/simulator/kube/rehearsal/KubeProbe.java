@@ -9,7 +9,7 @@ import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.imported.ObservedPrograms;
 
 /** Reads the committed objects and the machines of a running cluster, with or without a quorum. */
-record KubeProbe(KubeSoftware software) {
+record KubeProbe(KubeSoftware software, PodRejections rejections, KubeUnknowns unknowns) {
   ObjectCache objects() {
     return software.objects();
   }

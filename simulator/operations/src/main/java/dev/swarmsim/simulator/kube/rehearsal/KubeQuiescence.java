@@ -14,9 +14,11 @@ import dev.swarmsim.simulator.kube.imported.ObservedPrograms;
 import dev.swarmsim.simulator.kube.plane.CommittedChange;
 import dev.swarmsim.simulator.kube.wire.ProcessTimers;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -66,6 +68,7 @@ final class KubeQuiescence {
   /** A pod that was in transition at the last look. Trying it first saves a search of all pods. */
   private Optional<Tree> awaited = Optional.empty();
 
+  private final Set<String> deletedNodes = new HashSet<>();
   private long busyUntilNanos;
   private long disturbedNanos;
   private long nodesChangedNanos;
@@ -97,13 +100,17 @@ final class KubeQuiescence {
     switch (change.kind()) {
       case POD -> podChanged(change);
       case NODE -> {
+        if (after.isEmpty()) {
+          deletedNodes.add(before.name());
+        }
         if (!before.tree("spec").equals(after.tree("spec"))
             || Conditions.holds(before, "Ready") != Conditions.holds(after, "Ready")) {
           nodesChangedNanos = now;
           busy(now, QUIET_NANOS);
         }
       }
-      case CLAIM, VOLUME, NAMESPACE -> busy(now, QUIET_NANOS);
+      case CLAIM, VOLUME, NAMESPACE ->
+          busy(now, after.isEmpty() || after.isDeleting() ? PENDING_NANOS : QUIET_NANOS);
       case VOLUME_ATTACHMENT -> {
         // A pod that has waited for its disk begins to start only now.
         DiskUse.ofAttachment(probe.objects(), after)
@@ -114,13 +121,7 @@ final class KubeQuiescence {
                         .forEach(pod -> progressNanos.put(pod.uid(), now)));
         busy(now, QUIET_NANOS);
       }
-      case REPLICA_SET, REPLICATION_CONTROLLER -> {
-        // A rejected pod is tried again with a back-off, and a quota may have room by then.
-        if (Conditions.holds(after, "ReplicaFailure")
-            && !Conditions.holds(before, "ReplicaFailure")) {
-          busy(now, Times.MINUTE);
-        }
-      }
+
       default -> {
         // The other kinds matter only through their pods.
       }
@@ -189,7 +190,7 @@ final class KubeQuiescence {
   }
 
   boolean isReached(long nowNanos) {
-    if (nowNanos < busyUntilNanos) {
+    if (nowNanos < busyUntilNanos || probe.rejections().awaitsRetry(nowNanos)) {
       return false;
     }
     KubeSoftware software = probe.software();
@@ -205,6 +206,11 @@ final class KubeQuiescence {
         .anyMatch(node -> isChanging(node, nowNanos))) {
       return false;
     }
+    if (nowNanos - nodesChangedNanos < DETECTION_NANOS
+        && (hasOrphans()
+            || probe.objects().unsorted(ApiKind.AUTOSCALER).stream().anyMatch(this::willScale))) {
+      return false;
+    }
     awaited =
         awaited
             .flatMap(pod -> probe.objects().find(ApiKind.POD, pod.key()))
@@ -215,6 +221,32 @@ final class KubeQuiescence {
                         .filter(pod -> isInTransition(pod, nowNanos))
                         .findFirst());
     return awaited.isEmpty();
+  }
+
+  /** Returns whether a deleted node has pods that will be replaced once they are collected. */
+  private boolean hasOrphans() {
+    return deletedNodes.stream()
+        .filter(node -> probe.objects().find(ApiKind.NODE, "", node).isEmpty())
+        .flatMap(node -> probe.objects().podsOn(node).stream())
+        .anyMatch(
+            pod ->
+                !Pods.isFinished(pod)
+                    && !KubeWorkload.isMirror(pod)
+                    && !ApiKind.DAEMON_SET.controls(pod));
+  }
+
+  /** Returns whether an autoscaler has yet to bring its workload within its limits. */
+  private boolean willScale(Tree scaler) {
+    Tree target = scaler.tree("spec.scaleTargetRef");
+    return ApiKind.of(target)
+        .flatMap(kind -> probe.objects().find(kind, scaler.namespace(), target.text("name")))
+        .map(one -> one.number("spec.replicas"))
+        .filter(
+            replicas ->
+                replicas > 0
+                    && (replicas < scaler.number("spec.minReplicas")
+                        || replicas > scaler.number("spec.maxReplicas")))
+        .isPresent();
   }
 
   /**
@@ -289,7 +321,8 @@ final class KubeQuiescence {
             ? changedNanos
             : Times.parse(Conditions.find(pod, "Ready").text("lastTransitionTime"))
                 - ProcessTimers.EPOCH_NANOS;
-    return nowNanos - sinceNanos - TRANSITION_NANOS < probesNanos(pod)
+    return nowNanos - sinceNanos - TRANSITION_NANOS
+            < probesNanos(pod) + probe.unknowns().startNanos(pod).orElse(0L)
         && !hasFailed(pod)
         && !probe.workload(pod).is(ApiKind.CRON_JOB);
   }

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.kube.rehearsal;
 
 import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.api.ApiResult;
+import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.cluster.CommandEnd;
@@ -44,7 +45,7 @@ public final class KubeRehearsal extends SteppedRun<KubeRehearsal> {
   private KubeRehearsal(ScenarioSpec cluster, BooleanSupplier cancelled) {
     super(cluster, cancelled);
     KubeSoftware software = KubeCluster.of(stage().cluster()).software();
-    this.probe = new KubeProbe(software);
+    this.probe = new KubeProbe(software, new PodRejections(), KubeUnknowns.of(cluster));
     this.quiescence = new KubeQuiescence(probe);
     software.events().listen(new PlaneObserver());
     software.onChange(() -> open().forEach(watch -> watch.machinesChanged(software.nowNanos())));
@@ -109,8 +110,7 @@ public final class KubeRehearsal extends SteppedRun<KubeRehearsal> {
 
   /** Starts measuring the impact of the following steps. */
   public WorkloadWatch watch() {
-    watches.add(
-        new WorkloadWatch(probe, state(), KubeUnknowns.of(scenario()), this::doubts, nowNanos()));
+    watches.add(new WorkloadWatch(probe, state(), scenario(), this::doubts, nowNanos()));
     return watches.getLast();
   }
 
@@ -140,6 +140,37 @@ public final class KubeRehearsal extends SteppedRun<KubeRehearsal> {
     return NodeDrain.run(this, node);
   }
 
+  /** Returns what the copy lacks. */
+  public KubeUnknowns unknowns() {
+    return probe.unknowns();
+  }
+
+  /**
+   * Removes the finalizers of the nodes that were deleted during a watch, and returns that
+   * assumption for each. Many distributions put one on every node, and their controllers do not run
+   * on the copy.
+   */
+  public List<String> releaseNodes(WorkloadWatch watch) {
+    var assumptions = new ArrayList<String>();
+    for (UserWrite write : watch.writes()) {
+      Tree node = probe.objects().find(ApiKind.NODE, write.request().key()).orElse(Tree.EMPTY);
+      if (write.deletes(ApiKind.NODE) && node.isDeleting()) {
+        type(
+            List.of(
+                "patch",
+                "node",
+                node.name(),
+                "--type=merge",
+                "-p",
+                "{\"metadata\":{\"finalizers\":null}}"));
+        assumptions.add(
+            "the controller of the finalizer %s is assumed to let %s go"
+                .formatted(Prose.list(node.texts(Owners.FINALIZERS)), node.name()));
+      }
+    }
+    return assumptions;
+  }
+
   private final class PlaneObserver implements PlaneListener {
     /** The last request of a component; any other comes from kubectl. */
     private ApiRequest internal;
@@ -147,6 +178,7 @@ public final class KubeRehearsal extends SteppedRun<KubeRehearsal> {
     @Override
     public void committed(CommittedChange change) {
       quiescence.committed(change);
+      probe.rejections().committed(change);
       if (change.kind() == ApiKind.POD) {
         open().forEach(watch -> watch.podChanged(change));
       }
@@ -160,6 +192,13 @@ public final class KubeRehearsal extends SteppedRun<KubeRehearsal> {
     @Override
     @SuppressWarnings("ReferenceEquality") // An equal request of kubectl is another one.
     public Optional<Consumer<ApiResult>> began(String node, ApiRequest request) {
+      if (request == internal
+          && request.kind() == ApiKind.POD
+          && request.verb() == ApiRequest.Verb.CREATE
+          && request.subresource().isEmpty()) {
+        return Optional.of(
+            result -> probe.rejections().created(request, result, probe.software().nowNanos()));
+      }
       if (request == internal || request.isRead() || open().isEmpty()) {
         return Optional.empty();
       }

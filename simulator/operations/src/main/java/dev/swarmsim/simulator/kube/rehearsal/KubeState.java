@@ -40,6 +40,7 @@ public final class KubeState implements NodeInventory<Tree> {
   private final List<String> controlPlanes;
   private final Optional<String> leader;
   private final int spare;
+  private final Map<String, String> rejections;
 
   /** Null until it is first used. */
   private List<KubeWorkload> workloads;
@@ -70,6 +71,7 @@ public final class KubeState implements NodeInventory<Tree> {
       }
     }
 
+    this.rejections = probe.rejections().messages();
     Facts facts = probe.software().facts();
     this.controlPlanes = probe.software().controlPlanes();
     this.leader = facts.leader().filter(name -> facts.writable());
@@ -171,6 +173,21 @@ public final class KubeState implements NodeInventory<Tree> {
   /** Returns the workloads in no order, which costs no sorting. */
   Set<KubeWorkload> unsortedWorkloads() {
     return Collections.unmodifiableSet(pods.keySet());
+  }
+
+  /** Returns whether an object of another time exists, and not just one of its name. */
+  public boolean has(ApiKind kind, Tree object) {
+    return version(kind, object).isPresent();
+  }
+
+  /** Returns the present version of an object of another time. */
+  public Optional<Tree> version(ApiKind kind, Tree object) {
+    return objects.find(kind, kind.key(object)).filter(one -> one.uid().equals(object.uid()));
+  }
+
+  /** Returns why the API server has rejected the last pod of a controller. */
+  Optional<String> rejection(Tree controller) {
+    return Optional.ofNullable(rejections.get(controller.uid()));
   }
 
   /** Returns what a pod belongs to. */

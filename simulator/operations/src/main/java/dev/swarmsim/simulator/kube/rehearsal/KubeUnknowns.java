@@ -5,6 +5,7 @@ import dev.swarmsim.kubernetes.object.Conditions;
 import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Pods;
+import dev.swarmsim.kubernetes.object.Selector;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.rules.AbsentPart;
 import dev.swarmsim.kubernetes.schema.ApiKind;
@@ -12,6 +13,7 @@ import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -236,6 +238,7 @@ public final class KubeUnknowns {
       doubts.addAll(unread(ApiKind.QUOTA, ApiKind.LIMIT_RANGE, ApiKind.NAMESPACE));
     }
     pods.forEach(pod -> doubts.addAll(absent(before, pod)));
+    created.forEach((workload, own) -> doubts.addAll(ofEndpoints(before, workload)));
     if (pods.stream().anyMatch(pod -> !Pods.claims(pod).isEmpty())) {
       doubts.addAll(unread(ApiKind.CLAIM, ApiKind.VOLUME, ApiKind.STORAGE_CLASS, ApiKind.CSI_NODE));
     }
@@ -243,6 +246,34 @@ public final class KubeUnknowns {
       doubts.addAll(unread(ApiKind.RUNTIME_CLASS));
     }
     return List.copyOf(doubts);
+  }
+
+  /**
+   * No import has the endpoints of a service without a selector. If its name or labels are those of
+   * a workload, they may name its old pods.
+   */
+  private List<String> ofEndpoints(KubeState state, KubeWorkload workload) {
+    List<Tree> old =
+        state.ready(workload).stream().filter(pod -> !pod.flag("spec.hostNetwork")).toList();
+    return file.isEmpty() || old.isEmpty()
+        ? List.of()
+        : state.objects().in(ApiKind.SERVICE, workload.namespace()).stream()
+            .filter(
+                one ->
+                    !one.has("spec.selector")
+                        && !one.has("spec.externalName")
+                        && one.has("spec.ports"))
+            .filter(
+                one ->
+                    one.name().equals(workload.name())
+                        || (!one.labels().isEmpty()
+                            && Selector.ofLabels(one.labels()).matches(old.getFirst().labels())))
+            .map(
+                one ->
+                    "whatever updates the endpoints of the service "
+                        + one.key()
+                        + ", which has no selector")
+            .toList();
   }
 
   /**
@@ -262,5 +293,48 @@ public final class KubeUnknowns {
     return file.filter(
             known -> !known.capture().hidden().canCompare() && known.text().contains("\"hidden:"))
         .isPresent();
+  }
+
+  /**
+   * Returns how long a pod takes to become ready, if an imported pod of its workload shows that.
+   */
+  public Optional<Long> startNanos(Tree pod) {
+    return file.stream()
+        .flatMap(
+            known ->
+                pod.trees("spec.containers").stream()
+                    .flatMap(container -> known.programs().startNanos(pod, container).stream()))
+        .max(Comparator.naturalOrder());
+  }
+
+  /** Returns the remark for a duration that includes the start of some pods of one workload. */
+  public String startTime(List<Tree> pods) {
+    return pods.stream().anyMatch(pod -> startNanos(pod).isPresent())
+        ? "(start time measured)"
+        : "(start time assumed)";
+  }
+
+  /** Returns whether a pod had a container that did not work when it was imported. */
+  public boolean keepsFailing(Tree pod) {
+    return file.filter(known -> known.programs().keepsFailing(pod)).isPresent();
+  }
+
+  /** Returns the webhooks of a cluster, which its copy may lack. */
+  public List<Tree> webhooks(KubeState state) {
+    return Stream.of(ApiKind.MUTATING_WEBHOOKS, ApiKind.VALIDATING_WEBHOOKS)
+        .flatMap(
+            kind ->
+                Stream.concat(
+                    file.stream().flatMap(known -> known.capture().all(kind).stream()),
+                    state.objects().all(kind).stream()))
+        .flatMap(one -> one.trees("webhooks").stream())
+        .toList();
+  }
+
+  /** Returns the template from which a pod was created; empty if it is unknown. */
+  public Tree templateOf(KubeState state, Tree pod) {
+    return file.map(any -> admission.importedTemplate(pod))
+        .filter(template -> !template.isEmpty())
+        .orElseGet(() -> state.owner(pod).tree("spec.template"));
   }
 }

@@ -4,9 +4,11 @@ import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.text.NaturalOrder;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -86,5 +88,10 @@ public record KubeWorkload(String kind, String namespace, String name)
   @Override
   public int compareTo(KubeWorkload other) {
     return ORDER.compare(this, other);
+  }
+
+  /** Returns it as the judge names it. */
+  public Harm.Subject subject() {
+    return new Harm.Subject(kind.toLowerCase(Locale.ROOT), label());
   }
 }

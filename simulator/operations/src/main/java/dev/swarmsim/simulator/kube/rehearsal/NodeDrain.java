@@ -19,17 +19,15 @@ import java.util.stream.Stream;
  * @param words the command, with the flags without which kubectl refuses to begin
  * @param unmanaged the pods without a controller, which need {@code --force}
  * @param withLocalData the pods with an emptyDir, which need {@code --delete-emptydir-data}
- * @param blockers the pods that stay; none if the drain finishes
- * @param failure why kubectl fails although no pod stays
- * @param cutOff whether it was still making progress at the limit of its time
+ * @param finished whether kubectl succeeds, so that the node is cordoned and empty
+ * @param failure why kubectl fails, unless a pod stays whose eviction was tried
  */
 public record NodeDrain(
     List<String> words,
     List<Tree> unmanaged,
     List<Tree> withLocalData,
-    List<Blocker> blockers,
-    Optional<String> failure,
-    boolean cutOff) {
+    boolean finished,
+    Optional<String> failure) {
   /**
    * A drain retries for ever, so it runs in rounds until one changes nothing. It retries every 5 s.
    */
@@ -42,11 +40,6 @@ public record NodeDrain(
    * @param reason a clause that names the cause
    */
   public record Blocker(Tree pod, List<Tree> budgets, String reason) {}
-
-  /** Returns whether kubectl succeeds, so that the node is cordoned and empty. */
-  public boolean finished() {
-    return blockers.isEmpty() && failure.isEmpty();
-  }
 
   static NodeDrain run(KubeRehearsal rehearsal, String node) {
     KubeState state = rehearsal.state();
@@ -77,10 +70,13 @@ public record NodeDrain(
       advances = end.exitCode() != 0 && !progress(state, node).equals(earlier);
     } while (advances && rehearsal.nowNanos() < deadlineNanos);
     KubeState last = state;
-    List<Blocker> blockers =
-        end.exitCode() == 0
-            ? List.of()
-            : evictable(last, node).stream().map(pod -> blocker(last, pod)).toList();
+    if (advances) {
+      rehearsal.timeOut();
+    }
+    boolean blocked =
+        last.hasQuorum()
+            && end.output().contains("evicting pod")
+            && !evictable(last, node).isEmpty();
     String error =
         last.hasQuorum()
             ? end.output().strip().lines().reduce("", (earlier, later) -> later)
@@ -89,9 +85,8 @@ public record NodeDrain(
         List.copyOf(words),
         unmanaged,
         withLocalData,
-        blockers,
-        end.exitCode() != 0 && blockers.isEmpty() ? Optional.of(error) : Optional.empty(),
-        advances);
+        end.exitCode() == 0,
+        end.exitCode() != 0 && !blocked ? Optional.of(error) : Optional.empty());
   }
 
   /** A pod that tolerates the cordon may return under another uid, which is no progress. */
@@ -109,7 +104,8 @@ public record NodeDrain(
         .toList();
   }
 
-  private static Blocker blocker(KubeState state, Tree pod) {
+  /** Explains a pod that its eviction has not removed. */
+  public static Blocker blocker(KubeState state, Tree pod) {
     List<Tree> budgets = pod.isDeleting() ? List.of() : state.budgets(pod);
     return new Blocker(pod, budgets, reason(state, pod, budgets));
   }

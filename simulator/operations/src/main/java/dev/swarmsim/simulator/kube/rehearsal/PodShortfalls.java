@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Explains why a workload has fewer ready pods than it should. No text has a private value or a
@@ -55,7 +56,7 @@ public final class PodShortfalls {
                 unready.stream()
                     .filter(pod -> !pod.isDeleting() && state.isUp(Pods.node(pod)))
                     .findFirst()
-                    .map(pod -> withoutDisk(state, pod).orElseGet(() -> failing(pod))))
+                    .map(pod -> unready(state, pod)))
         .or(() -> rejection(state, workload))
         .or(
             () ->
@@ -109,6 +110,11 @@ public final class PodShortfalls {
         .collect(Collectors.joining(", "));
   }
 
+  /** Explains a pod that is on a live node, and is not ready. */
+  public static String unready(KubeState state, Tree pod) {
+    return withoutDisk(state, pod).or(() -> withoutFiles(state, pod)).orElseGet(() -> failing(pod));
+  }
+
   private static Optional<String> withoutDisk(KubeState state, Tree pod) {
     return DiskUse.awaitedBy(state.objects(), pod).stream()
         .flatMap(
@@ -136,12 +142,34 @@ public final class PodShortfalls {
         .formatted(node);
   }
 
+  /** Only an event names the object that a volume lacks. */
+  private static Optional<String> withoutFiles(KubeState state, Tree pod) {
+    return pod.trees("spec.volumes").stream()
+        .filter(any -> Pods.phase(pod).equals("Pending"))
+        .flatMap(
+            volume ->
+                Stream.concat(
+                    missing(state, pod, ApiKind.CONFIG_MAP, volume.tree("configMap")),
+                    missing(state, pod, ApiKind.SECRET, volume.tree("secret"))))
+        .findFirst();
+  }
+
+  private static Stream<String> missing(KubeState state, Tree pod, ApiKind kind, Tree source) {
+    return Stream.of(source.text("secretName", source.text("name")))
+        .filter(
+            name ->
+                !name.isEmpty()
+                    && !source.flag("optional")
+                    && state.objects().find(kind, pod.namespace(), name).isEmpty())
+        .map(name -> "%s \"%s\" not found".formatted(kind.resource().singular(), name));
+  }
+
   private static String failing(Tree pod) {
     Optional<Tree> waiting = PodState.waiting(pod);
     String reason = waiting.map(status -> status.text("state.waiting.reason")).orElse("");
     if (reason.contains("Image")) {
       return "the image " + waiting.orElseThrow().text("image") + " cannot be pulled";
-    } else if (reason.equals("CreateContainerConfigError")) {
+    } else if (reason.startsWith("CreateContainer")) {
       return waiting
           .orElseThrow()
           .text("state.waiting.message")
@@ -179,7 +207,12 @@ public final class PodShortfalls {
             message ->
                 "its pods are rejected: "
                     + message.replaceFirst("^pods \"[^\"]*\" is forbidden: ", ""))
-        .or(() -> podSecurity(state, object).filter(any -> lacksPods(state, workload)));
+        .or(
+            () ->
+                state
+                    .rejection(object)
+                    .map(message -> "its pods are rejected: " + message)
+                    .filter(any -> lacksPods(state, workload)));
   }
 
   /** Stateful sets, daemon sets and jobs have no condition that says so. */
@@ -221,7 +254,7 @@ public final class PodShortfalls {
   }
 
   /** Explains a pod that was deleted and does not end. */
-  static String terminating(KubeState state, Tree pod) {
+  public static String terminating(KubeState state, Tree pod) {
     return "%s stays Terminating, because %s"
         .formatted(
             pod.key(),

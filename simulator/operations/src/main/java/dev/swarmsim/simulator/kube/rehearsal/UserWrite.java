@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.kube.rehearsal;
 import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.api.ApiResult;
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.schema.ApiKind;
 
 /**
  * A request by which kubectl has tried to change an object.
@@ -26,5 +27,10 @@ public record UserWrite(ApiRequest request, Tree before, ApiResult result) {
   /** Returns the name of its object after the namespace, if it has one. */
   public String label() {
     return request.namespace().isEmpty() ? name() : request.namespace() + "/" + name();
+  }
+
+  /** Returns whether it has deleted an object of a kind, or begun to. */
+  public boolean deletes(ApiKind kind) {
+    return result.succeeded() && request.kind() == kind && request.verb() == ApiRequest.Verb.DELETE;
   }
 }

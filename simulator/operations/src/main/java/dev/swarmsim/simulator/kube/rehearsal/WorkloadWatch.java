@@ -4,6 +4,7 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.kube.plane.CommittedChange;
 import dev.swarmsim.simulator.rehearsal.LevelLog;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -24,6 +25,7 @@ import java.util.function.Supplier;
 public final class WorkloadWatch {
   private final KubeProbe probe;
   private final KubeState before;
+  private final ScenarioSpec start;
   private final KubeUnknowns unknowns;
   private final Supplier<List<String>> ofRun;
   private final long startNanos;
@@ -40,12 +42,13 @@ public final class WorkloadWatch {
   WorkloadWatch(
       KubeProbe probe,
       KubeState before,
-      KubeUnknowns unknowns,
+      ScenarioSpec start,
       Supplier<List<String>> ofRun,
       long startNanos) {
     this.probe = probe;
     this.before = before;
-    this.unknowns = unknowns;
+    this.start = start;
+    this.unknowns = probe.unknowns();
     this.ofRun = ofRun;
     this.startNanos = startNanos;
     for (KubeWorkload workload : before.unsortedWorkloads()) {
@@ -58,6 +61,11 @@ public final class WorkloadWatch {
   /** Returns the cluster at the start. */
   public KubeState before() {
     return before;
+  }
+
+  /** Returns the scenario that repeats the run up to the start. */
+  public ScenarioSpec start() {
+    return start;
   }
 
   /**

@@ -10,25 +10,33 @@ import dev.swarmsim.kubernetes.object.Quantity;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.Judge;
+import dev.swarmsim.simulator.harm.Observation;
+import dev.swarmsim.simulator.kube.harm.KubeObservations;
+import dev.swarmsim.simulator.kube.harm.NextPlaces;
+import dev.swarmsim.simulator.kube.harm.PodLevels;
+import dev.swarmsim.simulator.kube.harm.PodReplacements;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeUnknowns;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.kube.rehearsal.PodShortfalls;
-import dev.swarmsim.simulator.kube.rehearsal.WorkloadImpact;
 import dev.swarmsim.simulator.kube.rehearsal.WorkloadWatch;
 import dev.swarmsim.simulator.rehearsal.Pictures;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.survive.Loss;
 import dev.swarmsim.simulator.survive.LossOutcome;
 import dev.swarmsim.simulator.survive.LossRun;
 import dev.swarmsim.simulator.survive.LossStudy;
+import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -36,6 +44,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The failures of a Kubernetes cluster. A lost node is noticed after its grace period, and its pods
@@ -47,10 +56,31 @@ public final class KubeLosses implements LossStudy<Tree> {
   private final KubeState before;
   private final KubeUnknowns unknowns;
 
+  private final NextPlaces places;
+  private final Set<KubeWorkload> replaceable;
+
+  /** The workloads whose new pods fail even without a failure. */
+  private final Map<KubeWorkload, Harm.Reason> failing;
+
+  /** Replaces pods on another copy, since the scheduler alone does not know which of them start. */
   public KubeLosses(KubeRehearsal opened) {
+    this(
+        opened,
+        PodReplacements.ofAll(
+            opened::fresh,
+            PodReplacements.candidates(opened.state(), opened.unknowns()).stream()
+                .limit(PodReplacements.MAX_WORKLOADS)
+                .toList()));
+  }
+
+  /** For a caller that knows whose new pods fail. */
+  public KubeLosses(KubeRehearsal opened, Map<KubeWorkload, Harm.Reason> failing) {
+    this.failing = failing;
+    this.replaceable = Set.copyOf(PodReplacements.candidates(opened.state(), opened.unknowns()));
+    this.places = new NextPlaces(opened.state().objects());
     this.opened = opened;
     this.before = opened.state();
-    this.unknowns = KubeUnknowns.of(opened.scenario());
+    this.unknowns = opened.unknowns();
   }
 
   @Override
@@ -69,6 +99,16 @@ public final class KubeLosses implements LossStudy<Tree> {
         .filter(one -> before.isSteady(one) && before.ready(one).size() < before.desired(one))
         .map(KubeWorkload::label)
         .toList();
+  }
+
+  @Override
+  public List<String> assumptions() {
+    return replaceable.size() <= PodReplacements.MAX_WORKLOADS
+        ? List.of()
+        : List.of(
+            "A new pod was tried for %s of %s. Except in the full runs, those of the others are assumed to start."
+                .formatted(
+                    PodReplacements.MAX_WORKLOADS, Prose.count(replaceable.size(), "workload")));
   }
 
   private static Set<String> names(Loss<Tree> loss) {
@@ -127,7 +167,9 @@ public final class KubeLosses implements LossStudy<Tree> {
                       workload,
                       Nodes.GRACE_NANOS
                           + PodShortfalls.toleratedNanos(pod).orElseThrow()
-                          + admission.delayNanos(),
+                          + taintDelayNanos(pod, lost)
+                          + admission.delayNanos()
+                          + unknowns.startNanos(pod).orElse(0L),
                       Math::min));
     }
     if (quorum) {
@@ -136,55 +178,87 @@ public final class KubeLosses implements LossStudy<Tree> {
     Map<KubeWorkload, List<Tree>> created =
         model.replacements().stream()
             .collect(Collectors.groupingBy(before::workload, TreeMap::new, Collectors.toList()));
-    var tally = new LossTally();
+    var seen = new ArrayList<Observation>();
+    seen.add(
+        new Observation.Control(
+            KubeObservations.CONTROL, before.hasQuorum(), Optional.empty(), quorum));
+    var remaining = new NextPlaces(model.objects());
     var interrupted = new HashSet<KubeWorkload>();
     for (KubeWorkload workload : before.workloads()) {
       List<Tree> ready = before.ready(workload);
       List<Tree> fresh = created.getOrDefault(workload, List.of());
-      int kept =
-          (int)
-              ready.stream()
-                  .filter(
-                      pod ->
-                          !lost.contains(Pods.node(pod))
-                              && model.objects().find(ApiKind.POD, pod.key()).isPresent())
-                  .count();
-      int placed =
-          (int)
-              fresh.stream()
-                  .filter(pod -> !Pods.node(pod).isEmpty() && !lost.contains(Pods.node(pod)))
-                  .filter(pod -> lostHolder(pod, lost).isEmpty())
-                  .count();
+      List<Tree> kept =
+          ready.stream()
+              .filter(
+                  pod ->
+                      !lost.contains(Pods.node(pod))
+                          && model.objects().find(ApiKind.POD, pod.key()).isPresent())
+              .toList();
+      List<Tree> placed =
+          fresh.stream()
+              .filter(pod -> !Pods.node(pod).isEmpty() && !lost.contains(Pods.node(pod)))
+              .filter(pod -> lostHolder(pod, lost).isEmpty())
+              .toList();
       fresh.forEach(
           pod ->
               lostHolder(pod, lost)
                   .ifPresent(node -> stuck.put(workload, PodShortfalls.diskOnLostNode(node))));
       Optional<Tree> pending = fresh.stream().filter(pod -> Pods.node(pod).isEmpty()).findFirst();
-      if (kept == 0) {
+      if (kept.isEmpty()) {
         interrupted.add(workload);
       }
-      tally.add(
-          workload,
-          kept,
-          Math.min(ready.size(), kept + placed),
-          gaps.getOrDefault(workload, Times.SECOND),
-          () ->
-              pending
-                  .map(
-                      pod ->
-                          PodShortfalls.unscheduled(
-                              before, pod, Conditions.find(pod, "PodScheduled").text("message")))
-                  .orElseGet(
-                      () ->
-                          stuck.getOrDefault(workload, PodShortfalls.notCreated(before, workload))),
-          () ->
-              pending
-                  .map(pod -> unknowns.ofPending(before, pod, zones(loss)))
-                  .orElseGet(() -> ofReplacement(workload)));
+      if (kept.size() < ready.size() && before.isSteady(workload)) {
+        boolean daemon = workload.is(ApiKind.DAEMON_SET);
+        int now = Math.min(ready.size(), kept.size() + placed.size());
+        Observation.Level old = PodLevels.of(before, workload);
+        Supplier<Harm.Reason> reason =
+            () ->
+                pending
+                    .map(
+                        pod ->
+                            new Harm.Reason(
+                                PodShortfalls.unscheduled(
+                                    before,
+                                    pod,
+                                    Conditions.find(pod, "PodScheduled").text("message")),
+                                unknowns.ofPending(before, pod, zones(loss))))
+                    .orElseGet(
+                        () ->
+                            new Harm.Reason(
+                                stuck.getOrDefault(
+                                    workload, PodShortfalls.notCreated(before, workload)),
+                                ofReplacement(workload).filter(any -> quorum)));
+        seen.add(
+            new Observation.Replicas(
+                workload.subject(),
+                daemon,
+                old,
+                new Observation.Level(now, daemon ? now : old.desired(), true),
+                false,
+                kept.isEmpty()
+                    ? OptionalLong.of(now == 0 ? 0 : gaps.getOrDefault(workload, Times.SECOND))
+                    : OptionalLong.empty(),
+                reason));
+      }
+      if (quorum && !workload.is(ApiKind.DAEMON_SET) && replaceable.contains(workload)) {
+        Tree object = before.object(workload);
+        remaining
+            .of(object, Stream.concat(kept.stream(), placed.stream()).toList())
+            .ifPresent(
+                next ->
+                    seen.add(
+                        new Observation.FailedStart(
+                            workload.subject(),
+                            "pod",
+                            !failing.containsKey(workload) && places.of(object, ready).isEmpty(),
+                            new Harm.Reason(
+                                next.reason(),
+                                unknowns.ofPending(before, next.pod(), zones(loss))))));
+      }
     }
     return List.of(
-        tally.build(
-            quorum,
+        outcome(
+            Judge.harms(seen),
             model.objects(),
             lost,
             unknowns.ofNewPods(before, created, model.objects()::podsOn, interrupted::contains)));
@@ -194,11 +268,43 @@ public final class KubeLosses implements LossStudy<Tree> {
   private Optional<String> obstacle(Tree pod) {
     KubeWorkload workload = before.workload(pod);
     return isReplaced(pod)
-        ? PodShortfalls.podSecurity(before, before.owner(pod))
+        ? PodShortfalls.podSecurity(before, before.owner(pod)).or(() -> failedStart(workload))
         : Optional.of(
             workload.is(ApiKind.STATEFUL_SET)
                 ? PodShortfalls.STATEFUL
                 : PodShortfalls.notCreated(before, workload));
+  }
+
+  /**
+   * Quotas and places are computed for each failure, and a service does not keep a pod from
+   * starting.
+   */
+  private Optional<String> failedStart(KubeWorkload workload) {
+    return Optional.ofNullable(failing.get(workload))
+        .map(Harm.Reason::text)
+        .filter(text -> !text.matches(".*( quota: |nodes are available).*|the service .*"));
+  }
+
+  /**
+   * Returns how long it takes at most until the first node of a pod's workload is tainted. The lost
+   * nodes of a zone get their taints one by one, in the order in which they fell silent.
+   */
+  private long taintDelayNanos(Tree pod, Set<String> lost) {
+    if (lost.size() == 1) {
+      return 0;
+    }
+    String zone = Nodes.zone(before.node(Pods.node(pod)));
+    List<String> members =
+        before.nodes().stream()
+            .filter(node -> Nodes.zone(node).equals(zone))
+            .map(Tree::name)
+            .toList();
+    Set<String> own =
+        before.ready(before.workload(pod)).stream().map(Pods::node).collect(Collectors.toSet());
+    long down = members.stream().filter(node -> lost.contains(node) || !before.isUp(node)).count();
+    return members.stream().filter(node -> lost.contains(node) && !own.contains(node)).count()
+        * Nodes.TAINT_INTERVAL_NANOS
+        * (Nodes.isDisrupted(down, members.size()) ? 10 : 1);
   }
 
   /**
@@ -247,70 +353,26 @@ public final class KubeLosses implements LossStudy<Tree> {
     run.crash(List.copyOf(names(loss)));
     run.settle();
     KubeState after = run.state();
-    var tally = new LossTally();
-    for (WorkloadImpact impact : watch.impacts()) {
-      KubeWorkload workload = impact.workload();
-      tally.add(
-          workload,
-          impact.fewest(),
-          impact.after(),
-          impact.gapNanos(),
-          () -> PodShortfalls.reason(after, workload),
-          () ->
-              after.pending(workload).isEmpty()
-                  ? ofReplacement(workload)
-                  : unknowns.ofShortfall(after, workload, zones(loss)));
-    }
+    List<String> doubts = watch.doubts();
+    ScenarioSpec scenario = run.scenario();
+    List<Harm> harms = new KubeObservations(run, watch).withoutZones(zones(loss)).finalHarms();
     return new LossRun(
-        tally.build(after.hasQuorum(), after.objects(), names(loss), watch.doubts()),
+        outcome(harms, after.objects(), names(loss), doubts),
         outcomes(loss).getFirst(),
         List.of(),
         List.of(Pictures.chart(watch.impacts()), before.picture(after)),
-        run.scenario());
+        scenario);
   }
 
-  /** Classifies workloads after a failure, by the same rules for the model and for a run. */
-  private final class LossTally {
-    private final List<LossOutcome.Shortage> shortages = new ArrayList<>();
-    private final Map<String, Long> gaps = new LinkedHashMap<>();
-    private final Map<String, String> uncertain = new LinkedHashMap<>();
-
-    void add(
-        KubeWorkload workload,
-        int fewest,
-        int ready,
-        long gapNanos,
-        Supplier<String> reason,
-        Supplier<Optional<String>> doubt) {
-      int was = before.ready(workload).size();
-      if (was == 0 || !before.isSteady(workload)) {
-        return;
-      }
-      // A daemon set is expected to shrink with the cluster.
-      if (workload.is(ApiKind.DAEMON_SET) ? ready == 0 : ready < was) {
-        shortages.add(
-            new LossOutcome.Shortage(
-                workload.label(), ready, before.desired(workload), reason.get()));
-        doubt.get().ifPresent(text -> uncertain.put(workload.label(), text));
-      } else if (fewest == 0) {
-        gaps.put(workload.label(), gapNanos);
-      }
-    }
-
-    LossOutcome build(boolean quorum, ObjectCache objects, Set<String> lost, List<String> doubts) {
-      return new LossOutcome(
-          quorum,
-          shortages,
-          List.copyOf(gaps.keySet()),
-          List.of(),
-          before.nodes().stream()
-              .filter(node -> before.isUp(node) && !lost.contains(node.name()))
-              .map(node -> fill(node, objects))
-              .max(LossOutcome.Fill.ORDER),
-          gaps,
-          quorum ? uncertain : Map.of(),
-          doubts);
-    }
+  private LossOutcome outcome(
+      List<Harm> harms, ObjectCache objects, Set<String> lost, List<String> doubts) {
+    return new LossOutcome(
+        harms,
+        before.nodes().stream()
+            .filter(node -> before.isUp(node) && !lost.contains(node.name()))
+            .map(node -> fill(node, objects))
+            .max(LossOutcome.Fill.ORDER),
+        doubts);
   }
 
   private static LossOutcome.Fill fill(Tree node, ObjectCache objects) {

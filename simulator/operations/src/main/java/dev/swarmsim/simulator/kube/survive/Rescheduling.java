@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Runs the scheduler alone on the replacements of lost pods, with the preemptions that they cause.
@@ -33,6 +34,9 @@ final class Rescheduling {
   /** Starts with the lost nodes tainted, and with all pods where they are. */
   Rescheduling(KubeState before, Set<String> lost) {
     this.before = before;
+    // These two complete the pod of a cron job.
+    Stream.of(ApiKind.LIMIT_RANGE, ApiKind.PRIORITY_CLASS)
+        .forEach(kind -> objects.mirror(kind, List.copyOf(before.objects().unsorted(kind))));
     for (ApiKind kind : PodScheduler.KINDS) {
       for (Tree object : before.objects().unsorted(kind)) {
         boolean down = kind == ApiKind.NODE && lost.contains(object.name());

@@ -9,6 +9,7 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.survive.Loss;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
 import dev.swarmsim.simulator.text.Prose;
@@ -34,7 +35,7 @@ final class PlacementRules {
             state.name(drained) + " is drained",
             List.of("node", "update", "--availability", "drain", state.reference(drained)),
             run ->
-                run.on(service).stream()
+                run.harmed(service, Harm.Kind.DATA_LEFT).stream()
                     .flatMap(impact -> impact.started().stream())
                     .map(Task::getNodeId)
                     .filter(id -> places.stream().noneMatch(node -> node.getId().equals(id)))

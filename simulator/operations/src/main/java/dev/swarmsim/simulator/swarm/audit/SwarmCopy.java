@@ -5,7 +5,9 @@ import dev.swarmsim.simulator.audit.AuditedCopy;
 import dev.swarmsim.simulator.audit.CapacityReport;
 import dev.swarmsim.simulator.audit.SideEffect;
 import dev.swarmsim.simulator.audit.Weakness;
+import dev.swarmsim.simulator.harm.Threshold;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.swarm.harm.SwarmObservations;
 import dev.swarmsim.simulator.swarm.rehearsal.Impact;
 import dev.swarmsim.simulator.swarm.rehearsal.ImpactWatch;
 import dev.swarmsim.simulator.swarm.rehearsal.Rehearsal;
@@ -118,10 +120,15 @@ public final class SwarmCopy implements AuditedCopy {
 
   @Override
   public List<SideEffect> effectsOf(Runnable steps) {
+    SwarmState before = run.state();
     ImpactWatch watch = run.watch();
     steps.run();
     watch.close();
     var effects = new ArrayList<SideEffect>();
+    new SwarmObservations(before, run.state())
+        .harms(watch.impacts()).stream()
+            .filter(Threshold.CHECK::counts)
+            .forEach(harm -> effects.add(new SideEffect.Damage(harm.subject().name())));
     for (Impact impact :
         watch.impacts().stream().filter(one -> !one.stopped().isEmpty()).toList()) {
       effects.add(new SideEffect.Restart(impact.name(), impact.hasGap() ? impact.lowPoint() : ""));
@@ -145,7 +152,13 @@ public final class SwarmCopy implements AuditedCopy {
     run.pass(trials.getFirst().waitNanos());
     run.settle();
     recovery.run();
-    var aftermath = new WeaknessTrial.Aftermath(before, run.state(), watch.impacts());
+    SwarmState after = run.state();
+    var aftermath =
+        new WeaknessTrial.Aftermath(
+            before,
+            after,
+            watch.impacts(),
+            new SwarmObservations(before, after).harms(watch.impacts()));
     return trial -> ((WeaknessTrial) trial).harm().apply(aftermath);
   }
 }

@@ -10,6 +10,7 @@ import dev.swarmsim.scheduler.model.UpdateStatus;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.swarm.rehearsal.Impact;
 import dev.swarmsim.simulator.swarm.rehearsal.Shortfalls;
 import dev.swarmsim.simulator.text.Prose;
@@ -185,7 +186,7 @@ final class UpdateRules {
   }
 
   private static Optional<String> unfinished(WeaknessTrial.Aftermath run, Service service) {
-    return run.on(service)
+    return run.harmed(service, Harm.Kind.PROGRESS, Harm.Kind.REPLICAS)
         .map(Impact::service)
         .filter(
             now ->

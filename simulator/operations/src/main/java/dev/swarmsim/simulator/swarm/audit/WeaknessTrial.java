@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.cluster.CommandEnd;
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.Target;
@@ -37,7 +38,19 @@ record WeaknessTrial(
     implements Weakness.Trial {
 
   /** The swarm before and after the trials of a batch. */
-  record Aftermath(SwarmState before, SwarmState after, List<Impact> impacts) {
+  record Aftermath(SwarmState before, SwarmState after, List<Impact> impacts, List<Harm> harms) {
+    /** Returns the effect on a service, if the judge finds one of these harms to it. */
+    Optional<Impact> harmed(Service service, Harm.Kind... kinds) {
+      return on(service)
+          .filter(
+              any ->
+                  harms.stream()
+                      .anyMatch(
+                          harm ->
+                              harm.is(kinds)
+                                  && harm.subject().equals(SwarmState.subject(service))));
+    }
+
     /** Returns the effect on a service; empty if it had none. */
     Optional<Impact> on(Service service) {
       return impacts.stream()
@@ -47,8 +60,7 @@ record WeaknessTrial(
 
     /** Returns the harm if a service has fewer tasks in the end; a global one, if it has none. */
     Optional<String> shortage(Service service) {
-      return on(service)
-          .filter(impact -> impact.after() < (service.getSpec().hasGlobal() ? 1 : impact.before()))
+      return harmed(service, Harm.Kind.REPLICAS)
           .map(
               impact ->
                   "%s stays at %s of %s: %s"
@@ -66,7 +78,9 @@ record WeaknessTrial(
 
     /** Returns the harm if none of a service's tasks runs for a while. */
     Optional<String> gap(Service service) {
-      return on(service).filter(Impact::hasGap).map(Impact::lowPoint);
+      return harmed(service, Harm.Kind.GAP, Harm.Kind.REPLICAS)
+          .filter(Impact::hasGap)
+          .map(Impact::lowPoint);
     }
   }
 

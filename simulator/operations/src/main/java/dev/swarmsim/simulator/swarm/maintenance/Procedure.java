@@ -4,16 +4,15 @@ import dev.swarmsim.scheduler.model.Cluster;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.store.ObjectKind;
-import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.cluster.CommandEnd;
-import dev.swarmsim.simulator.maintenance.Assessment;
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.maintenance.Attempt;
+import dev.swarmsim.simulator.maintenance.ProcedureLog;
 import dev.swarmsim.simulator.rehearsal.Finding;
 import dev.swarmsim.simulator.rehearsal.StepWords;
 import dev.swarmsim.simulator.rehearsal.SteppedRun;
-import dev.swarmsim.simulator.scenario.NodeFault;
-import dev.swarmsim.simulator.scenario.Target;
+import dev.swarmsim.simulator.swarm.harm.SwarmObservations;
 import dev.swarmsim.simulator.swarm.rehearsal.Impact;
 import dev.swarmsim.simulator.swarm.rehearsal.ImpactWatch;
 import dev.swarmsim.simulator.swarm.rehearsal.Rehearsal;
@@ -23,12 +22,8 @@ import dev.swarmsim.simulator.swarm.rehearsal.Unknowns;
 import dev.swarmsim.simulator.text.NaturalOrder;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -39,12 +34,7 @@ final class Procedure {
   private final SwarmState before;
   private final Unknowns unknowns;
   private final ImpactWatch watch;
-  private final long startNanos;
-  private final List<Block.Command> commands = new ArrayList<>();
-  private final Set<Finding> findings = new LinkedHashSet<>();
-
-  /** Why each service was first short of tasks, by service id. */
-  private final Map<String, String> shortfalls = new HashMap<>();
+  private final ProcedureLog log;
 
   private final Set<String> turnedOff = new HashSet<>();
   private SwarmState state;
@@ -56,7 +46,7 @@ final class Procedure {
     this.state = before;
     this.unknowns = Unknowns.of(rehearsal.scenario());
     this.watch = rehearsal.watch();
-    this.startNanos = rehearsal.nowNanos();
+    this.log = new ProcedureLog(rehearsal);
   }
 
   /** Returns the swarm after the last step. */
@@ -70,7 +60,7 @@ final class Procedure {
       return;
     }
     var line = new ArrayList<>(List.of(words));
-    commands.add(new Block.Command("docker " + StepWords.join(line), comment));
+    log.command("docker " + StepWords.join(line), comment);
     if (line.getFirst().equals("service")) {
       line.add(2, "--detach");
     }
@@ -89,8 +79,7 @@ final class Procedure {
   /** Shuts a machine down for good. */
   void shutDown(Node node) {
     if (!rejected) {
-      commands.add(
-          new Block.Command("", "shut down " + before.name(node) + "; wait until it is Down"));
+      log.command("", "shut down " + before.name(node) + "; wait until it is Down");
       turnedOff.add(node.getId());
       rehearsal.shutDown(before.name(node));
       settle();
@@ -104,51 +93,33 @@ final class Procedure {
     }
     String name = before.name(node);
     boolean manager = SwarmState.isManager(node);
-    commands.add(
-        new Block.Command(
-            "",
-            "reboot "
-                + name
-                + "; wait until it is Ready"
-                + (manager ? " and Reachable" : "")
-                + (manager && unknowns.mayAutolock()
-                    ? "; if docker info says locked, run docker swarm unlock"
-                    : "")));
+    Optional<Cluster> locked =
+        before
+            .store()
+            .cluster()
+            .filter(cluster -> manager && cluster.getSpec().getAutoLockManagers());
+    log.command(
+        "",
+        "reboot "
+            + name
+            + (locked.isPresent() ? ", run docker swarm unlock there" : "")
+            + "; wait until it is Ready"
+            + (manager ? " and Reachable" : "")
+            + (manager && locked.isEmpty() && unknowns.mayAutolock()
+                ? "; if docker info says locked, run docker swarm unlock"
+                : ""));
     turnedOff.add(node.getId());
-    rehearsal.shutDown(name);
-    rehearsal.pass(downNanos);
-    observe();
-    if (state.spareManagers() < 0 && before.hasQuorum()) {
-      find(Tone.BAD, "the swarm has no quorum while " + name + " is down");
+    log.reboot(name, downNanos, this::observe);
+    if (locked.isPresent()) {
+      find(Tone.WARNING, "autolock is on: have the unlock key ready");
+      rehearsal.pass(TimeUnit.SECONDS.toNanos(1));
+      rehearsal.docker(name, List.of("swarm", "unlock", "<<<", locked.get().getUnlockKey()));
     }
-    rehearsal.inject(new NodeFault.Restart(new Target.Node(name)));
-    before
-        .store()
-        .cluster()
-        .filter(cluster -> manager && cluster.getSpec().getAutoLockManagers())
-        .ifPresent(cluster -> unlock(name, cluster));
     settle();
   }
 
-  private void unlock(String name, Cluster cluster) {
-    find(Tone.WARNING, "autolock is on: have the unlock key ready");
-    commands.set(
-        commands.size() - 1,
-        new Block.Command(
-            "",
-            "reboot "
-                + name
-                + ", run docker swarm unlock there; wait until it is Ready and Reachable"));
-    rehearsal.pass(TimeUnit.SECONDS.toNanos(1));
-    rehearsal.docker(name, List.of("swarm", "unlock", "<<<", cluster.getUnlockKey()));
-  }
-
   void find(Tone tone, String text) {
-    findings.add(Finding.of(tone, text));
-  }
-
-  private void find(Service service, long weight, String kind, Tone tone, String text) {
-    findings.add(new Finding(kind + " " + service.getId(), tone, text, weight));
+    log.note(tone, text);
   }
 
   private void settle() {
@@ -165,7 +136,7 @@ final class Procedure {
     for (Service service : state.services()) {
       if (state.running(service).size() < before.running(service).size()
           && !Shortfalls.pending(state, service).isEmpty()) {
-        shortfalls.computeIfAbsent(service.getId(), id -> whyShort(service));
+        log.waits(ObjectKind.SERVICE.name(service), () -> whyShort(service));
       }
     }
   }
@@ -195,9 +166,7 @@ final class Procedure {
   /** Ends the procedure and judges it. */
   Attempt finish() {
     watch.close();
-    if (!state.hasQuorum()) {
-      find(Tone.BAD, before.hasQuorum() ? "the swarm loses its quorum" : "the swarm has no quorum");
-    } else if (state.spareManagers() < before.spareManagers()) {
+    if (state.hasQuorum() && state.spareManagers() < before.spareManagers()) {
       find(
           Tone.WARNING,
           "leaves %s, of which %s may fail"
@@ -205,84 +174,39 @@ final class Procedure {
                   Prose.count(state.managers().size(), "manager"),
                   state.spareManagers() == 0 ? "none" : Integer.toString(state.spareManagers())));
     }
-    List<Impact> impacts = impacts();
-    impacts.forEach(this::judge);
-    noteLateNodes();
-    var assessment =
-        new Assessment(
-            List.copyOf(commands),
-            findings.stream()
-                .map(finding -> new Block.Paragraph(finding.tone(), finding.text()))
-                .sorted(Comparator.comparing(Block.Paragraph::tone).reversed())
-                .toList(),
-            List.copyOf(impacts),
-            rehearsal.nowNanos() - startNanos,
-            List.of());
-    return new Attempt(
-        assessment,
-        List.copyOf(findings),
-        () -> SwarmState.picture(before, state),
-        rehearsal.scenario());
+    List<Harm> harms =
+        new SwarmObservations(before, state)
+            .harms(
+                impacts(),
+                log.withoutQuorum(),
+                service ->
+                    log.waited(ObjectKind.SERVICE.name(service))
+                        .orElseGet(() -> whyShort(service)));
+    return log.attempt(
+        harms,
+        impacts(),
+        lateNodes(),
+        List.of(),
+        impact -> unknowns.startTime(impact.service()),
+        () -> SwarmState.picture(before, state));
   }
 
   /** Names the cause of harm on nodes that no step has touched. */
-  private void noteLateNodes() {
+  private List<Finding> lateNodes() {
     List<String> late =
         watch.markedDown().keySet().stream()
             .filter(id -> !turnedOff.contains(id))
             .map(before::name)
             .sorted(NaturalOrder.INSTANCE)
             .toList();
-    if (!late.isEmpty()) {
-      findings.add(
-          new Finding(
-              "late nodes",
-              Tone.WARNING,
-              "nodes find the new leader too late, are marked down and lose their tasks: "
-                  + Prose.list(late),
-              late.size()));
-    }
-  }
-
-  private void judge(Impact impact) {
-    Service service = impact.service();
-    Optional<String> reason = Optional.ofNullable(shortfalls.get(service.getId()));
-    if (impact.after() < impact.before()
-        && (service.getSpec().hasReplicated() || impact.after() == 0)) {
-      find(
-          service,
-          -impact.after(),
-          "short",
-          Tone.BAD,
-          "%s stays at %s/%s: %s"
-              .formatted(
-                  impact.name(),
-                  impact.after(),
-                  before.desired(service),
-                  reason.orElseGet(() -> whyShort(service))));
-    } else if (impact.hasGap()) {
-      find(
-          service,
-          impact.gapNanos(),
-          "gap",
-          Tone.BAD,
-          impact.name()
-              + ": "
-              + impact.lowPoint()
-              + " "
-              + unknowns.startTime(service)
-              + reason.map(text -> "; " + text).orElse(""));
-    } else {
-      reason.ifPresent(
-          text ->
-              find(
-                  service,
-                  -impact.fewest(),
-                  "drop",
-                  Tone.WARNING,
-                  "%s drops to %s/%s meanwhile: %s"
-                      .formatted(impact.name(), impact.fewest(), impact.before(), text)));
-    }
-    impact.dataLeftBehind(before).ifPresent(text -> find(service, 0, "volume", Tone.BAD, text));
+    return late.isEmpty()
+        ? List.of()
+        : List.of(
+            new Finding(
+                "late nodes",
+                Tone.WARNING,
+                "nodes find the new leader too late, are marked down and lose their tasks: "
+                    + Prose.list(late),
+                late.size()));
   }
 }

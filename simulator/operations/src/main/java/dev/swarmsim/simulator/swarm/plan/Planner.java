@@ -11,15 +11,15 @@ import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.cluster.CommandEnd;
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.plan.ObjectChange;
 import dev.swarmsim.simulator.plan.Plan;
 import dev.swarmsim.simulator.plan.PlanRequest;
-import dev.swarmsim.simulator.plan.Rollout;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.swarm.harm.SwarmObservations;
 import dev.swarmsim.simulator.swarm.rehearsal.Impact;
 import dev.swarmsim.simulator.swarm.rehearsal.ImpactWatch;
 import dev.swarmsim.simulator.swarm.rehearsal.Rehearsal;
-import dev.swarmsim.simulator.swarm.rehearsal.Shortfalls;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
 import dev.swarmsim.simulator.text.NaturalOrder;
 import java.util.ArrayList;
@@ -103,13 +103,14 @@ public final class Planner {
       }
     }
     ScenarioSpec run = rehearsal.scenario();
+    List<Harm> harms = new SwarmObservations(before, after).harms(List.copyOf(impacts.values()));
     if (end.exitCode() != 0) {
       return new Plan(
           changes,
           List.of(String.join("\n", messages)),
           List.of(),
           List.of(),
-          !after.hasQuorum(),
+          harms,
           List.of(),
           new SwarmPlanWording(before, after, run, List.of(), new TreeMap<>()),
           run);
@@ -126,7 +127,7 @@ public final class Planner {
         List.of(),
         messages,
         List.copyOf(sent),
-        !after.hasQuorum(),
+        harms,
         List.of(),
         new SwarmPlanWording(before, after, run, orphans, KeptNetworks.of(before, command)),
         run);
@@ -204,7 +205,7 @@ public final class Planner {
             name,
             operation,
             settings,
-            impact.map(found -> rollout(found, after)),
+            impact.map(found -> SwarmObservations.rollout(found, after)),
             impact.flatMap(found -> Assumptions.untriedImage(before, found.service())).stream()
                 .toList(),
             old.isEmpty() && object instanceof Service created && stack(created).isEmpty()));
@@ -231,40 +232,5 @@ public final class Planner {
                         .filter(state -> state == TaskState.FAILED || state == TaskState.COMPLETE)
                         .isEmpty());
     return shutDown || (before.isSteady(service) && impact.after() > impact.before());
-  }
-
-  /** Judges a service by the state in which the swarm has settled. */
-  private static Rollout rollout(Impact impact, SwarmState after) {
-    Service service = impact.service();
-    if (after.store().get(ObjectKind.SERVICE, service.getId()).isEmpty()) {
-      return new Rollout(impact, 0, 0, Rollout.Ending.CONVERGED, "", Optional.empty());
-    }
-    int pending = Shortfalls.pending(after, service).size();
-    Rollout.Ending ending = pending > 0 ? Rollout.Ending.PENDING : ending(impact, after);
-    String reason =
-        switch (ending) {
-          case CONVERGED -> "";
-          case PENDING -> Shortfalls.reason(after, service);
-          case ROLLED_BACK, PAUSED, UNFINISHED, FAILING ->
-              Shortfalls.lastError(after, service).orElse(service.getUpdateStatus().getMessage());
-        };
-    return new Rollout(impact, after.desired(service), pending, ending, reason, Optional.empty());
-  }
-
-  private static Rollout.Ending ending(Impact impact, SwarmState after) {
-    Service service = impact.service();
-    boolean failing =
-        impact.failed() > 0
-            && (after.isRestarting(service) || impact.after() < after.desired(service));
-    return switch (service.getUpdateStatus().getState()) {
-      case UPDATING, ROLLBACK_STARTED -> Rollout.Ending.UNFINISHED;
-      // Without new failures, such a status is left from an earlier update or was requested.
-      case PAUSED, ROLLBACK_PAUSED ->
-          impact.failed() > 0 ? Rollout.Ending.PAUSED : Rollout.Ending.CONVERGED;
-      case ROLLBACK_COMPLETED ->
-          impact.failed() > 0 ? Rollout.Ending.ROLLED_BACK : Rollout.Ending.CONVERGED;
-      case UNKNOWN, COMPLETED, UNRECOGNIZED ->
-          failing ? Rollout.Ending.FAILING : Rollout.Ending.CONVERGED;
-    };
   }
 }

@@ -6,6 +6,7 @@ import dev.swarmsim.scheduler.model.UpdateStatus;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.harm.Observation;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.plan.ChangeText;
 import dev.swarmsim.simulator.plan.Forecast;
@@ -154,7 +155,10 @@ record SwarmPlanWording(
     warnings.addAll(
         change.findings(
             one ->
-                impact(one).flatMap(impact -> impact.dataLeftBehind(before)).stream()
+                impact(one)
+                    .flatMap(impact -> impact.dataLeftBehind(before))
+                    .map(Observation.LeftData::text)
+                    .stream()
                     .map(text -> new Finding("data", Tone.WARNING, text, text.length()))
                     .toList()));
     return warnings;

@@ -4,8 +4,8 @@ import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Block;
+import dev.swarmsim.simulator.harm.Observation;
 import dev.swarmsim.simulator.rehearsal.ServiceImpact;
-import dev.swarmsim.simulator.text.Prose;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -41,20 +41,12 @@ public record Impact(
     return ObjectKind.SERVICE.name(service);
   }
 
-  /** Returns a warning if tasks have moved to nodes that lack the data of their local volumes. */
-  public Optional<String> dataLeftBehind(SwarmState before) {
-    List<String> volumes = SwarmState.localVolumes(service);
+  /** Returns the local volumes that stay behind, if tasks have moved to other nodes. */
+  public Optional<Observation.LeftData> dataLeftBehind(SwarmState before) {
     var from = new TreeSet<String>();
     stopped.forEach(task -> from.add(before.name(task.getNodeId())));
     started.forEach(task -> from.remove(before.name(task.getNodeId())));
-    return volumes.isEmpty()
-            || from.isEmpty()
-            || started.isEmpty()
-            || !service.getSpec().hasReplicated()
-        ? Optional.empty()
-        : Optional.of(
-            "%s moves, but its local volume %s stays on %s"
-                .formatted(name(), Prose.list(volumes), Prose.list(from)));
+    return SwarmState.dataLeftOn(service, from).filter(any -> !started.isEmpty());
   }
 
   /** Returns an impact that was measured on a swarm. */

@@ -15,6 +15,8 @@ import dev.swarmsim.scheduler.store.Store;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.Observation;
 import dev.swarmsim.simulator.rehearsal.NodeInventory;
 import dev.swarmsim.simulator.scenario.ClusterWords;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
@@ -22,6 +24,7 @@ import dev.swarmsim.simulator.text.NaturalOrder;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.world.node.Machine;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -119,6 +122,20 @@ public final class SwarmState implements NodeInventory<Node> {
         .filter(mount -> isLocal(mount.getVolume().getDriver()))
         .map(Mount::getSource)
         .toList();
+  }
+
+  /** Returns the data that stays behind if tasks of a service move away from some nodes. */
+  public static Optional<Observation.LeftData> dataLeftOn(
+      Service service, Collection<String> nodes) {
+    List<String> volumes = localVolumes(service);
+    return volumes.isEmpty() || nodes.isEmpty() || !service.getSpec().hasReplicated()
+        ? Optional.empty()
+        : Optional.of(new Observation.LeftData(subject(service), volumes, List.copyOf(nodes)));
+  }
+
+  /** Returns a service as the judge names it. */
+  public static Harm.Subject subject(Service service) {
+    return new Harm.Subject("service", ObjectKind.SERVICE.name(service));
   }
 
   /** With options, the local driver usually mounts a network file system. */

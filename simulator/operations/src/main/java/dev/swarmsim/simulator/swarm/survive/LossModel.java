@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.swarm.survive;
 import dev.swarmsim.scheduler.Defaults;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeStatus;
+import dev.swarmsim.scheduler.model.Resources;
 import dev.swarmsim.scheduler.model.RestartPolicy;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
@@ -11,7 +12,11 @@ import dev.swarmsim.scheduler.placement.Placed;
 import dev.swarmsim.scheduler.placement.RecentFailures;
 import dev.swarmsim.scheduler.placement.Scheduler;
 import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.Judge;
+import dev.swarmsim.simulator.harm.Observation;
 import dev.swarmsim.simulator.survive.LossOutcome;
+import dev.swarmsim.simulator.swarm.harm.SwarmObservations;
 import dev.swarmsim.simulator.swarm.rehearsal.Shortfalls;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
 import java.util.ArrayList;
@@ -22,6 +27,8 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -127,23 +134,50 @@ public final class LossModel {
     if (quorum) {
       reschedule(detectedNanos);
     }
-    var outcome = new OutcomeBuilder(state);
+    var seen = new ArrayList<Observation>();
+    seen.add(
+        new Observation.Control(
+            SwarmObservations.CONTROL, state.hasQuorum(), Optional.empty(), quorum));
     for (String serviceId : tasksOn(lost).stream().map(Task::getServiceId).distinct().toList()) {
       Service service = service(serviceId);
       List<Task> ran = state.running(service);
+      if (!state.isSteady(service)) {
+        continue;
+      }
       int kept = (int) ran.stream().filter(task -> !lost.contains(task.getNodeId())).count();
       int moved = (int) ran.stream().filter(task -> replaced.contains(task.getId())).count();
-      outcome.add(
-          service,
-          kept,
-          kept + moved,
-          () ->
-              quorum
-                  ? reasonsByService.getOrDefault(serviceId, Shortfalls.NO_NODE)
-                  : Shortfalls.NO_QUORUM);
+      boolean global = service.getSpec().hasGlobal();
+      int desired = state.desired(service);
+      seen.add(
+          new Observation.Replicas(
+              SwarmState.subject(service),
+              global,
+              new Observation.Level(ran.size(), desired, true),
+              new Observation.Level(kept + moved, global ? kept : desired, true),
+              false,
+              kept == 0 ? OptionalLong.of(0) : OptionalLong.empty(),
+              () ->
+                  Harm.Reason.of(
+                      quorum
+                          ? reasonsByService.getOrDefault(serviceId, Shortfalls.NO_NODE)
+                          : Shortfalls.NO_QUORUM)));
+      SwarmState.dataLeftOn(
+              service,
+              ran.stream()
+                  .filter(task -> replaced.contains(task.getId()))
+                  .map(task -> state.name(task.getNodeId()))
+                  .distinct()
+                  .sorted()
+                  .toList())
+          .ifPresent(seen::add);
     }
-    return outcome.build(
-        quorum,
+    if (quorum) {
+      seen.addAll(
+          new SwarmObservations(state, state)
+              .failedStarts(lost.stream().map(state::name).toList()));
+    }
+    return outcomeOf(
+        Judge.harms(seen),
         usages.values().stream()
             .filter(usage -> state.isUp(usage.node()) && !lost.contains(usage.id())));
   }
@@ -282,5 +316,25 @@ public final class LossModel {
     return node.toBuilder()
         .setStatus(node.getStatus().toBuilder().setState(NodeStatus.State.DOWN))
         .build();
+  }
+
+  /** Returns an outcome, with the fullest of the remaining nodes. */
+  LossOutcome outcomeOf(List<Harm> harms, Stream<NodeUsage> remaining) {
+    return new LossOutcome(
+        harms,
+        remaining.map(usage -> fill(state.name(usage.id()), usage)).max(LossOutcome.Fill.ORDER),
+        List.of());
+  }
+
+  private static LossOutcome.Fill fill(String name, NodeUsage usage) {
+    Resources total = usage.node().getDescription().getResources();
+    int memory = reserved(total.getMemoryBytes(), usage.available().memoryBytes());
+    int cpu = reserved(total.getNanoCpus(), usage.available().nanoCpus());
+    return new LossOutcome.Fill(
+        name, Math.max(memory, cpu), cpu > memory ? "CPU" : "memory", usage.activeTasks());
+  }
+
+  private static int reserved(long total, long available) {
+    return total == 0 ? 0 : (int) Math.round(100.0 * (total - available) / total);
   }
 }

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.swarm.survive;
 
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.rehearsal.Pictures;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.Target;
@@ -9,7 +10,7 @@ import dev.swarmsim.simulator.survive.Loss;
 import dev.swarmsim.simulator.survive.LossOutcome;
 import dev.swarmsim.simulator.survive.LossRun;
 import dev.swarmsim.simulator.survive.LossStudy;
-import dev.swarmsim.simulator.swarm.rehearsal.Impact;
+import dev.swarmsim.simulator.swarm.harm.SwarmObservations;
 import dev.swarmsim.simulator.swarm.rehearsal.ImpactWatch;
 import dev.swarmsim.simulator.swarm.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.swarm.rehearsal.Shortfalls;
@@ -56,21 +57,14 @@ public final class SwarmLosses implements LossStudy<Node> {
         new NodeFault.Crash(Target.named(loss.nodes().stream().map(before::name).toList())));
     rehearsal.settle();
     SwarmState after = rehearsal.state();
-    var outcome = new OutcomeBuilder(before);
-    for (Impact impact : watch.impacts()) {
-      outcome.add(
-          impact.service(),
-          impact.fewest(),
-          impact.after(),
-          () -> Shortfalls.reason(after, impact.service()));
-    }
+    List<Harm> harms = new SwarmObservations(before, after).harms(watch.impacts());
     List<String> lost = loss.nodes().stream().map(Node::getId).toList();
     Map<String, Long> down = watch.markedDown();
     var detectedNanos = new TreeMap<String, Long>();
     lost.forEach(id -> detectedNanos.put(id, down.getOrDefault(id, 0L)));
     return new LossRun(
-        outcome.build(
-            after.hasQuorum(),
+        model.outcomeOf(
+            harms,
             after.store().all(ObjectKind.NODE).stream().filter(after::isUp).map(after::usage)),
         new LossModel(before).outcome(detectedNanos),
         down.keySet().stream()

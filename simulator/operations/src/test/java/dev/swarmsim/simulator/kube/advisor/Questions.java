@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** Asks the operators' questions of a small imported cluster. */
 final class Questions {
@@ -61,5 +62,9 @@ final class Questions {
 
   static void assertSays(String expected, Advice advice) {
     assertTrue(text(advice).contains(expected), text(advice));
+  }
+
+  static Consumer<SortedMap<ApiKind, List<Tree>>> each(ApiKind kind, UnaryOperator<Tree> change) {
+    return objects -> objects.put(kind, objects.get(kind).stream().map(change).toList());
   }
 }

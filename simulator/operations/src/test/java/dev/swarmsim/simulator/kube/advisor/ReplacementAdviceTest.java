@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.kube.advisor;
 import static dev.swarmsim.simulator.kube.advisor.Questions.assertSays;
 import static dev.swarmsim.simulator.kube.advisor.Questions.copy;
 import static dev.swarmsim.simulator.kube.advisor.Questions.drain;
+import static dev.swarmsim.simulator.kube.advisor.Questions.each;
 import static dev.swarmsim.simulator.kube.advisor.Questions.plan;
 import static dev.swarmsim.simulator.kube.rehearsal.TestClusters.deployment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -28,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,11 +48,6 @@ class ReplacementAdviceTest {
       {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data},
        spec: {storageClassName: "", accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
       """;
-
-  private static Consumer<SortedMap<ApiKind, List<Tree>>> each(
-      ApiKind kind, UnaryOperator<Tree> change) {
-    return objects -> objects.put(kind, objects.get(kind).stream().map(change).toList());
-  }
 
   private static Consumer<SortedMap<ApiKind, List<Tree>>> enforcing(String level) {
     return each(ApiKind.NAMESPACE, namespace -> namespace.withLabel(PodSecurity.ENFORCE, level));

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.kube.rehearsal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.kubernetes.object.Pods;
@@ -39,7 +40,7 @@ class KubeRehearsalTest {
                 .spec("copy"));
     assertEquals(
         List.of("the budget default/web needs 1 healthy pod and has 1"),
-        run.drain(nodeOfWeb(run)).blockers().stream().map(NodeDrain.Blocker::reason).toList());
+        blockers(run, nodeOfWeb(run)));
   }
 
   @Test
@@ -52,5 +53,12 @@ class KubeRehearsalTest {
     assertEquals(1, watch.impact(WEB).after());
     // A lease is up to 10 s old, 50 s of grace follow, and pods tolerate 300 s.
     assertEquals(352.0, (double) Prose.seconds(watch.impact(WEB).gapNanos()), 13.0);
+  }
+
+  private static List<String> blockers(KubeRehearsal run, String node) {
+    assertFalse(run.drain(node).finished());
+    return NodeDrain.evictable(run.state(), node).stream()
+        .map(pod -> NodeDrain.blocker(run.state(), pod).reason())
+        .toList();
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.docker.Workspace;
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.plan.ObjectChange;
 import dev.swarmsim.simulator.plan.Plan;
 import dev.swarmsim.simulator.plan.Rollout;
@@ -196,5 +197,29 @@ class PlannerTest {
     assertEquals(
         "A=it's $HOME\n: #",
         swarm.state().services().getFirst().getSpec().getTask().getContainer().getEnv(0));
+  }
+
+  @Test
+  void pausingTheOnlyNodeOfAServiceBlocksThePlan() {
+    Plan plan =
+        plan(
+            TestSwarms.after(
+                "managers: 1, workers: 1",
+                "service create -d --name db --constraint node.role==worker app"),
+            "node update --availability pause w1");
+    assertEquals(List.of("replacement service db"), plan.harms().stream().map(Harm::key).toList());
+    assertTrue(plan.isBlocked());
+  }
+
+  @Test
+  void scalingDownAServiceThatWasShortIsNoHarm() {
+    assertEquals(
+        List.of(),
+        plan(
+                TestSwarms.after(
+                    "managers: 1",
+                    "service create -d --name web --replicas 3 --replicas-max-per-node 1 app"),
+                "service scale web=2")
+            .harms());
   }
 }

@@ -1,0 +1,126 @@
+package dev.swarmsim.simulator.harm;
+
+import dev.swarmsim.simulator.rehearsal.Runs;
+import dev.swarmsim.simulator.text.Prose;
+import dev.swarmsim.simulator.text.json.JsonObject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Something that an event has made worse.
+ *
+ * @param effect a clause that names the subject, such as "web stays at 2/3"
+ */
+public record Harm(Kind kind, Subject subject, String effect, Reason reason, Extent extent) {
+  /** The kinds of harm, the worst first. */
+  public enum Kind {
+    /** The cluster cannot be changed. */
+    QUORUM,
+    /** Data is deleted that the command does not name. */
+    DATA_DELETED,
+    /** A workload has fewer ready replicas. */
+    REPLICAS,
+    /** Requests reach no replica. */
+    ROUTE,
+    /** A rollout, drain or deletion does not end. */
+    PROGRESS,
+    /** The present replicas work, and a new one would not. */
+    REPLACEMENT,
+    /** A replica moves to a node that lacks its data. */
+    DATA_LEFT,
+    /** The quorum is lost, and returns. */
+    QUORUM_GAP,
+    /** A workload has no ready replica for a while. */
+    GAP,
+    /** Data is deleted as the command asks. */
+    DATA_DISCARDED
+  }
+
+  /**
+   * What is harmed.
+   *
+   * @param kind in lower case, such as "deployment"
+   */
+  public record Subject(String kind, String name) {}
+
+  /**
+   * Why it is harmed.
+   *
+   * @param text a clause; may be empty
+   * @param doubt what the copy lacks, and may prevent the harm in the real cluster
+   */
+  public record Reason(String text, Optional<String> doubt) {
+    /** Returns a reason that depends on nothing unknown. */
+    public static Reason of(String text) {
+      return new Reason(text, Optional.empty());
+    }
+  }
+
+  /**
+   * The size of the harm to a workload.
+   *
+   * @param gapNanos the length of a gap; 0 if it is unknown
+   */
+  public record Extent(int ready, int desired, long gapNanos) {
+    static final Extent NONE = new Extent(0, 0, 0);
+  }
+
+  /** Returns whether it depends on nothing that the copy lacks. */
+  public boolean isCertain() {
+    return reason.doubt().isEmpty();
+  }
+
+  /** Returns whether it is of one of these kinds. */
+  public boolean is(Kind... kinds) {
+    return List.of(kinds).contains(kind);
+  }
+
+  /** Identifies it in all runs and commands. */
+  public String key() {
+    return Prose.word(kind) + " " + subject.kind() + " " + subject.name();
+  }
+
+  /** Returns the effect with its reason. */
+  public String text() {
+    return reason.text().isEmpty() ? effect : effect + ": " + reason.text();
+  }
+
+  /** Returns a number that is larger for a worse harm with the same key. */
+  public long weight() {
+    return kind == Kind.GAP ? extent.gapNanos() : -extent.ready();
+  }
+
+  /** Returns what some harms depend on. */
+  public static List<String> doubts(List<Harm> harms) {
+    return harms.stream().flatMap(harm -> harm.reason().doubt().stream()).toList();
+  }
+
+  /** Returns the fields of the JSON output. */
+  public JsonObject json() {
+    return new JsonObject()
+        .put("kind", Prose.word(kind))
+        .put("subjectKind", subject.kind())
+        .put("subject", subject.name())
+        .put("text", text())
+        .put("lasts", !is(Kind.GAP, Kind.QUORUM_GAP))
+        .put("seconds", extent.gapNanos() == 0 ? null : Prose.seconds(extent.gapNanos()))
+        .put("dependsOn", reason.doubt().orElse(null));
+  }
+
+  /**
+   * Returns each harm of some runs once, in its worst form and with the number of runs that have
+   * it.
+   */
+  public static List<Map<String, Object>> json(Runs<List<Harm>> runs) {
+    return runs.grouped(harms -> harms, Harm::key).stream()
+        .map(
+            same ->
+                same.worst(Comparator.comparing(Harm::isCertain).thenComparingLong(Harm::weight))
+                    .json()
+                    .put("inRuns", same.results().size())
+                    .build())
+        .toList();
+  }
+}

@@ -1,0 +1,177 @@
+package dev.swarmsim.simulator.harm;
+
+import dev.swarmsim.simulator.text.NaturalOrder;
+import dev.swarmsim.simulator.text.Prose;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Decides what has become worse. What the user asked for is no harm, and neither is what was wrong
+ * before.
+ */
+public final class Judge {
+  private static final Comparator<Harm> ORDER =
+      Comparator.comparing(Harm::kind)
+          .thenComparing(harm -> harm.subject().name(), NaturalOrder.INSTANCE)
+          .thenComparing(harm -> harm.subject().kind());
+
+  private final Map<String, Harm> harms = new HashMap<>();
+
+  /** The workloads that lack replicas. Their routes and replacements add nothing to that. */
+  private final Set<Harm.Subject> broken = new HashSet<>();
+
+  private Judge() {}
+
+  /** Returns the harms, the worst kind first. */
+  public static List<Harm> harms(Collection<? extends Observation> observations) {
+    var judge = new Judge();
+    observations.stream()
+        .sorted(Comparator.comparing(one -> !(one instanceof Observation.Replicas)))
+        .forEachOrdered(judge::consider);
+    return judge.harms.values().stream().sorted(ORDER).toList();
+  }
+
+  private void consider(Observation observation) {
+    switch (observation) {
+      case Observation.Control control -> control(control);
+      case Observation.Replicas replicas -> replicas(replicas);
+      case Observation.Route route -> route(route);
+      case Observation.FailedStart start -> start(start);
+      case Observation.DeletedData(var subject, var requested, var detail) ->
+          add(
+              requested ? Harm.Kind.DATA_DISCARDED : Harm.Kind.DATA_DELETED,
+              subject,
+              named(subject) + " is deleted",
+              Harm.Reason.of(detail));
+      case Observation.LeftData data ->
+          add(Harm.Kind.DATA_LEFT, data.subject(), data.text(), Harm.Reason.of(""));
+      case Observation.Waiting(var operation, var subject, var reason) ->
+          add(
+              Harm.Kind.PROGRESS,
+              subject,
+              "the %s %s at %s"
+                  .formatted(operation, verb(reason, "hangs", "may hang"), subject.name()),
+              reason);
+    }
+  }
+
+  /** Without a quorum nothing can be promised, so an earlier loss of it counts too. */
+  private void control(Observation.Control control) {
+    var subject = new Harm.Subject("quorum", control.name());
+    if (!control.after()) {
+      add(
+          Harm.Kind.QUORUM,
+          subject,
+          control.name() + (control.before() ? " loses its quorum" : " has no quorum"),
+          Harm.Reason.of(""));
+    } else if (control.before()) {
+      control
+          .meanwhile()
+          .ifPresent(
+              node ->
+                  add(
+                      Harm.Kind.QUORUM_GAP,
+                      subject,
+                      control.name() + " has no quorum while " + node + " is down",
+                      Harm.Reason.of("")));
+    }
+  }
+
+  private void replicas(Observation.Replicas replicas) {
+    Harm.Subject subject = replicas.subject();
+    Observation.Level before = replicas.before();
+    Observation.Level after = replicas.after();
+    int expected = Math.min(before.ready(), Math.max(after.desired(), replicas.perNode() ? 1 : 0));
+    int desired = after.desired() == 0 ? before.desired() : after.desired();
+    var extent = new Harm.Extent(after.ready(), desired, 0);
+    if (after.ready() < expected) {
+      Harm.Reason reason = replicas.reason().get();
+      broken.add(subject);
+      add(
+          new Harm(
+              Harm.Kind.REPLICAS,
+              subject,
+              "%s %s %s/%s"
+                  .formatted(
+                      subject.name(),
+                      verb(reason, "stays at", "drops to, and may stay at,"),
+                      after.ready(),
+                      desired),
+              reason,
+              extent));
+      // What the copy lacks may end a shortage, but cannot prevent the gap until then.
+      if (reason.doubt().isEmpty()) {
+        return;
+      }
+    } else if (!after.complete()
+        && (before.complete() || replicas.updated() || after.desired() > before.desired())) {
+      Harm.Reason reason = replicas.reason().get();
+      add(
+          new Harm(
+              Harm.Kind.PROGRESS,
+              subject,
+              "the rollout of %s %s"
+                  .formatted(subject.name(), verb(reason, "never finishes", "may never finish")),
+              reason,
+              extent));
+    }
+    if (expected > 0 && replicas.gapNanos().isPresent()) {
+      long nanos = replicas.gapNanos().getAsLong();
+      add(
+          new Harm(
+              Harm.Kind.GAP,
+              subject,
+              subject.name()
+                  + " is interrupted"
+                  + (nanos == 0 ? "" : " for about " + Prose.duration(nanos)),
+              Harm.Reason.of(""),
+              new Harm.Extent(after.ready(), desired, nanos)));
+    }
+  }
+
+  private void route(Observation.Route route) {
+    if (route.dead().size() > route.deadBefore()
+        && !route.requested()
+        && Collections.disjoint(broken, route.behind())) {
+      Harm.Reason reason = route.dead().getFirst();
+      add(
+          Harm.Kind.ROUTE,
+          route.subject(),
+          "requests to " + named(route.subject()) + verb(reason, " fail", " may fail"),
+          reason);
+    }
+  }
+
+  private void start(Observation.FailedStart start) {
+    if (start.workedBefore() && !broken.contains(start.subject())) {
+      add(
+          Harm.Kind.REPLACEMENT,
+          start.subject(),
+          "the next %s of %s %s not work"
+              .formatted(start.unit(), start.subject().name(), verb(start.reason(), "will", "may")),
+          start.reason());
+    }
+  }
+
+  private static String named(Harm.Subject subject) {
+    return "the " + subject.kind() + " " + subject.name();
+  }
+
+  private static String verb(Harm.Reason reason, String certain, String doubtful) {
+    return reason.doubt().isEmpty() ? certain : doubtful;
+  }
+
+  private void add(Harm.Kind kind, Harm.Subject subject, String effect, Harm.Reason reason) {
+    add(new Harm(kind, subject, effect, reason, Harm.Extent.NONE));
+  }
+
+  private void add(Harm harm) {
+    harms.merge(harm.key(), harm, (first, next) -> first.isCertain() ? first : next);
+  }
+}

@@ -1,0 +1,394 @@
+package dev.swarmsim.simulator.kube.harm;
+
+import dev.swarmsim.kubernetes.object.Pods;
+import dev.swarmsim.kubernetes.object.Selector;
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.proxy.NetworkPolicies;
+import dev.swarmsim.kubernetes.proxy.ServiceRoutes;
+import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.Observation;
+import dev.swarmsim.simulator.kube.rehearsal.KubeState;
+import dev.swarmsim.simulator.kube.rehearsal.KubeUnknowns;
+import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
+import dev.swarmsim.simulator.text.Prose;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Follows each service, ingress and webhook to the pods that respond, through the proxy's endpoints
+ * and the network policies.
+ *
+ * <p>Programs do not run, so a port is assumed to be open. The exception is a service that is
+ * changed to a port which its pods do not declare, although they declare others.
+ */
+public final class KubeRoutes {
+  /** The reason for a service for which no workload has pods. */
+  public static final String NO_POD = "its selector matches no pod";
+
+  /** The end of the reason for an ingress without its service. */
+  public static final String ABSENT = " does not exist";
+
+  private final KubeState state;
+  private final KubeUnknowns unknowns;
+  private final Optional<KubeRoutes> earlier;
+  private final ServiceRoutes proxy = new ServiceRoutes("");
+  private final Map<String, List<Tree>> podsByAddress;
+
+  /** A pod that responds on a port. */
+  private record End(Tree pod, String protocol, int port) {}
+
+  /**
+   * One port of a service, or one path of an ingress.
+   *
+   * @param dead why nothing responds
+   * @param idle whether that is only because its workload has no ready pod
+   */
+  private record Path(List<End> ends, Optional<Harm.Reason> dead, boolean idle) {
+    /** It leads to something that the copy does not know. */
+    static final Path ELSEWHERE = new Path(List.of(), Optional.empty(), false);
+
+    static Path broken(String reason) {
+      return new Path(List.of(), Optional.of(Harm.Reason.of(reason)), false);
+    }
+  }
+
+  public KubeRoutes(KubeState state, KubeUnknowns unknowns) {
+    this(state, unknowns, Optional.empty());
+  }
+
+  private KubeRoutes(KubeState state, KubeUnknowns unknowns, Optional<KubeRoutes> earlier) {
+    this.state = state;
+    this.unknowns = unknowns;
+    this.earlier = earlier;
+    this.podsByAddress =
+        state.objects().unsorted(ApiKind.POD).stream()
+            .filter(pod -> state.serves(pod) || (KubeWorkload.isMirror(pod) && Pods.isReady(pod)))
+            .collect(
+                Collectors.groupingBy(pod -> pod.namespace() + " " + pod.text("status.podIP")));
+    proxy
+        .objects()
+        .mirror(
+            ApiKind.ENDPOINT_SLICE, List.copyOf(state.objects().unsorted(ApiKind.ENDPOINT_SLICE)));
+  }
+
+  /** Returns each route as it is now, as if it were new. */
+  public List<Observation> present() {
+    var seen = new ArrayList<Observation>();
+    routes()
+        .forEach(
+            (subject, paths) ->
+                seen.add(
+                    new Observation.Route(
+                        subject,
+                        Set.of(),
+                        false,
+                        0,
+                        dead(paths.stream().filter(path -> !path.idle())))));
+    return seen;
+  }
+
+  /**
+   * Returns each route of a later time, beside what it is now.
+   *
+   * @param removed whether the user has removed a workload
+   */
+  List<Observation> until(KubeState later, Predicate<KubeWorkload> removed) {
+    Map<Harm.Subject, List<Path>> before = routes();
+    var seen = new ArrayList<Observation>();
+    new KubeRoutes(later, unknowns, Optional.of(this))
+        .routes()
+        .forEach(
+            (subject, paths) -> {
+              List<Path> old = before.getOrDefault(subject, List.of());
+              List<KubeWorkload> behind =
+                  old.stream()
+                      .flatMap(path -> path.ends().stream())
+                      .map(end -> state.workload(end.pod()))
+                      .distinct()
+                      .toList();
+              // A new service may come before its workload. A webhook is needed even if its
+              // workload was removed.
+              Stream<Path> counted =
+                  paths.stream()
+                      .filter(
+                          path ->
+                              !behind.isEmpty()
+                                  || !(path.idle()
+                                      || path.dead().equals(Optional.of(Harm.Reason.of(NO_POD)))));
+              boolean requested =
+                  !behind.isEmpty()
+                      && !subject.kind().equals("webhook")
+                      && behind.stream().allMatch(removed.or(KubeWorkload::isJob));
+              seen.add(
+                  new Observation.Route(
+                      subject,
+                      behind.stream().map(KubeWorkload::subject).collect(Collectors.toSet()),
+                      requested,
+                      dead(old.stream()).size(),
+                      dead(counted)));
+            });
+    return seen;
+  }
+
+  private static List<Harm.Reason> dead(Stream<Path> paths) {
+    return paths.flatMap(path -> path.dead().stream()).toList();
+  }
+
+  /** Explains a service that leads to a pod, and later not to its successor. */
+  Optional<Harm.Reason> missing(Tree pod, KubeRoutes later, Tree successor) {
+    return state.objects().in(ApiKind.SERVICE, pod.namespace()).stream()
+        .filter(
+            service ->
+                selector(service).matches(pod.labels())
+                    && reaches(service, pod)
+                    && !later.reaches(service, successor))
+        .findFirst()
+        .map(
+            service ->
+                new Harm.Reason(
+                    "the service " + service.key() + " does not lead to it",
+                    ofLabels(service, pod)));
+  }
+
+  private boolean reaches(Tree service, Tree pod) {
+    return service.trees("spec.ports").stream()
+        .flatMap(port -> path(service, port).ends().stream())
+        .anyMatch(end -> end.pod().uid().equals(pod.uid()));
+  }
+
+  private Map<Harm.Subject, List<Path>> routes() {
+    var routes = new LinkedHashMap<Harm.Subject, List<Path>>();
+    if (!unknowns.knows(ApiKind.SERVICE)) {
+      return routes;
+    }
+    for (Tree service : state.objects().all(ApiKind.SERVICE)) {
+      if (!service.isDeleting()) {
+        routes.put(
+            new Harm.Subject("service", service.key()),
+            service.trees("spec.ports").stream().map(port -> path(service, port)).toList());
+      }
+    }
+    for (Tree ingress : state.objects().all(ApiKind.INGRESS)) {
+      if (!ingress.isDeleting()) {
+        routes.put(
+            new Harm.Subject("ingress", ingress.key()),
+            backends(ingress)
+                .map(
+                    backend ->
+                        through(ingress.namespace(), backend.text("name"), backend.tree("port")))
+                .toList());
+      }
+    }
+    for (Tree hook : unknowns.webhooks(state)) {
+      Tree service = hook.tree("clientConfig.service");
+      if (!service.isEmpty() && !hook.text("failurePolicy").equals("Ignore")) {
+        routes.put(
+            new Harm.Subject("webhook", hook.text("name")),
+            List.of(
+                through(
+                    service.text("namespace"),
+                    service.text("name"),
+                    Tree.of("number", service.number("port", 443)))));
+      }
+    }
+    return routes;
+  }
+
+  /**
+   * Returns the references of an ingress to services. With the port use-annotation, Amazon's
+   * controller reads one as the name of an action.
+   */
+  public static Stream<Tree> backends(Tree ingress) {
+    return Stream.concat(
+            Stream.of(ingress.tree("spec.defaultBackend.service")),
+            ingress.trees("spec.rules").stream()
+                .flatMap(rule -> rule.trees("http.paths").stream())
+                .map(path -> path.tree("backend.service")))
+        .filter(one -> !one.isEmpty() && !one.text("port.name").equals("use-annotation"));
+  }
+
+  private Path through(String namespace, String name, Tree port) {
+    String named = "the service " + namespace + "/" + name;
+    Tree service =
+        state
+            .objects()
+            .find(ApiKind.SERVICE, namespace, name)
+            .filter(one -> !one.isDeleting())
+            .orElse(Tree.EMPTY);
+    if (service.isEmpty()) {
+      return Path.broken(named + ABSENT);
+    } else if (service.text("spec.type").equals("ExternalName")) {
+      return Path.ELSEWHERE;
+    }
+    // A dead service is a route of its own, and so this one counts as idle.
+    return service.trees("spec.ports").stream()
+        .filter(
+            one ->
+                port.has("name")
+                    ? one.text("name").equals(port.text("name"))
+                    : one.number("port") == port.number("number"))
+        .findFirst()
+        .map(one -> path(service, one))
+        .map(
+            path ->
+                new Path(
+                    path.ends(),
+                    path.dead()
+                        .map(
+                            why ->
+                                new Harm.Reason(
+                                    "it leads to " + named + ", and " + why.text(), why.doubt())),
+                    true))
+        .orElseGet(
+            () ->
+                Path.broken(
+                    named
+                        + " has no port "
+                        + port.text("name", Long.toString(port.number("number")))));
+  }
+
+  private Path path(Tree service, Tree port) {
+    List<End> ends = ends(service, port);
+    if (service.text("spec.type").equals("ExternalName")
+        || (ends.isEmpty() && !service.has("spec.selector"))) {
+      return Path.ELSEWHERE;
+    } else if (ends.isEmpty()) {
+      return withoutEndpoints(service, port);
+    }
+    var policies = new NetworkPolicies(state.objects());
+    List<End> open =
+        ends.stream()
+            .filter(
+                end ->
+                    end.pod().flag("spec.hostNetwork")
+                        || !policies.closes(end.pod(), end.protocol(), end.port()))
+            .toList();
+    End first = ends.getFirst();
+    if (open.isEmpty()) {
+      return Path.broken(
+          "the network policy %s lets no client reach the port %s of its pods"
+              .formatted(
+                  Prose.list(
+                      policies.selecting(first.pod(), "Ingress").stream().map(Tree::name).toList()),
+                  first.port()));
+    }
+    return open.stream().anyMatch(end -> listens(service, end))
+        ? new Path(open, Optional.empty(), false)
+        : Path.broken(
+            "it now leads to the port %s/%s, which its pods do not declare"
+                .formatted(first.port(), first.protocol()));
+  }
+
+  /** Pods on the network of one node have the same address. */
+  private List<End> ends(Tree service, Tree port) {
+    Selector selector = selector(service);
+    return proxy.ready(service, port).stream()
+        .flatMap(
+            backend ->
+                podsByAddress
+                    .getOrDefault(service.namespace() + " " + backend.address(), List.of())
+                    .stream()
+                    .filter(pod -> selector.matches(pod.labels()))
+                    .map(pod -> new End(pod, port.text("protocol"), backend.port())))
+        .toList();
+  }
+
+  private static Selector selector(Tree service) {
+    return Selector.ofLabels(service.tree("spec.selector"));
+  }
+
+  private boolean listens(Tree service, End end) {
+    List<Tree> declared =
+        Pods.lastingContainers(end.pod())
+            .flatMap(container -> container.trees("ports").stream())
+            .toList();
+    if (declared.isEmpty()
+        || declared.stream()
+            .anyMatch(
+                one ->
+                    one.count("containerPort") == end.port()
+                        && one.text("protocol").equals(end.protocol()))) {
+      return true;
+    }
+    Set<String> had = numbers(earlierEnds(service));
+    // A port that is added beside the old ones takes nothing away.
+    return had.contains(end.protocol() + end.port()) || numbers(allEnds(service)).containsAll(had);
+  }
+
+  private static Set<String> numbers(Stream<End> ends) {
+    return ends.map(end -> end.protocol() + end.port()).collect(Collectors.toSet());
+  }
+
+  private Stream<End> allEnds(Tree service) {
+    return service.trees("spec.ports").stream().flatMap(port -> ends(service, port).stream());
+  }
+
+  private Stream<End> earlierEnds(Tree service) {
+    return earlier.stream()
+        .flatMap(
+            old ->
+                old.state.objects().find(ApiKind.SERVICE, service.key()).stream()
+                    .flatMap(old::allEnds));
+  }
+
+  private Path withoutEndpoints(Tree service, Tree port) {
+    Selector selector = selector(service);
+    List<Tree> pods = state.objects().selected(ApiKind.POD, service.namespace(), selector);
+    if (pods.stream()
+        .anyMatch(
+            pod ->
+                state.serves(pod)
+                    && Pods.port(pod, port.get("targetPort"), port.text("protocol")) == 0)) {
+      return Path.broken("its pods have no port named " + port.text("targetPort"));
+    }
+    boolean idle = !pods.isEmpty() || hasTemplate(state, service.namespace(), selector);
+    Optional<String> doubt =
+        earlierEnds(service)
+            .flatMap(end -> earlier.orElseThrow().ofLabels(service, end.pod()).stream())
+            .findFirst();
+    return new Path(
+        List.of(),
+        Optional.of(new Harm.Reason(idle ? "none of its pods is ready" : NO_POD, doubt)),
+        idle);
+  }
+
+  /** Returns whether a selector matches the pods that some workload would create. */
+  public static boolean hasTemplate(KubeState state, String namespace, Selector selector) {
+    return KubeWorkload.KINDS.stream()
+        .flatMap(
+            kind ->
+                state.objects().in(kind, namespace).stream()
+                    .filter(
+                        one -> kind != ApiKind.REPLICA_SET || !ApiKind.DEPLOYMENT.controls(one)))
+        .map(
+            one ->
+                one.tree(
+                    one.has("spec.jobTemplate")
+                        ? "spec.jobTemplate.spec.template"
+                        : "spec.template"))
+        .anyMatch(template -> selector.matches(template.labels()));
+  }
+
+  /** A program that elects a leader may label its pod, which no new pod of the copy does. */
+  private Optional<String> ofLabels(Tree service, Tree pod) {
+    Tree template = unknowns.templateOf(state, pod);
+    return service.tree("spec.selector").keys().stream()
+        .filter(
+            key ->
+                !template.isEmpty()
+                    && selector(service).matches(pod.labels())
+                    && !key.endsWith("kubernetes.io/pod-name")
+                    && !key.endsWith("kubernetes.io/pod-index")
+                    && !pod.labels().value(key).equals(template.labels().value(key)))
+        .findFirst()
+        .map(key -> "whatever gives pods the label " + key + ", which their template lacks");
+  }
+}

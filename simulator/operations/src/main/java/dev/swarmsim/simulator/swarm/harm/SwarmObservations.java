@@ -1,0 +1,181 @@
+package dev.swarmsim.simulator.swarm.harm;
+
+import dev.swarmsim.scheduler.model.NodeSpec;
+import dev.swarmsim.scheduler.model.Service;
+import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.scheduler.model.UpdateStatus;
+import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.Judge;
+import dev.swarmsim.simulator.harm.Observation;
+import dev.swarmsim.simulator.plan.Rollout;
+import dev.swarmsim.simulator.swarm.rehearsal.Impact;
+import dev.swarmsim.simulator.swarm.rehearsal.Shortfalls;
+import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Observes a swarm before and after an event. It has no routes of its own to observe: a published
+ * port belongs to its service, and reaches each task that runs.
+ */
+public record SwarmObservations(SwarmState before, SwarmState after) {
+  /** What has the quorum. */
+  public static final String CONTROL = "the swarm";
+
+  /** Returns the harms of a run. */
+  public List<Harm> harms(List<Impact> impacts) {
+    return harms(impacts, Optional.empty(), service -> Shortfalls.reason(after, service));
+  }
+
+  /**
+   * Like {@link #harms(List)}, with what was seen between the steps.
+   *
+   * @param withoutQuorum a node that was down while there was no quorum
+   */
+  public List<Harm> harms(
+      List<Impact> impacts, Optional<String> withoutQuorum, Function<Service, String> whyShort) {
+    var seen = new ArrayList<Observation>();
+    seen.add(
+        new Observation.Control(CONTROL, before.hasQuorum(), withoutQuorum, after.hasQuorum()));
+    for (Impact impact : impacts) {
+      if (after.store().get(ObjectKind.SERVICE, impact.service().getId()).isPresent()) {
+        replicas(impact, whyShort).ifPresent(seen::add);
+        impact
+            .dataLeftBehind(before)
+            .filter(any -> before.isSteady(impact.service()))
+            .ifPresent(seen::add);
+      }
+    }
+    if (after.hasQuorum()) {
+      seen.addAll(failedStarts(List.of()));
+    }
+    return Judge.harms(seen);
+  }
+
+  /**
+   * The tasks of a job or of a restart loop come and go, so only a change of such a service counts.
+   */
+  private Optional<Observation> replicas(Impact impact, Function<Service, String> whyShort) {
+    Service service = impact.service();
+    Optional<Service> old = before.store().get(ObjectKind.SERVICE, service.getId());
+    boolean updated = old.filter(one -> !isUpdated(one, impact)).isEmpty();
+    boolean steady = before.isSteady(service);
+    if (!steady && !updated && old.orElseThrow().getSpec().equals(service.getSpec())) {
+      return Optional.empty();
+    }
+    Rollout rollout = rollout(impact, after);
+    boolean global = service.getSpec().hasGlobal();
+    return Optional.of(
+        new Observation.Replicas(
+            SwarmState.subject(service),
+            global,
+            old.map(
+                    one ->
+                        new Observation.Level(
+                            steady ? impact.before() : 0, before.desired(one), isComplete(one)))
+                .orElse(Observation.Level.ABSENT),
+            new Observation.Level(
+                impact.after(),
+                global ? impact.after() + rollout.pending() : rollout.desired(),
+                rollout.ending() == Rollout.Ending.CONVERGED),
+            updated,
+            impact.gap(),
+            () ->
+                Harm.Reason.of(
+                    rollout.pending() > 0 || rollout.reason().isEmpty()
+                        ? whyShort.apply(service)
+                        : rollout.reason())));
+  }
+
+  /**
+   * An update that has failed may have been rolled back. One without a change resets its status,
+   * too.
+   */
+  private static boolean isUpdated(Service old, Impact impact) {
+    Service now = impact.service();
+    return !now.getSpec().getTask().equals(old.getSpec().getTask())
+        || !now.getJobStatus().equals(old.getJobStatus())
+        || (impact.failed() > 0
+            && now.getUpdateStatus().getStartedAt() > old.getUpdateStatus().getStartedAt());
+  }
+
+  private boolean isComplete(Service old) {
+    return !before.isRestarting(old)
+        && Shortfalls.pending(before, old).isEmpty()
+        && !EnumSet.of(UpdateStatus.State.UPDATING, UpdateStatus.State.ROLLBACK_STARTED)
+            .contains(old.getUpdateStatus().getState());
+  }
+
+  /**
+   * Returns the services whose next task has no node. Only one on a paused node can lack that: any
+   * other gets the place of its predecessor, and Docker keeps the networks, secrets and configs
+   * that are in use.
+   *
+   * @param lost further nodes that are down, by name
+   */
+  public List<Observation> failedStarts(Collection<String> lost) {
+    return after.nodes().stream()
+        .filter(node -> node.getSpec().getAvailability() == NodeSpec.Availability.PAUSE)
+        .flatMap(node -> after.store().tasksOfNode(node.getId()).stream())
+        .map(Task::getServiceId)
+        .distinct()
+        .flatMap(id -> after.store().get(ObjectKind.SERVICE, id).stream())
+        .filter(
+            service ->
+                after.isSteady(service)
+                    && !after.running(service).isEmpty()
+                    && lost.containsAll(Shortfalls.eligibleNodes(after, service)))
+        .<Observation>map(
+            service ->
+                new Observation.FailedStart(
+                    SwarmState.subject(service),
+                    "task",
+                    before
+                        .store()
+                        .get(ObjectKind.SERVICE, service.getId())
+                        .filter(old -> Shortfalls.eligibleNodes(before, old).isEmpty())
+                        .isEmpty(),
+                    Harm.Reason.of("its node is paused, and no active node suits it")))
+        .toList();
+  }
+
+  /** Reads how a rollout has ended from the state in which the swarm has settled. */
+  public static Rollout rollout(Impact impact, SwarmState after) {
+    Service service = impact.service();
+    if (after.store().get(ObjectKind.SERVICE, service.getId()).isEmpty()) {
+      return new Rollout(impact, 0, 0, Rollout.Ending.CONVERGED, "", Optional.empty());
+    }
+    int pending = Shortfalls.pending(after, service).size();
+    Rollout.Ending ending = pending > 0 ? Rollout.Ending.PENDING : ending(impact, after);
+    String reason =
+        switch (ending) {
+          case CONVERGED -> "";
+          case PENDING -> Shortfalls.reason(after, service);
+          case ROLLED_BACK, PAUSED, UNFINISHED, FAILING ->
+              Shortfalls.lastError(after, service).orElse(service.getUpdateStatus().getMessage());
+        };
+    return new Rollout(impact, after.desired(service), pending, ending, reason, Optional.empty());
+  }
+
+  private static Rollout.Ending ending(Impact impact, SwarmState after) {
+    Service service = impact.service();
+    boolean failing =
+        impact.failed() > 0
+            && (after.isRestarting(service) || impact.after() < after.desired(service));
+    return switch (service.getUpdateStatus().getState()) {
+      case UPDATING, ROLLBACK_STARTED -> Rollout.Ending.UNFINISHED;
+      // Without new failures, such a status is left from an earlier update or was requested.
+      case PAUSED, ROLLBACK_PAUSED ->
+          impact.failed() > 0 ? Rollout.Ending.PAUSED : Rollout.Ending.CONVERGED;
+      case ROLLBACK_COMPLETED ->
+          impact.failed() > 0 ? Rollout.Ending.ROLLED_BACK : Rollout.Ending.CONVERGED;
+      case UNKNOWN, COMPLETED, UNRECOGNIZED ->
+          failing ? Rollout.Ending.FAILING : Rollout.Ending.CONVERGED;
+    };
+  }
+}
