@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
     header = "Reports what will hurt your swarm or cluster, with fixes.",
     description = {
-      "Shows each weakness in a run on a simulated copy, and tries its fix there.",
+      "Plays everyday events on a simulated copy, names what they harm, and tries fixes.",
       "Exit codes: 0 no findings, 6 undecided, 8 -c or -f would be rejected, 9 findings."
     },
     footer = {
@@ -128,7 +128,7 @@ public final class CheckCommand extends AdviceCommand {
 
   @Option(
       names = "--all",
-      description = "Run and print every finding, and all rows of the capacity.")
+      description = "Play every event, and run and print every finding and row.")
   private boolean all;
 
   private final CliContext context;
@@ -261,7 +261,7 @@ public final class CheckCommand extends AdviceCommand {
   /** Returns the shell command that shows the run of a finding. */
   private String shows(String id) {
     return showRunCommand(
-        List.of("--only", id), List.of("--only", "--waive", "--waivers", "--fail-on", "--all"));
+        List.of("--only", id), List.of("--only", "--waive", "--waivers", "--fail-on"));
   }
 
   private List<Waiver> waivers(List<? extends AuditRule> rules) {

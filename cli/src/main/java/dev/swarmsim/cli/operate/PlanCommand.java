@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Runs the command on a simulated copy of the swarm or cluster, with your files and"
           + " variables.",
-      "Exit codes: 0 no changes, 6 undecided, 7 changes, 8 rejected, pending or failing."
+      "Exit codes: 0 no changes, 6 undecided, 7 changes, 8 rejected or harmful."
     },
     footer = {
       "  swarmsim plan -c docker-stack.yml shop --on shop.swarm",

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
     header = "Shows which failures of nodes and zones would hurt.",
     description = {
       "Computes every failure with the scheduler, and verifies some by full runs.",
-      "Exit codes: 0 no lasting harm, 6 undecided, 9 a failure costs the quorum or replicas."
+      "Exit codes: 0 no lasting harm, 6 undecided, 9 a failure does lasting harm."
     },
     footer = {
       "  swarmsim survive shop.swarm --lose 1,2  every node and every pair",

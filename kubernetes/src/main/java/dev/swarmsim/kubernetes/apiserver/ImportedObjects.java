@@ -20,4 +20,9 @@ public interface ImportedObjects {
   default Tree withPlaceholders(ApiKind kind, Tree written, Tree stored) {
     return written;
   }
+
+  /** Returns whether one of them has a uid. */
+  default boolean hasUid(String uid) {
+    return false;
+  }
 }

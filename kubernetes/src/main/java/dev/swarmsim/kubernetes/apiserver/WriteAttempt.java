@@ -277,7 +277,7 @@ final class WriteAttempt {
             named(given),
             Tree.of(
                 "uid",
-                Names.uid(context.random()),
+                newUid(),
                 "creationTimestamp",
                 Times.format(context.nowNanos()),
                 "generation",
@@ -498,5 +498,14 @@ final class WriteAttempt {
     RequestOptions.checkDeletion(request, options);
     admission.allow("DELETE", object);
     return Deletions.delete(writes, served, object, object, options, context.nowNanos());
+  }
+
+  /** The copy of a simulated cluster may have its seed, and would then draw its uids again. */
+  private String newUid() {
+    String uid;
+    do {
+      uid = Names.uid(context.random());
+    } while (cache.imported().hasUid(uid));
+    return uid;
   }
 }

@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +23,7 @@ public final class AuditReport {
 
   private final Auditor.Request request;
   private final AuditedCopy copy;
+  private final SurveyReport survey;
   private final List<ExaminedWeakness> findings;
   private final List<ExaminedWeakness> undecided;
   private final Map<String, Waiver> waived;
@@ -40,11 +42,13 @@ public final class AuditReport {
       Auditor.Request request,
       AuditedCopy copy,
       List<ExaminedWeakness> examined,
+      SurveyReport survey,
       Map<String, Waiver> waived,
       List<Waiver> unused,
       Optional<Change> change) {
     this.request = request;
     this.copy = copy;
+    this.survey = survey;
     this.findings = examined.stream().filter(one -> one.weakness().isDecided()).toList();
     this.undecided = examined.stream().filter(one -> !one.weakness().isDecided()).toList();
     this.waived = waived;
@@ -93,13 +97,14 @@ public final class AuditReport {
   /** Returns the report for a page, which has room for every finding, and leads with sentences. */
   public Advice page(String title, UnaryOperator<String> showCommand) {
     var blocks = new ArrayList<Block>();
-    for (ExaminedWeakness finding : findings) {
+    for (List<ExaminedWeakness> same : byCause(!request.all())) {
+      ExaminedWeakness finding = same.getFirst();
       Weakness weakness = finding.weakness();
       blocks.add(
           new Block.FindingCard(
               weakness.id(),
               Prose.word(weakness.severity()),
-              weakness.text(),
+              text(same),
               played().equals(Optional.of(finding)),
               details(finding, showCommand)));
     }
@@ -137,6 +142,8 @@ public final class AuditReport {
                 unused.stream().map(waiver -> waiver.findings().toString()).toList());
     change.ifPresent(
         since -> data.put("unchangedFindings", since.old()).put("resolved", since.resolved()));
+    survey.addTo(data);
+    blocks.addAll(survey.blocks(change.isEmpty(), request.all()));
     if (request.only().isEmpty()) {
       copy.capacity()
           .ifPresent(
@@ -210,7 +217,8 @@ public final class AuditReport {
                 Collectors.groupingBy(
                     Weakness::rule, Collectors.mapping(Weakness::subject, Collectors.toList())));
     int omitted = 0;
-    for (ExaminedWeakness finding : findings) {
+    for (List<ExaminedWeakness> same : byCause(brief)) {
+      ExaminedWeakness finding = same.getFirst();
       Weakness weakness = finding.weakness();
       AuditRule rule = weakness.rule();
       int number = counts.merge(rule, 1, Integer::sum);
@@ -228,9 +236,9 @@ public final class AuditReport {
               showCommand);
         }
       } else if (brief && number > MAX_DETAILS_PER_RULE) {
-        omitted++;
+        omitted += same.size();
       } else {
-        addEntry(blocks, weakness.id(), weakness.text(), finding, showCommand);
+        addEntry(blocks, weakness.id(), text(same), finding, showCommand);
       }
     }
     if (omitted > 0) {
@@ -241,6 +249,29 @@ public final class AuditReport {
                   + Prose.count(omitted, "more finding")
                   + "."));
     }
+  }
+
+  /** Returns the findings of each entry: all with one cause, or just one. */
+  private Collection<List<ExaminedWeakness>> byCause(boolean joined) {
+    var groups = new LinkedHashMap<List<Object>, List<ExaminedWeakness>>();
+    for (ExaminedWeakness finding : findings) {
+      Weakness one = finding.weakness();
+      groups
+          .computeIfAbsent(
+              List.of(one.rule(), joined && !one.cause().isEmpty() ? one.cause() : one.id()),
+              unused -> new ArrayList<>())
+          .add(finding);
+    }
+    return groups.values();
+  }
+
+  private static String text(List<ExaminedWeakness> same) {
+    return same.getFirst().weakness().text()
+        + (same.size() == 1
+            ? ""
+            : " The same cause affects "
+                + Prose.list(same.stream().skip(1).map(one -> one.weakness().subject()).toList())
+                + ".");
   }
 
   private void addEntry(
@@ -302,7 +333,9 @@ public final class AuditReport {
   }
 
   private String cure(ExaminedWeakness finding) {
-    if (finding.fix().isEmpty()) {
+    if (finding.weakness().rule() instanceof HarmRule) {
+      return finding.weakness().advice();
+    } else if (finding.fix().isEmpty()) {
       String advice = finding.weakness().advice().replaceFirst("^(Or|Otherwise) ", "");
       return "No %s command fixed it on the copy.".formatted(copy.terms().client())
           + (advice.isEmpty()

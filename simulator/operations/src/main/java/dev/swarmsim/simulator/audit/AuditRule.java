@@ -8,8 +8,8 @@ public interface AuditRule {
   /** Returns the name in reports and waivers, such as {@code no-room}. */
   String id();
 
-  /** Returns whether a finding means that a workload is broken now, which no fix may cause. */
-  boolean meansBroken();
+  /** Returns the harms whose cause its findings name. */
+  RuleScope scope();
 
   /** Returns one text for several subjects; empty if each finding gets its own entry. */
   Optional<String> summary(List<String> subjects);

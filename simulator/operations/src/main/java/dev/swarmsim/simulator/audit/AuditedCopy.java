@@ -37,6 +37,13 @@ public interface AuditedCopy {
   /** Returns the scenario that repeats the run so far. */
   ScenarioSpec scenario();
 
+  /**
+   * Returns the everyday events of the cluster as it is now.
+   *
+   * @param all whether they concern every workload, however long that takes
+   */
+  EverydayEvents events(boolean all);
+
   /** Returns what the rules suspect now, the worst first. */
   List<Weakness> suspects();
 

@@ -3,7 +3,9 @@ package dev.swarmsim.simulator.audit;
 import dev.swarmsim.simulator.rehearsal.Runs;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +15,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
-/** Checks a cluster: finds suspects, confirms them in runs, and tries their fixes. */
+/**
+ * Checks a cluster: plays its everyday events, lets the rules name the causes of their harms, and
+ * tries the fixes.
+ */
 public final class Auditor {
 
   private final Request request;
@@ -46,53 +51,106 @@ public final class Auditor {
    * @param before the cluster without the command
    */
   public AuditReport checkChange(AuditedCopy before, AuditedCopy after) {
-    return check(after, Optional.of(before.suspects()));
+    return check(after, Optional.of(before));
   }
 
-  private AuditReport check(AuditedCopy copy, Optional<List<Weakness>> earlier) {
-    List<Weakness> suspects = copy.suspects();
-    Set<String> ids = suspects.stream().map(Weakness::id).collect(Collectors.toSet());
-    Map<String, Severity> known =
-        earlier.orElse(List.of()).stream()
-            .filter(one -> !(one.proof() instanceof Weakness.Unexamined))
-            .collect(Collectors.toMap(Weakness::id, Weakness::severity, (first, second) -> first));
-    var open = new ArrayList<Weakness>();
-    var waived = new LinkedHashMap<String, Waiver>();
-    int old = 0;
-    for (Weakness suspect : suspects) {
-      Optional<Waiver> waiver =
-          request.waivers().stream().filter(one -> one.findings().matches(suspect)).findFirst();
-      if (!request.only().isEmpty()
-          && request.only().stream().noneMatch(pattern -> pattern.matches(suspect))) {
-        continue;
-      }
-      if (known.containsKey(suspect.id())
-          && known.get(suspect.id()).compareTo(suspect.severity()) <= 0) {
-        old++;
-      } else if (waiver.isPresent()) {
-        waived.put(suspect.id(), waiver.get());
-      } else {
-        open.add(suspect);
-      }
+  private AuditReport check(AuditedCopy copy, Optional<AuditedCopy> before) {
+    boolean surveyed =
+        copy.hasQuorum()
+            && (request.only().isEmpty()
+                || request.only().stream().anyMatch(FindingPattern::needsEvents));
+    Optional<Survey> survey = Optional.of(copy).filter(any -> surveyed).map(this::survey);
+    var suspects = new ArrayList<>(copy.suspects());
+    var earlier = new ArrayList<>(before.map(AuditedCopy::suspects).orElse(List.of()));
+    var selection = new Selection();
+    List<Weakness> open = selection.open(suspects, earlier);
+    var findings =
+        new ArrayList<>(
+            examine(copy, open, ids(suspects), () -> survey.ifPresent(Survey::compute)));
+
+    // A suspect that its trial has cleared explains nothing.
+    Set<String> cleared = ids(open);
+    findings.forEach(one -> cleared.remove(one.weakness().id()));
+    List<Weakness> causes = suspects.stream().filter(one -> !cleared.contains(one.id())).toList();
+    List<ExaminedWeakness> others = survey.map(one -> one.unexplained(causes)).orElse(List.of());
+    if (!others.isEmpty()) {
+      before
+          .filter(AuditedCopy::hasQuorum)
+          .ifPresent(old -> earlier.addAll(weaknesses(survey(old).unexplained(earlier))));
     }
-    int oldCount = old;
+    Set<String> reported = ids(selection.open(weaknesses(others), earlier));
+    others.stream().filter(one -> reported.contains(one.weakness().id())).forEach(findings::add);
+    findings.sort(Comparator.comparing(one -> one.weakness().severity()));
+    suspects.addAll(weaknesses(others));
+
+    Set<String> ids = ids(suspects);
     return new AuditReport(
         request,
         copy,
-        examine(copy, open, ids),
-        waived,
+        findings,
+        survey
+            .map(one -> new SurveyReport(one.outcomes(), one.accepted()))
+            .orElse(new SurveyReport(List.of(), Map.of())),
+        selection.waived,
         request.waivers().stream()
-            .filter(waiver -> suspects.stream().noneMatch(waiver.findings()::matches))
+            .filter(
+                waiver ->
+                    (surveyed || !waiver.findings().needsEvents())
+                        && suspects.stream().noneMatch(waiver.findings()::matches))
             .toList(),
-        earlier.map(
-            before ->
+        before.map(
+            any ->
                 new AuditReport.Change(
-                    oldCount,
-                    before.stream().map(Weakness::id).filter(id -> !ids.contains(id)).toList())));
+                    selection.old,
+                    earlier.stream().map(Weakness::id).filter(id -> !ids.contains(id)).toList())));
+  }
+
+  private Survey survey(AuditedCopy copy) {
+    return new Survey(copy.events(request.all()), request.all(), executor);
+  }
+
+  private static Set<String> ids(List<Weakness> weaknesses) {
+    return weaknesses.stream().map(Weakness::id).collect(Collectors.toCollection(HashSet::new));
+  }
+
+  private static List<Weakness> weaknesses(List<ExaminedWeakness> findings) {
+    return findings.stream().map(ExaminedWeakness::weakness).toList();
+  }
+
+  /** Sorts out the weaknesses that are not requested, not new, or waived. */
+  private final class Selection {
+    private final Map<String, Waiver> waived = new LinkedHashMap<>();
+    private int old;
+
+    List<Weakness> open(List<Weakness> suspects, List<Weakness> earlier) {
+      Map<String, Severity> known =
+          earlier.stream()
+              .filter(one -> !(one.proof() instanceof Weakness.Unexamined))
+              .collect(
+                  Collectors.toMap(Weakness::id, Weakness::severity, (first, second) -> first));
+      var open = new ArrayList<Weakness>();
+      for (Weakness suspect : suspects) {
+        Optional<Waiver> waiver =
+            request.waivers().stream().filter(one -> one.findings().matches(suspect)).findFirst();
+        if (!request.only().isEmpty()
+            && request.only().stream().noneMatch(pattern -> pattern.matches(suspect))) {
+          continue;
+        }
+        if (known.containsKey(suspect.id())
+            && known.get(suspect.id()).compareTo(suspect.severity()) <= 0) {
+          old++;
+        } else if (waiver.isPresent()) {
+          waived.put(suspect.id(), waiver.get());
+        } else {
+          open.add(suspect);
+        }
+      }
+      return open;
+    }
   }
 
   private List<ExaminedWeakness> examine(
-      AuditedCopy copy, List<Weakness> suspects, Set<String> ids) {
+      AuditedCopy copy, List<Weakness> suspects, Set<String> ids, Runnable meanwhile) {
     var remedies = new HashMap<String, List<Remedy>>();
     suspects.forEach(
         one -> remedies.put(one.id(), one.isDecided() ? one.remedies().get() : List.of()));
@@ -119,6 +177,7 @@ public final class Auditor {
                             .formatted(copy.terms().cluster()))));
       }
     }
+    meanwhile.run();
     Runs.join(started)
         .forEach(batch -> batch.forEach(one -> examined.put(one.weakness().id(), one)));
     return suspects.stream()

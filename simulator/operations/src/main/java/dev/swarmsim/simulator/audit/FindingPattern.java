@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.audit;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.text.Suggestions;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Selects findings by {@code RULE} or {@code RULE:SUBJECT}, in which {@code *} matches any text.
@@ -36,6 +37,11 @@ public final class FindingPattern {
 
   boolean matches(Weakness weakness) {
     return matches(rule, weakness.rule().id()) && matches(subject, weakness.subject());
+  }
+
+  /** Returns whether it can match a finding that only the everyday events show. */
+  boolean needsEvents() {
+    return Stream.of(HarmRule.values()).anyMatch(one -> matches(rule, one.id()));
   }
 
   private static boolean matches(String pattern, String name) {

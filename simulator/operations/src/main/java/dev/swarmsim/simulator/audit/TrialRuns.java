@@ -134,7 +134,7 @@ final class TrialRuns {
           if (run.hasQuorum()
               && !rejected.contains(remedy)
               && (remedy.isRecovery() || !remainingIds.contains(weakness.id()))
-              && own.stream().noneMatch(other -> other.rule().meansBroken())) {
+              && own.stream().noneMatch(other -> other.rule().scope() == RuleScope.SUBJECT)) {
             fixes.put(
                 weakness,
                 new ExaminedWeakness.Fix(remedy, true, effects(sideEffects, concerns, own)));

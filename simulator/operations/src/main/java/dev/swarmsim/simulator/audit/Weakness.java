@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * What a rule suspects from a cluster's objects.
+ * What a rule suspects from a cluster's objects, or an everyday event has shown.
  *
  * @param subject the name of a workload, node, zone or other object; unique within the rule
  * @param text what is wrong, in sentences
@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param remedies supplies the fixes to try, the best first
  * @param advice what else helps; it is not tried
  * @param dependsOn what the copy lacks and could change the result, which is then undecided
+ * @param cause equal for the weaknesses of a rule that have one cause; empty if it has its own
  */
 public record Weakness(
     AuditRule rule,
@@ -23,7 +24,20 @@ public record Weakness(
     Proof proof,
     Supplier<List<Remedy>> remedies,
     String advice,
-    List<String> dependsOn) {
+    List<String> dependsOn,
+    String cause) {
+  /** Creates a weakness with a cause of its own. */
+  public Weakness(
+      AuditRule rule,
+      Severity severity,
+      String subject,
+      String text,
+      Proof proof,
+      Supplier<List<Remedy>> remedies,
+      String advice,
+      List<String> dependsOn) {
+    this(rule, severity, subject, text, proof, remedies, advice, dependsOn, "");
+  }
 
   /** Creates a weakness that the copy can decide. */
   public Weakness(
@@ -74,7 +88,29 @@ public record Weakness(
         proof,
         remedies,
         advice,
-        Stream.concat(dependsOn.stream(), absent.stream()).distinct().toList());
+        Stream.concat(dependsOn.stream(), absent.stream()).distinct().toList(),
+        cause);
+  }
+
+  /**
+   * Returns this weakness with a reason that others in its namespace may share. What a message says
+   * of the single replica, such as its requests, is left out.
+   */
+  public Weakness causedBy(String reason) {
+    return new Weakness(
+        rule,
+        severity,
+        subject,
+        text,
+        proof,
+        remedies,
+        advice,
+        dependsOn,
+        reason.isEmpty()
+            ? ""
+            : subject.substring(0, subject.indexOf('/') + 1)
+                + " "
+                + reason.replaceFirst("(, requested: |(?<=\"): |: must specify ).*", ""));
   }
 
   /** Returns whether the copy can decide it. */

@@ -1,10 +1,9 @@
 /**
- * The command {@code check}: finds what will hurt a cluster, shows it in a run, and tries a fix.
- *
- * <p>Start at {@link dev.swarmsim.simulator.audit.Auditor}. The rules of an {@code AuditedCopy}
- * read its objects and name suspects. A trial confirms or clears each {@code Weakness}, and a
- * {@code Remedy} counts as a fix only if the same trial then does no harm. The rules and remedies
- * of each orchestrator are in its own package; this one knows none of them.
+ * The command {@code check}. Start at {@code Auditor}. A {@code Survey} plays the {@code
+ * EverydayEvents} of an {@code AuditedCopy}, and the judge finds their harms. The orchestrator's
+ * rules name causes, each a {@code Weakness} that a trial confirms or clears. A harm outside the
+ * {@code RuleScope} of all of them gets a finding of a {@code HarmRule}. A {@code Remedy} counts as
+ * a fix only if it does no harm itself, and its trial then does none.
  *
  * <p>Internal: not a supported API.
  */

@@ -14,6 +14,7 @@ import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
 public final class ClusterFile implements ImportedCluster, ImportedObjects {
   private final String text;
   private final ClusterCapture capture;
+  private final Set<String> uids;
   private final ClusterMachines machines;
   private final long bytes;
 
@@ -35,6 +37,11 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
   private ClusterFile(String text, ClusterCapture capture) {
     this.text = text;
     this.capture = capture;
+    this.uids =
+        capture.objects().values().stream()
+            .flatMap(List::stream)
+            .map(Tree::uid)
+            .collect(Collectors.toSet());
     this.machines = new ClusterMachines(capture);
     this.bytes =
         capture.objects().values().stream().flatMap(List::stream).mapToLong(Tree::sizeBytes).sum();
@@ -267,5 +274,10 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
   @Override
   public String toString() {
     return summary();
+  }
+
+  @Override
+  public boolean hasUid(String uid) {
+    return uids.contains(uid);
   }
 }

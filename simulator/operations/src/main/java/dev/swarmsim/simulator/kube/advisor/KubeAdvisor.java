@@ -4,6 +4,7 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.advisor.Advisor;
 import dev.swarmsim.simulator.audit.AuditRule;
 import dev.swarmsim.simulator.audit.AuditedCopy;
+import dev.swarmsim.simulator.audit.HarmRule;
 import dev.swarmsim.simulator.drift.DriftReport;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.kube.audit.KubeAuditRule;
@@ -60,7 +61,7 @@ public final class KubeAdvisor implements Advisor<KubeRehearsal, Tree> {
 
   @Override
   public List<AuditRule> rules() {
-    return List.of(KubeAuditRule.values());
+    return HarmRule.after(KubeAuditRule.values());
   }
 
   @Override

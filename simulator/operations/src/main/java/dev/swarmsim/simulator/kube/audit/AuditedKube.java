@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -103,6 +104,23 @@ final class AuditedKube {
   /** Returns whether the nodes are the user's, and not those of the default cluster. */
   boolean hasOwnNodes() {
     return ownNodes;
+  }
+
+  /**
+   * Returns whether the copy has the workloads of a namespace. Manifests that have none there refer
+   * to those of someone else.
+   */
+  boolean knowsPodsOf(String namespace) {
+    return ownNodes
+        ? KubeWorkload.KINDS.stream().allMatch(unknowns::knows)
+        : lasting.stream().anyMatch(one -> one.namespace().equals(namespace));
+  }
+
+  /** Returns the date of the import, in nanoseconds since 1970. */
+  long importedNanos() {
+    return imported
+        .map(capture -> TimeUnit.SECONDS.toNanos(capture.captured().getEpochSecond()))
+        .orElse(0L);
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.kube.audit;
 
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.audit.AuditRule;
+import dev.swarmsim.simulator.audit.RuleScope;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.kube.rehearsal.KubeUnknowns;
@@ -16,30 +17,35 @@ import java.util.stream.Stream;
 /** The kinds of weaknesses of Kubernetes, in report order. A new kind is one class and one row. */
 public enum KubeAuditRule implements AuditRule {
   NOT_RUNNING(
+      RuleScope.SUBJECT,
       NotRunningRule::find,
       ApiKind.DEPLOYMENT,
       ApiKind.REPLICA_SET,
       ApiKind.STATEFUL_SET,
       ApiKind.DAEMON_SET),
-  UPDATE_UNFINISHED(UnfinishedRolloutRule::find),
-  QUORUM(EtcdQuorumRule::find),
-  QUORUM_ZONE(EtcdQuorumRule::findZones),
+  UPDATE_UNFINISHED(RuleScope.SUBJECT, UnfinishedRolloutRule::find),
+  CRASHES(RuleScope.NONE, CrashRule::find),
+  CLAIM_DELETED(RuleScope.NAMED, DeletedClaimRule::find),
+  QUORUM(RuleScope.QUORUM, EtcdQuorumRule::find),
+  QUORUM_ZONE(RuleScope.QUORUM, EtcdQuorumRule::findZones),
   WEBHOOK_DEADLOCK(
+      RuleScope.NONE,
       WebhookDeadlockRule::find,
       ApiKind.MUTATING_WEBHOOKS,
       ApiKind.VALIDATING_WEBHOOKS,
       ApiKind.SERVICE),
-  DRAIN_BLOCKED(BlockedDrainRule::find, ApiKind.BUDGET),
-  SINGLE_PLACE(SinglePlaceRule::find),
-  NO_ROOM(NoRoomRule::find),
-  VOLUME_TIED(TiedVolumeRule::find),
-  NO_REPLACEMENT(NoReplacementRule::find),
-  UPDATE_STUCK(StuckRolloutRule::find, ApiKind.QUOTA),
-  UPDATE_GAP(RolloutGapRule::find),
-  NOT_SPREAD(NotSpreadRule::find),
-  SINGLE_REPLICA(SingleReplicaRule::find, ApiKind.SERVICE, ApiKind.INGRESS),
-  NODE_DOWN(NodeDownRule::find),
-  NO_HEALTH_CHECK(NoProbeRule::find, ApiKind.SERVICE);
+  DRAIN_BLOCKED(RuleScope.NAMED, BlockedDrainRule::find, ApiKind.BUDGET),
+  SINGLE_PLACE(RuleScope.PLACE, SinglePlaceRule::find),
+  NO_ROOM(RuleScope.ROOM, NoRoomRule::find),
+  VOLUME_TIED(RuleScope.PLACE, TiedVolumeRule::find),
+  NO_REPLACEMENT(RuleScope.PLACE, NoReplacementRule::find),
+  UPDATE_STUCK(RuleScope.UPDATE, StuckRolloutRule::find, ApiKind.QUOTA),
+  UPDATE_GAP(RuleScope.GAP, RolloutGapRule::find),
+  NOT_SPREAD(RuleScope.PLACE, NotSpreadRule::find),
+  SINGLE_REPLICA(RuleScope.GAP, SingleReplicaRule::find, ApiKind.SERVICE, ApiKind.INGRESS),
+  NO_EFFECT(RuleScope.NONE, NoEffectRule::find),
+  NODE_DOWN(RuleScope.NONE, NodeDownRule::find),
+  NO_HEALTH_CHECK(RuleScope.NONE, NoProbeRule::find, ApiKind.SERVICE);
 
   @SuppressWarnings("ImmutableEnumChecker") // A method reference has no state.
   private final Function<AuditedKube, Stream<Weakness>> finder;
@@ -47,8 +53,12 @@ public enum KubeAuditRule implements AuditRule {
   @SuppressWarnings("ImmutableEnumChecker") // Never changed.
   private final ApiKind[] needed;
 
+  private final RuleScope scope;
+
   /** Without one of the needed kinds, the rule may miss a weakness. */
-  KubeAuditRule(Function<AuditedKube, Stream<Weakness>> finder, ApiKind... needed) {
+  KubeAuditRule(
+      RuleScope scope, Function<AuditedKube, Stream<Weakness>> finder, ApiKind... needed) {
+    this.scope = scope;
     this.finder = finder;
     this.needed = needed;
   }
@@ -59,8 +69,8 @@ public enum KubeAuditRule implements AuditRule {
   }
 
   @Override
-  public boolean meansBroken() {
-    return this == NOT_RUNNING || this == UPDATE_UNFINISHED;
+  public RuleScope scope() {
+    return scope;
   }
 
   @Override

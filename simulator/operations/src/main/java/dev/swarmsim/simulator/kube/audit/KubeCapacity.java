@@ -186,11 +186,10 @@ final class KubeCapacity {
     pods.forEach(
         (workload, pod) -> {
           boolean own =
-              Stream.of(
-                          "affinity.podAffinity" + required,
-                          "affinity.podAntiAffinity" + required,
-                          "topologySpreadConstraints")
+              Stream.of("affinity.podAffinity" + required, "affinity.podAntiAffinity" + required)
                       .anyMatch(pod.tree("spec")::has)
+                  || pod.trees("spec.topologySpreadConstraints").stream()
+                      .anyMatch(one -> one.text("whenUnsatisfiable").equals("DoNotSchedule"))
                   || !Pods.claims(pod).isEmpty()
                   || repelled.stream().anyMatch(selector -> selector.matches(pod.labels()));
           shapes.put(

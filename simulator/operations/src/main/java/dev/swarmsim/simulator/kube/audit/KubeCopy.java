@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.kube.audit;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.audit.AuditedCopy;
 import dev.swarmsim.simulator.audit.CapacityReport;
+import dev.swarmsim.simulator.audit.EverydayEvents;
 import dev.swarmsim.simulator.audit.SideEffect;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.harm.Harm;
@@ -82,6 +83,11 @@ public final class KubeCopy implements AuditedCopy {
   @Override
   public ScenarioSpec scenario() {
     return run.scenario();
+  }
+
+  @Override
+  public EverydayEvents events(boolean all) {
+    return new KubeEveryday(run, audited(), !doubts.isEmpty(), all);
   }
 
   @Override

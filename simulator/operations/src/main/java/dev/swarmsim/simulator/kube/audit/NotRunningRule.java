@@ -67,23 +67,27 @@ final class NotRunningRule {
       return Optional.empty();
     }
     List<Tree> pending = state.pending(workload);
+    String reason = PodShortfalls.reason(state, workload);
+    // Programs that fail alike may still do so for different reasons.
+    boolean ofProgram = reason.matches("a pod (runs|stays) .*|the container .*");
     return Optional.of(
         new Weakness(
-            KubeAuditRule.NOT_RUNNING,
-            ready == 0 ? Severity.CRITICAL : Severity.HIGH,
-            cluster.subject(workload),
-            "%s has %s of %s ready: %s."
-                .formatted(
-                    workload.label(),
-                    ready,
-                    Prose.count(state.desired(workload), "pod"),
-                    PodShortfalls.reason(state, workload)),
-            pods(state, workload),
-            () -> remedies(cluster, workload),
-            pending.isEmpty()
-                ? "Its events and logs show the cause."
-                : "Or provide a node that meets its requirements.",
-            doubts(cluster, workload)));
+                KubeAuditRule.NOT_RUNNING,
+                ready == 0 ? Severity.CRITICAL : Severity.HIGH,
+                cluster.subject(workload),
+                "%s has %s of %s ready: %s."
+                    .formatted(
+                        workload.label(),
+                        ready,
+                        Prose.count(state.desired(workload), "pod"),
+                        reason),
+                pods(state, workload),
+                () -> remedies(cluster, workload),
+                pending.isEmpty()
+                    ? "Its events and logs show the cause."
+                    : "Or provide a node that meets its requirements.",
+                doubts(cluster, workload))
+            .causedBy(ofProgram ? "" : reason));
   }
 
   /** Returns what may admit or place a workload's missing pods in the real cluster. */

@@ -111,7 +111,7 @@ final class PodTraits {
         .filter(any -> isStateless(workload, pod));
   }
 
-  private static Optional<String> entrance(AuditedKube cluster, Tree service) {
+  static Optional<String> entrance(AuditedKube cluster, Tree service) {
     if (List.of("LoadBalancer", "NodePort").contains(service.text("spec.type"))) {
       return Optional.of(
           "is behind the %s service %s".formatted(service.text("spec.type"), service.name()));

@@ -128,7 +128,7 @@ public final class KubeObservations {
   private boolean isTouched(KubeWorkload workload) {
     Tree now = after.object(workload);
     List<Tree> pods = before.pods(workload);
-    if (workload.is(ApiKind.POD) && Pods.phase(now).equals("Succeeded")) {
+    if (workload.is(ApiKind.POD) && Pods.phase(now).equals("Succeeded") && !now.isDeleting()) {
       return false;
     } else if (!now.tree("spec").equals(before.object(workload).tree("spec"))) {
       return true;
@@ -329,8 +329,7 @@ public final class KubeObservations {
     return one ->
         namespaces.contains("")
             || namespaces.contains(one.namespace())
-            || (written.contains(one)
-                && !(isUpdated(one) && !watch.impact(one).started().isEmpty()))
+            || (written.contains(one) && (one.isJob() || watch.impact(one).started().isEmpty()))
             || (one.is(ApiKind.CRON_JOB) && !quotas(before, one).equals(quotas(after, one)));
   }
 

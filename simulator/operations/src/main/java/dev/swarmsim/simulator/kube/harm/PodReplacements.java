@@ -173,7 +173,10 @@ public final class PodReplacements {
                       .tree("spec.jobTemplate.spec")
                       .without("ttlSecondsAfterFinished")
                       .without("activeDeadlineSeconds"));
-      if (run.type(List.of("create", "-f", "-", "<<<", job.toString())).exitCode() == 0) {
+      // The log of a run would print standard input, with any private value in it.
+      String file = "jobs/" + job.key() + ".json";
+      if (run.kubectl(List.of("create", "-f", file), Map.of(file, job.toString())).exitCode()
+          == 0) {
         jobs.put(cron, job);
       } else {
         failed.put(cron, Harm.Reason.of("the API server rejects its jobs"));

@@ -122,6 +122,12 @@ final class KubeQuiescence {
         busy(now, QUIET_NANOS);
       }
 
+      case DEPLOYMENT, STATEFUL_SET, REPLICA_SET, REPLICATION_CONTROLLER -> {
+        // An autoscaler has scaled it, and its pods are yet to come.
+        if (before.number("spec.replicas") != after.number("spec.replicas")) {
+          busy(now, QUIET_NANOS);
+        }
+      }
       default -> {
         // The other kinds matter only through their pods.
       }

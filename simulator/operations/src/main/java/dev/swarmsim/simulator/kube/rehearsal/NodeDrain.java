@@ -61,13 +61,21 @@ public record NodeDrain(
     List<String> round = Stream.concat(words.stream(), Stream.of(ROUND)).toList();
     long deadlineNanos = rehearsal.nowNanos() + SteppedRun.MAX_SETTLE_NANOS;
     boolean advances;
+    boolean finished;
     CommandEnd end;
     do {
       List<List<Object>> earlier = progress(state, node);
       end = rehearsal.type(round);
       rehearsal.settle();
       state = rehearsal.state();
-      advances = end.exitCode() != 0 && !progress(state, node).equals(earlier);
+      KubeState now = state;
+      // A further round would evict the pods that have returned, for which kubectl does not wait.
+      finished =
+          end.exitCode() == 0
+              || (!pods.isEmpty()
+                  && !evictable(now, node).isEmpty()
+                  && pods.stream().noneMatch(pod -> now.has(ApiKind.POD, pod)));
+      advances = !finished && !progress(state, node).equals(earlier);
     } while (advances && rehearsal.nowNanos() < deadlineNanos);
     KubeState last = state;
     if (advances) {
@@ -85,8 +93,8 @@ public record NodeDrain(
         List.copyOf(words),
         unmanaged,
         withLocalData,
-        end.exitCode() == 0,
-        end.exitCode() != 0 && !blocked ? Optional.of(error) : Optional.empty());
+        finished,
+        !finished && !blocked ? Optional.of(error) : Optional.empty());
   }
 
   /** A pod that tolerates the cordon may return under another uid, which is no progress. */

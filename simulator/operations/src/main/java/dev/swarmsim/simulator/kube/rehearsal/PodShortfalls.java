@@ -61,15 +61,36 @@ public final class PodShortfalls {
         .or(
             () ->
                 unready.stream()
+                    .map(Pods::node)
+                    .filter(
+                        node ->
+                            workload.is(ApiKind.DAEMON_SET)
+                                && !state.isUp(node)
+                                && !state.ready(workload).isEmpty())
+                    .findFirst()
+                    .map(node -> "it waits for its pod on " + node + ", which is down"))
+        .or(
+            () ->
+                unready.stream()
                     .filter(pod -> !pod.isDeleting())
                     .findFirst()
                     .map(pod -> onLostNode(workload, pod)))
         .or(
             () ->
                 unready.stream()
-                    .filter(pod -> workload.is(ApiKind.STATEFUL_SET))
+                    .filter(
+                        pod ->
+                            workload.is(ApiKind.STATEFUL_SET)
+                                || state
+                                    .object(workload)
+                                    .text("spec.strategy.type")
+                                    .equals("Recreate"))
                     .findFirst()
-                    .map(pod -> state.isUp(Pods.node(pod)) ? terminating(state, pod) : STATEFUL))
+                    .map(
+                        pod ->
+                            state.isUp(Pods.node(pod)) || !workload.is(ApiKind.STATEFUL_SET)
+                                ? terminating(state, pod)
+                                : STATEFUL))
         .orElseGet(() -> notCreated(state, workload));
   }
 

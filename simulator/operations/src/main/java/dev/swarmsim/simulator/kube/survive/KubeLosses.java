@@ -116,7 +116,7 @@ public final class KubeLosses implements LossStudy<Tree> {
   }
 
   /** Returns the zones that a failure names. The zone of a single node still gets new ones. */
-  private static List<String> zones(Loss<Tree> loss) {
+  public static List<String> zones(Loss<Tree> loss) {
     return loss.parts().stream()
         .filter(part -> part.startsWith("zone=") || part.startsWith(Nodes.ZONE + "="))
         .map(part -> part.substring(part.indexOf('=') + 1))

@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.simulator.advisor.Advisor;
 import dev.swarmsim.simulator.audit.AuditRule;
 import dev.swarmsim.simulator.audit.AuditedCopy;
+import dev.swarmsim.simulator.audit.HarmRule;
 import dev.swarmsim.simulator.drift.DriftReport;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.imported.SwarmFile;
@@ -62,7 +63,7 @@ public final class SwarmAdvisor implements Advisor<Rehearsal, Node> {
 
   @Override
   public List<AuditRule> rules() {
-    return List.of(SwarmRule.values());
+    return HarmRule.after(SwarmRule.values());
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.swarm.audit;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.audit.AuditedCopy;
 import dev.swarmsim.simulator.audit.CapacityReport;
+import dev.swarmsim.simulator.audit.EverydayEvents;
 import dev.swarmsim.simulator.audit.SideEffect;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.harm.Threshold;
@@ -63,6 +64,11 @@ public final class SwarmCopy implements AuditedCopy {
   @Override
   public ScenarioSpec scenario() {
     return run.scenario();
+  }
+
+  @Override
+  public EverydayEvents events(boolean all) {
+    return new SwarmEveryday(run, audited(), all);
   }
 
   @Override

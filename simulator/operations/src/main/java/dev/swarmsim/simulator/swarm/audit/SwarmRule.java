@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.swarm.audit;
 
 import dev.swarmsim.simulator.audit.AuditRule;
+import dev.swarmsim.simulator.audit.RuleScope;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.Arrays;
@@ -35,8 +36,18 @@ public enum SwarmRule implements AuditRule {
   }
 
   @Override
-  public boolean meansBroken() {
-    return this == NOT_RUNNING || this == UPDATE_UNFINISHED;
+  public RuleScope scope() {
+    return switch (this) {
+      case NOT_RUNNING, UPDATE_UNFINISHED -> RuleScope.SUBJECT;
+      case QUORUM, QUORUM_ZONE -> RuleScope.QUORUM;
+      case DATA_LEFT_BEHIND -> RuleScope.DATA;
+      case SINGLE_PLACE, NO_REPLACEMENT -> RuleScope.PLACE;
+      case NO_ROOM -> RuleScope.ROOM;
+      case ADDRESSES -> RuleScope.ADDRESSES;
+      case UPDATE_STUCK -> RuleScope.UPDATE;
+      case UPDATE_GAP, NOT_SPREAD, SINGLE_REPLICA -> RuleScope.GAP;
+      case CERTIFICATE, NODE_DOWN, NO_HEALTH_CHECK -> RuleScope.NONE;
+    };
   }
 
   @Override

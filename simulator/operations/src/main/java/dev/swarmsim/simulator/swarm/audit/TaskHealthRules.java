@@ -159,7 +159,7 @@ final class TaskHealthRules {
    * Returns whether a service looks like a migration. Its program does not end on the copy, so only
    * visitors, replicas or the age of its task show that it is meant to last.
    */
-  private static boolean runsOnce(AuditedSwarm swarm, Service service) {
+  static boolean runsOnce(AuditedSwarm swarm, Service service) {
     return Defaults.restartCondition(service.getSpec().getTask()) == RestartPolicy.Condition.NONE
         && swarm.state().desired(service) == 1
         && service.getSpec().getEndpoint().getPortsCount() == 0

@@ -165,10 +165,15 @@ class KubeHarmTest {
 
   @Test
   void safeSaysThatAnEvictedPodReturns() {
-    Questions.assertSays(
-        "evicted pods return to w1",
+    Advice advice =
         Questions.drain(
-            Questions.copy(TestClusters.deployment("web", 1, "100m", ", nodeName: w1"))));
+            Questions.copy(
+                TestClusters.deployment("web", 1, "100m", ", nodeName: w1")
+                    .replace(
+                        "name: main,",
+                        "name: main, lifecycle: {preStop: {sleep: {seconds: 25}}},")));
+    Questions.assertSays("evicted pods return to w1", advice);
+    assertFalse(Questions.text(advice).contains(Attempt.HANGS));
   }
 
   @Test

@@ -5,14 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.advice.Advice;
+import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.audit.AuditReport;
 import dev.swarmsim.simulator.audit.AuditedCopy;
 import dev.swarmsim.simulator.audit.Auditor;
 import dev.swarmsim.simulator.audit.CapacityReport;
 import dev.swarmsim.simulator.audit.ExaminedWeakness;
+import dev.swarmsim.simulator.audit.HarmRule;
 import dev.swarmsim.simulator.audit.Severity;
+import dev.swarmsim.simulator.audit.Waiver;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.kube.imported.ClusterCapture;
@@ -32,6 +37,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -80,6 +86,11 @@ final class KubeAuditTest {
               "shared",
               "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec:"
                   + " {accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi}}}}"),
+          Map.entry(
+              "scaler",
+              "{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: web},"
+                  + " spec: {minReplicas: 2, maxReplicas: 5, scaleTargetRef: {apiVersion: apps/v1,"
+                  + " kind: Deployment, name: web}}}"),
           Map.entry("custom", "{apiVersion: example.com/v1, kind: Widget, metadata: {name: w}}"),
           Map.entry(
               "hook",
@@ -397,5 +408,144 @@ final class KubeAuditTest {
         check(applied(manifests("", "resourceClaims: [{name: gpu, resourceClaimName: gpu}]", "")));
 
     assertEquals(List.of("update-stuck:cluster"), ids(report.undecided()));
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          no-route:default/web.service | service | patch service/web -p {"spec":{"selector":{"app":"wep"}}}
+          no-route:default/web.service | service ingress | patch service/web -p {"spec":{"ports":[{"port":443,"targetPort":"web"}]}}
+          no-route:default/web.ingress | service ingress | delete service/web
+          cannot-restart:default/web | `` | label namespace/default pod-security.kubernetes.io/enforce=restricted
+          no-effect:default/web.budget | budget | patch pdb/web -p {"spec":{"selector":{"matchLabels":{"app":"wep"}}}}
+          no-effect:default/web.autoscaler | scaler | ``
+          never-finishes:default/web no-effect:default/web.autoscaler | scaler budget | ``
+          never-finishes:default/web no-effect:default/web.autoscaler | scaler quota | patch quota/q -p {"spec":{"hard":{"pods":"4"}}}
+          """)
+  void harmWithoutAKnownFixIsStillAFinding(String ids, String extras, String commands)
+      throws Exception {
+    assertEquals(
+        List.of(ids.split(" ", -1)),
+        ids(check(imported(manifests("", "", extras), commands, same -> same)).findings()));
+  }
+
+  @Test
+  void oneCauseIsOneEntry() throws Exception {
+    String web = manifests("", "", "");
+    AuditReport report =
+        check(
+            imported(
+                web + "\n---\n" + web.replace("web", "api"),
+                "label namespace/default pod-security.kubernetes.io/enforce=restricted",
+                same -> same));
+    List<Block> blocks = report.advice("", id -> "").blocks();
+    assertEquals(
+        List.of("cannot-restart:default/api", "cannot-restart:default/web"),
+        ids(report.findings()));
+    assertTrue(blocks.toString().contains("The same cause affects default/web."));
+    assertFalse(blocks.contains(new Block.Heading("cannot-restart:default/web (high)")));
+  }
+
+  @Test
+  void gapOfASingleWorkerIsListedAndFailsNothing() throws Exception {
+    AuditReport report = check(applied(manifests("replicas: 1", "", "")));
+    assertFalse(report.hasFinding(Severity.LOW));
+    assertTrue(report.advice("", id -> "").blocks().toString().contains("gap:default/web (5m"));
+  }
+
+  @Test
+  @Tag("slow")
+  void harmOfAnEventIsWaivedOrOldLikeAnyFinding() throws Exception {
+    AuditedCopy copy = imported(manifests("", "", "ingress"), "", same -> same);
+    List<Waiver> waivers =
+        List.of(Waiver.parse("no-route:default/* is next week's", HarmRule.after()));
+    Advice waived =
+        new Auditor(new Auditor.Request(List.of(), waivers, false), Runnable::run)
+            .check(copy)
+            .advice("", id -> "");
+    Advice old =
+        new Auditor(new Auditor.Request(List.of(), List.of(), false), Runnable::run)
+            .checkChange(copy, copy.fresh())
+            .advice("", id -> "");
+    assertEquals("No findings. Waived: 1.", waived.verdict());
+    assertEquals("No new findings. As before: 1.", old.verdict());
+  }
+
+  @Test
+  @Tag("slow")
+  void claimThatIsBeingDeletedIsTheOnlyFindingOfItsHarms() throws Exception {
+    assertEquals(
+        List.of("claim-deleted:default/data"),
+        ids(
+            check(
+                    imported(
+                        manifests("", "VOLUME", "shared"),
+                        "delete pvc/data --wait=false",
+                        same -> same))
+                .findings()));
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource({"40, 1, true", "40, 30, false", "4, 1, false"})
+  void onlyFrequentAndRecentCrashesAreAFinding(int restarts, int hoursAgo, boolean found)
+      throws Exception {
+    IntFunction<String> ago =
+        hours -> Times.format(ProcessTimers.EPOCH_NANOS - hours * 60L * Times.MINUTE);
+    UnaryOperator<Tree> crashed =
+        pod ->
+            pod.with("metadata.creationTimestamp", ago.apply(72))
+                .edit(
+                    "status.containerStatuses",
+                    status ->
+                        status
+                            .put("restartCount", restarts)
+                            .with(
+                                "lastState.terminated",
+                                Tree.of(
+                                    "exitCode",
+                                    137,
+                                    "reason",
+                                    "OOMKilled",
+                                    "finishedAt",
+                                    ago.apply(hoursAgo))));
+    AuditedCopy copy =
+        imported(
+            manifests("", "", ""),
+            "",
+            objects -> {
+              objects.put(ApiKind.POD, objects.get(ApiKind.POD).stream().map(crashed).toList());
+              return objects;
+            });
+    assertEquals(found ? List.of("crashes:default/web") : List.of(), ids(check(copy).findings()));
+  }
+
+  /** An undo would end the stuck rollout, but the service selects only the new version. */
+  @Test
+  @Tag("slow")
+  void fixThatBreaksARouteIsNotOffered() throws Exception {
+    AuditedCopy copy =
+        imported(
+            manifests("", "", "service"),
+            "patch deployment/web -p"
+                + " {\"spec\":{\"template\":{\"metadata\":{\"labels\":{\"v\":\"2\"}},\"spec\":{\"nodeSelector\":{\"kubernetes.io/hostname\":\"w1\"},\"containers\":[{\"name\":\"web\",\"ports\":[{\"containerPort\":80,\"hostPort\":80}]}]}}}};"
+                + " patch service/web -p {\"spec\":{\"selector\":{\"v\":\"2\"}}}",
+            same -> same);
+    ExaminedWeakness stuck = check(copy).findings().getFirst();
+    assertTrue(stuck.weakness().remedies().get().toString().contains("undo"));
+    assertEquals(Optional.empty(), stuck.fix());
+  }
+
+  @Test
+  @Tag("slow")
+  void webhookOnBindingsDeadlocksToo() throws Exception {
+    assertOnlyFindingsAndFirstFix(
+        check(applied(manifests("", "", "service hook").replace("[pods]", "[pods/binding]"))),
+        "webhook-deadlock:validating/guard",
+        "NotIn");
   }
 }

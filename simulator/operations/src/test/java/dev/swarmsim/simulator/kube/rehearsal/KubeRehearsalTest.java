@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.kubernetes.object.Pods;
+import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
@@ -60,5 +62,16 @@ class KubeRehearsalTest {
     return NodeDrain.evictable(run.state(), node).stream()
         .map(pod -> NodeDrain.blocker(run.state(), pod).reason())
         .toList();
+  }
+
+  @Test
+  void copyOfASimulatedClusterGivesOutNoImportedUid() {
+    ClusterFile file =
+        TestClusters.imported(TestClusters.deployment("web", 9, "10m", ""), objects -> {});
+    KubeRehearsal run = TestClusters.open(file.spec("copy"));
+    run.type(List.of("create", "deployment", "new", "--image=app", "--replicas=100"));
+    run.settle();
+    List<Tree> pods = run.state().ready(new KubeWorkload("Deployment", "default", "new"));
+    assertEquals(100, pods.stream().filter(pod -> !file.hasUid(pod.uid())).count());
   }
 }

@@ -215,7 +215,10 @@ Af8EBTADAQH/MAoGCCqGSM49BAMCA0cAMEQCIAoXbGr8GC6AX+BrI5RZZNcta9/X
 
     assertEquals(List.of("no-health-check:a", "no-health-check:b"), ids(report));
     assertEquals(
-        List.of(new Block.Heading("no-health-check (low)"), new Block.Heading("Capacity")),
+        List.of(
+            new Block.Heading("no-health-check (low)"),
+            new Block.Heading("Everyday events"),
+            new Block.Heading("Capacity")),
         report.advice("", id -> "").blocks().stream()
             .filter(Block.Heading.class::isInstance)
             .toList());

@@ -1,0 +1,55 @@
+package dev.swarmsim.simulator.audit;
+
+import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.text.Prose;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The names of the findings whose cause no rule knows, one for each kind of lasting harm. */
+public enum HarmRule implements AuditRule {
+  QUORUM_LOST,
+  DATA_LOST,
+  REPLICAS_LOST,
+  NO_ROUTE,
+  NEVER_FINISHES,
+  CANNOT_RESTART;
+
+  /** Returns the rules of an orchestrator, followed by these. */
+  public static List<AuditRule> after(AuditRule... own) {
+    return Stream.concat(Stream.of(own), Stream.of(values())).toList();
+  }
+
+  static HarmRule of(Harm harm) {
+    return switch (harm.kind()) {
+      case QUORUM, QUORUM_GAP -> QUORUM_LOST;
+      case DATA_DELETED, DATA_LEFT, DATA_DISCARDED -> DATA_LOST;
+      case REPLICAS, GAP -> REPLICAS_LOST;
+      case ROUTE -> NO_ROUTE;
+      case PROGRESS -> NEVER_FINISHES;
+      case REPLACEMENT -> CANNOT_RESTART;
+    };
+  }
+
+  Severity severity(EverydayEvent event) {
+    if (this == DATA_LOST || event.kind() == EverydayEvent.Kind.NOTHING) {
+      return Severity.CRITICAL;
+    }
+    return event.kind() == EverydayEvent.Kind.MAXIMUM ? Severity.MEDIUM : Severity.HIGH;
+  }
+
+  @Override
+  public String id() {
+    return Prose.word(this);
+  }
+
+  @Override
+  public RuleScope scope() {
+    return this == CANNOT_RESTART ? RuleScope.SUBJECT : RuleScope.NONE;
+  }
+
+  @Override
+  public Optional<String> summary(List<String> subjects) {
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,69 @@
+package dev.swarmsim.simulator.audit;
+
+import dev.swarmsim.simulator.harm.Harm;
+import java.util.regex.Pattern;
+
+/** The harms whose cause a rule's finding names, so that they need no finding of their own. */
+public enum RuleScope {
+  /** No harm of an everyday event. */
+  NONE,
+  /** Any harm to its subject, which is broken already. */
+  SUBJECT,
+  /** A lost quorum. */
+  QUORUM,
+  /** Any lack of room when nodes are taken away. Which replica it hits is chance. */
+  ROOM,
+  /** Any lack of addresses. A node that gets none does not name the network. */
+  ADDRESSES,
+  /** Any harm whose text names its subject, such as a budget. */
+  NAMED,
+  /** Harm to its subject when nodes are taken away; if that is a place, any harm without it. */
+  PLACE,
+  /** A gap of its subject. */
+  GAP,
+  /** Harm to its subject in an update. */
+  UPDATE,
+  /** Data of its subject that stays behind. */
+  DATA;
+
+  private static final Pattern NO_ROOM = Pattern.compile("(?i)insufficient |too many pods");
+
+  /** Returns whether a scheduler has found no room. */
+  public static boolean lacksRoom(Harm harm) {
+    return NO_ROOM.matcher(harm.reason().text()).find();
+  }
+
+  /** Returns whether it covers harms to other subjects than that of its finding. */
+  boolean isWide() {
+    return this == QUORUM || this == ROOM || this == ADDRESSES || this == NAMED;
+  }
+
+  /**
+   * Unless it {@link #isWide}, the finding must be about the subject of the harm or the target of
+   * the event.
+   */
+  boolean covers(Weakness finding, EverydayEvent event, Harm harm) {
+    return switch (this) {
+      case NONE -> false;
+      case SUBJECT -> true;
+      case QUORUM -> harm.is(Harm.Kind.QUORUM);
+      case ROOM -> event.kind().takesNodes() && lacksRoom(harm);
+      case NAMED -> !harm.is(Harm.Kind.ROUTE) && names(harm, finding.subject());
+      case ADDRESSES -> harm.reason().text().contains("addresses");
+      case PLACE -> event.kind().takesNodes();
+      case GAP -> harm.is(Harm.Kind.GAP);
+      case UPDATE -> event.kind() == EverydayEvent.Kind.UPDATE;
+      case DATA -> harm.is(Harm.Kind.DATA_LEFT);
+    };
+  }
+
+  /** Within a namespace, a message has the name alone, in quotes. */
+  private static boolean names(Harm harm, String subject) {
+    int name = subject.indexOf('/') + 1;
+    String reason = harm.reason().text();
+    return (" " + reason.replace(',', ' ') + " ").contains(" " + subject + " ")
+        || (harm.is(Harm.Kind.DATA_DELETED) && harm.subject().name().equals(subject))
+        || (harm.subject().name().startsWith(subject.substring(0, name))
+            && reason.contains("claim \"" + subject.substring(name) + "\""));
+  }
+}

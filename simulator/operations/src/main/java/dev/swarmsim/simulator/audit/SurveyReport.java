@@ -1,0 +1,104 @@
+package dev.swarmsim.simulator.audit;
+
+import dev.swarmsim.simulator.advice.Block;
+import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.text.NaturalOrder;
+import dev.swarmsim.simulator.text.Prose;
+import dev.swarmsim.simulator.text.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Words which events a {@link Survey} has examined, and which harms it has accepted. */
+record SurveyReport(List<Survey.Outcome> outcomes, Map<String, Harm> accepted) {
+  /**
+   * Returns the section of the report.
+   *
+   * @param withAccepted whether to list the accepted harms
+   * @param all whether each of them gets a line with its reason
+   */
+  List<Block> blocks(boolean withAccepted, boolean all) {
+    var lines = new ArrayList<String>();
+    events(Survey.Method.PLAYED).ifPresent(text -> lines.add("Played: " + text + "."));
+    events(Survey.Method.COMPUTED).ifPresent(text -> lines.add("Computed: " + text + "."));
+    events(Survey.Method.SKIPPED)
+        .ifPresent(
+            text ->
+                lines.add(
+                    "Only the rules have examined "
+                        + text
+                        + (all ? ", which the copy cannot play." : "; --all tries every event.")));
+    if (all) {
+      accepted.forEach(
+          (id, harm) ->
+              lines.add(
+                  "Fails nothing: "
+                      + id
+                      + ": "
+                      + harm.text()
+                      + harm.reason().doubt().map(doubt -> "; that depends on " + doubt).orElse("")
+                      + "."));
+    } else if (withAccepted && !accepted.isEmpty()) {
+      lines.add(
+          "Harm that fails nothing (--all has the reasons): "
+              + Prose.list(
+                  accepted.keySet().stream()
+                      .sorted(Comparator.comparing(id -> accepted.get(id).kind()))
+                      .map(id -> id + size(accepted.get(id)))
+                      .toList())
+              + ".");
+    }
+    var blocks = new ArrayList<Block>();
+    lines.forEach(line -> blocks.add(new Block.Paragraph(Tone.PLAIN, line)));
+    if (!blocks.isEmpty()) {
+      blocks.addFirst(new Block.Heading("Everyday events"));
+    }
+    return blocks;
+  }
+
+  private static String size(Harm harm) {
+    Harm.Extent extent = harm.extent();
+    if (harm.is(Harm.Kind.REPLICAS)) {
+      return " (" + extent.ready() + "/" + extent.desired() + ")";
+    }
+    return extent.gapNanos() == 0 ? "" : " (" + Prose.duration(extent.gapNanos()) + ")";
+  }
+
+  private Optional<String> events(Survey.Method method) {
+    var targets = new TreeMap<EverydayEvent.Kind, Set<String>>();
+    outcomes.stream()
+        .filter(one -> one.method() == method)
+        .map(Survey.Outcome::event)
+        .forEach(
+            event ->
+                targets
+                    .computeIfAbsent(event.kind(), unused -> new TreeSet<>(NaturalOrder.INSTANCE))
+                    .add(event.target()));
+    return targets.keySet().stream()
+        .map(kind -> kind.of(Prose.list(targets.get(kind))))
+        .reduce((first, next) -> first + "; " + next);
+  }
+
+  void addTo(JsonObject json) {
+    json.put(
+        "events",
+        outcomes.stream()
+            .map(
+                one ->
+                    new JsonObject()
+                        .put("event", Prose.word(one.event().kind()))
+                        .put("target", one.event().target())
+                        .put("method", Prose.word(one.method()))
+                        .put(
+                            "harms", one.harms().stream().map(harm -> harm.json().build()).toList())
+                        .build())
+            .toList());
+    json.put("accepted", accepted.values().stream().map(harm -> harm.json().build()).toList());
+  }
+}
