@@ -4,6 +4,7 @@ import subprocess
 import sys
 import tempfile
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from ...cluster import SCRIPTS
@@ -73,7 +74,9 @@ class StoredCasesTest(unittest.TestCase):
                 self.assertEqual(run["harms"], Comparison(record["action"], run).harms(record["control"]))
 
     def test_no_answer_of_swarmsim_is_worse_than_the_stored_one(self) -> None:
-        for file in sorted(STORED.iterdir()):
+        files = sorted(STORED.iterdir())
+        with ThreadPoolExecutor(os.cpu_count()) as pool:
+            answers = list(map(Scored.of, pool.map(replayed, files)))
+        for file, now in zip(files, answers, strict=True):
             with self.subTest(file.name):
-                now = Scored.of(replayed(file))
                 self.assertIn(now.verdict, ("right", Scored.of(store.read(file)).verdict), now.describe(file.stem, []))

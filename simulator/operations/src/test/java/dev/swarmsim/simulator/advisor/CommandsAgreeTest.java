@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.audit.Auditor;
+import dev.swarmsim.simulator.audit.RuleScope;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.kube.advisor.KubeAdvisor;
 import dev.swarmsim.simulator.kube.rehearsal.TestClusters;
@@ -25,6 +26,7 @@ import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -138,6 +140,15 @@ class CommandsAgreeTest {
             harms(event),
             run.outcome().harms().stream().map(Harm::key).toList(),
             "survive " + target);
+        // Where replicas compete for room or follow each other, the scheduler's ties decide which
+        // of them is harmed.
+        if (Stream.concat(run.outcome().harms().stream(), run.expected().harms().stream())
+            .noneMatch(harm -> RuleScope.lacksRoom(harm) || harm.text().contains("pod affinity"))) {
+          assertEquals(
+              harms(event),
+              run.expected().harms().stream().map(Harm::key).toList(),
+              "computed " + target);
+        }
         compared++;
       }
     }

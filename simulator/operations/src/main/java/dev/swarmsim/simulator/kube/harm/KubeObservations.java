@@ -117,11 +117,19 @@ public final class KubeObservations {
         .map(this::replicas)
         .forEach(seen::add);
     if (after.hasQuorum()) {
-      seen.addAll(new KubeRoutes(before, unknowns).until(after, deletions::isRemoved));
+      seen.addAll(
+          new KubeRoutes(before, unknowns)
+              .until(after, one -> deletions.isRemoved(one) || wasCrashing(one)));
       seen.addAll(deletions.observations());
       seen.addAll(earlier.isEmpty() ? evictions() : List.of());
     }
     return seen;
+  }
+
+  /** A pod in a crash loop may have been ready by chance. */
+  private boolean wasCrashing(KubeWorkload workload) {
+    return !before.ready(workload).isEmpty()
+        && before.ready(workload).stream().allMatch(unknowns::keepsFailing);
   }
 
   /** Jobs, single pods that end, and pods in a crash loop come and go without any event. */

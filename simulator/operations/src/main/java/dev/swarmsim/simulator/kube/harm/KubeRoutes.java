@@ -98,7 +98,7 @@ public final class KubeRoutes {
   /**
    * Returns each route of a later time, beside what it is now.
    *
-   * @param removed whether the user has removed a workload
+   * @param removed whether a workload is not expected to serve, as when the user has removed it
    */
   List<Observation> until(KubeState later, Predicate<KubeWorkload> removed) {
     Map<Harm.Subject, List<Path>> before = routes();
