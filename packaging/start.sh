@@ -11,7 +11,9 @@
 # An AOT cache trained on a campaign saves about 6 s of each search, and takes 40 s to write.
 search='-XX:FreqInlineSize=80 -XX:InlineSmallCode=700 -XX:MaxInlineLevel=8'
 # Huge pages gain a twentieth. Only Linux has the option.
-[ ! -d /sys/kernel/mm/transparent_hugepage ] || search="$search -XX:+UseTransparentHugePages"
+huge_pages=
+[ ! -d /sys/kernel/mm/transparent_hugepage ] || huge_pages=-XX:+UseTransparentHugePages
+search="$search $huge_pages"
 
 # A single run ends before the optimising compiler pays for itself.
 # Doubled compile thresholds save a twelfth of its CPU time; higher ones only delay the verdict.
@@ -23,6 +25,11 @@ case ${1:-help} in
   shrink | survive) tuning=$search ;;
   quorum | serve) tuning= ;;
   *) tuning='-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=2' ;;
+esac
+
+# The copy of a large cluster stays in memory. These options avoid the full collections that each take seconds then.
+case "$* " in
+  import\ * | *.cluster\ *) tuning="$tuning -XX:InitialRAMPercentage=8 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m $huge_pages" ;;
 esac
 
 # The JVM rejects two collectors, and an AOT cache together with options for class archives.

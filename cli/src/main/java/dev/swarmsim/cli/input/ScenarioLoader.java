@@ -9,6 +9,7 @@ import dev.swarmsim.simulator.record.LockHeader;
 import dev.swarmsim.simulator.scenario.FileLimit;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.read.EmbeddedSwarm;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue.Entry;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import dev.swarmsim.simulator.stored.Checksum;
@@ -100,6 +101,26 @@ public final class ScenarioLoader {
    * @throws ScenarioException if it is not a scenario
    */
   public ScenarioSpec read(Path file) throws ScenarioException {
+    ScenarioSpec scenario = readOfAnySize(file);
+    if (FileLimit.isImported(file.toString())) {
+      requireRecordable(scenario);
+    }
+    return scenario;
+  }
+
+  /** Rejects a scenario whose imported cluster is too large to be written with it. */
+  public static void requireRecordable(ScenarioSpec scenario) {
+    if (scenario
+        .cluster()
+        .imported()
+        .filter(file -> !EmbeddedSwarm.fits(file.text()))
+        .isPresent()) {
+      throw error(EmbeddedSwarm.TOO_LARGE);
+    }
+  }
+
+  /** Like {@link #read}, for a command that records no run. */
+  public ScenarioSpec readOfAnySize(Path file) throws ScenarioException {
     Optional<Path> swarm = SwarmWithFaults.swarmFile(file);
     if (swarm.isPresent()) {
       return SwarmWithFaults.of(read(swarm.get()), reader);

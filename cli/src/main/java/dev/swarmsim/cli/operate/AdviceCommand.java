@@ -8,6 +8,7 @@ import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.command.Version;
 import dev.swarmsim.cli.input.ScenarioLoader;
 import dev.swarmsim.cli.output.ReportSink;
+import dev.swarmsim.cli.report.CheckResults;
 import dev.swarmsim.cli.report.LogCondenser;
 import dev.swarmsim.cli.report.LogPrinter;
 import dev.swarmsim.cli.text.JsonOutput;
@@ -18,6 +19,8 @@ import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.advisor.Advisor;
+import dev.swarmsim.simulator.advisor.CopyNeeds;
+import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.rehearsal.SteppedRun;
@@ -33,8 +36,11 @@ import dev.swarmsim.simulator.text.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -59,8 +65,8 @@ abstract class AdviceCommand extends CliCommand {
   /** Each thread holds a copy of the cluster. */
   private static final int MAX_THREADS = 4;
 
-  /** An imported file of about 300 pods. */
-  private static final int LARGE_CHARACTERS = 4 << 20;
+  /** An imported file of about 300 pods, or of 1,000 with its repeated parts stored once. */
+  private static final int LARGE_CHARACTERS = 3 << 20;
 
   @Mixin private AdviceOutput output;
 
@@ -82,11 +88,14 @@ abstract class AdviceCommand extends CliCommand {
       description = "Random seed, for other timings (default: the scenario's seed).")
   private Optional<Long> seed = Optional.empty();
 
+  @Option(names = "--notes", description = "Repeat what the import has left out and assumed.")
+  private boolean allNotes;
+
   @Spec private CommandSpec parsed;
 
   private final Simulator simulator;
   private final CliContext context;
-  private final List<String> notes = new ArrayList<>();
+  private final Set<String> notes = new LinkedHashSet<>();
 
   /** Cancels a run that was opened ahead and is not needed. */
   private volatile boolean ended;
@@ -104,6 +113,11 @@ abstract class AdviceCommand extends CliCommand {
     return true;
   }
 
+  /** Returns the findings in the JSON output; empty for a command that has none. */
+  Optional<CheckResults> results(Map<String, Object> json) {
+    return Optional.empty();
+  }
+
   @Override
   public Optional<Capability> needs() {
     return Optional.of(Capability.ADVICE);
@@ -114,7 +128,7 @@ abstract class AdviceCommand extends CliCommand {
     require(
         !showRun || output.isText(),
         "--show-run prints text; for a page of the run, use --save-run and the command report");
-    output.requireWritable();
+    output.requireWritable(results(Map.of()).isPresent());
     saveRun.ifPresent(ReportSink::requireWritable);
     try {
       return advise();
@@ -158,9 +172,12 @@ abstract class AdviceCommand extends CliCommand {
     } else if (!ScenarioLoader.isBuiltIn(file)) {
       throw ScenarioLoader.missing(file);
     }
-    ScenarioSpec scenario = new ScenarioLoader(simulator.reader(), this::printError).read(file);
+    ScenarioSpec scenario =
+        new ScenarioLoader(simulator.reader(), this::printError).readOfAnySize(file);
+    saveRun.ifPresent(any -> ScenarioLoader.requireRecordable(scenario));
     scenario.orchestrator().require(needs().orElseThrow(), parsed.name());
     notes.addAll(Advisors.of(scenario.orchestrator()).notes(scenario));
+    allNotes |= Advisors.of(scenario.orchestrator()).repeatsNotes();
     return seeded(scenario);
   }
 
@@ -179,27 +196,17 @@ abstract class AdviceCommand extends CliCommand {
     notes.add(sentence);
   }
 
-  /**
-   * Returns the exit code of advice. A harm that depends on nothing unknown outweighs what is
-   * undecided.
-   */
-  static int exitCode(Advice advice, boolean harmful, int harmCode) {
-    if (harmful) {
-      return harmCode;
-    }
-    return advice.undecided().isEmpty() ? ExitCode.SUCCESS : ExitCode.UNDECIDED;
-  }
-
   /** Opens the rehearsal of a swarm, for a command that only Swarm has. */
   final Rehearsal rehearse(Path file) throws ScenarioException {
     ScenarioSpec scenario = swarm(file);
     scenario.orchestrator().require(Capability.SWARM_API, parsed.name());
-    return open(new SwarmAdvisor(), scenario, file);
+    return open(new SwarmAdvisor(), scenario, UserAssumptions.none(), file);
   }
 
   /** Opens a rehearsal that Ctrl-C cancels. */
-  final <R extends SteppedRun<R>> R open(Advisor<R, ?> advisor, ScenarioSpec scenario, Path file) {
-    R rehearsal = openWithSpare(advisor, scenario);
+  final <R extends SteppedRun<R>> R open(
+      Advisor<R, ?> advisor, ScenarioSpec scenario, UserAssumptions assumptions, Path file) {
+    R rehearsal = openWithSpare(advisor, scenario, assumptions);
     ClusterWords words = scenario.orchestrator().words();
     require(
         !rehearsal.state().nodes().isEmpty(),
@@ -211,23 +218,34 @@ abstract class AdviceCommand extends CliCommand {
   }
 
   /** Opens a rehearsal. A large copy takes seconds to start, so a second one starts beside it. */
-  final <R extends SteppedRun<R>> R openWithSpare(Advisor<R, ?> advisor, ScenarioSpec scenario) {
-    if (!needsSecondRun()
-        || Runtime.getRuntime().availableProcessors() == 1
-        || scenario
-            .cluster()
-            .imported()
-            .filter(file -> file.text().length() > LARGE_CHARACTERS)
-            .isEmpty()) {
-      return advisor.open(scenario, cancelled());
+  final <R extends SteppedRun<R>> R openWithSpare(
+      Advisor<R, ?> advisor, ScenarioSpec cluster, UserAssumptions assumptions) {
+    ScenarioSpec scenario =
+        advisor.prepare(
+            cluster, assumptions, new CopyNeeds(writesPage() || saveRun.isPresent(), onlyNode()));
+    if (!needsSecondRun() || Runtime.getRuntime().availableProcessors() == 1 || !isLarge(cluster)) {
+      return advisor.open(scenario, assumptions, cancelled());
     }
     CompletableFuture<R> spare =
         CompletableFuture.supplyAsync(
-            () -> advisor.open(scenario, () -> ended || cancelled().getAsBoolean()),
+            () -> advisor.open(scenario, assumptions, () -> ended || cancelled().getAsBoolean()),
             task -> Thread.ofPlatform().name("spare-copy").daemon().start(task));
-    R rehearsal = advisor.open(scenario, cancelled());
+    R rehearsal = advisor.open(scenario, assumptions, cancelled());
     rehearsal.offerFresh(spare);
     return rehearsal;
+  }
+
+  static boolean isLarge(ScenarioSpec cluster) {
+    return cluster
+        .cluster()
+        .imported()
+        .filter(file -> file.text().length() > LARGE_CHARACTERS)
+        .isPresent();
+  }
+
+  /** Returns the one node that the question touches, if there is one. */
+  Optional<String> onlyNode() {
+    return Optional.empty();
   }
 
   /** Returns whether the command is likely to open more than one run. */
@@ -242,6 +260,9 @@ abstract class AdviceCommand extends CliCommand {
         "there is no run behind this result to show or save");
     saveRun.ifPresent(
         file -> ReportSink.writePrivate(file, ScenarioWriter.write(advice.run().orElseThrow())));
+    JsonObject fields = json(advice);
+    advice.data().forEach(fields::put);
+    Optional<CheckResults> results = results(fields.build());
     output
         .write(
             this,
@@ -251,10 +272,19 @@ abstract class AdviceCommand extends CliCommand {
               if (showRun) {
                 printRun(advice.run().orElseThrow(), paint, sink);
               } else {
-                output.render(advice, footer(advice), json(advice), paint).forEach(sink::line);
+                results
+                    .flatMap(output::forBuildServer)
+                    .map(List::of)
+                    .orElseGet(() -> output.render(advice, footer(advice), json(advice), paint))
+                    .forEach(sink::line);
               }
             })
         .ifPresent(this::print);
+    if ("true".equals(context.environment().get("GITHUB_ACTIONS"))) {
+      results.ifPresent(
+          found ->
+              found.annotations().forEach(line -> printAnnotation(line, output.printsDocument())));
+    }
   }
 
   /** Returns whether the advice is written as a web page. */
@@ -266,13 +296,24 @@ abstract class AdviceCommand extends CliCommand {
     return JsonOutput.by(Version.build())
         .put("command", parsed.name())
         .put("verdict", advice.verdict())
-        .put("notes", notes)
+        .put("notes", List.copyOf(notes))
         .put("showRun", advice.run().flatMap(run -> runCommand()).orElse(null));
   }
 
   private List<Block> footer(Advice advice) {
     var footer = new ArrayList<Block>();
-    notes.forEach(note -> footer.add(new Block.Paragraph(Tone.PLAIN, note)));
+    List<String> ofImport = notes.stream().filter(note -> note.startsWith("Import: ")).toList();
+    boolean brief = !allNotes && !writesPage() && ofImport.size() > 1;
+    notes.stream()
+        .filter(note -> !brief || !ofImport.contains(note))
+        .forEach(note -> footer.add(new Block.Paragraph(Tone.PLAIN, note)));
+    if (brief) {
+      footer.add(
+          new Block.Paragraph(
+              Tone.PLAIN,
+              "The import has %s notes on what the copy lacks and assumes; --notes repeats them."
+                  .formatted(ofImport.size())));
+    }
     if (advice.run().isPresent()) {
       Optional<String> command = runCommand();
       footer.add(
@@ -316,7 +357,7 @@ abstract class AdviceCommand extends CliCommand {
     var result = parsed.commandLine().getParseResult();
     var words = new ArrayList<String>();
     for (var option : result.matchedOptionsSet()) {
-      String name = option.shortestName();
+      String name = option.names()[0];
       if (omitted.contains(name)) {
         continue;
       }

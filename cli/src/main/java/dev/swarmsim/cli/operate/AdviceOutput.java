@@ -2,10 +2,12 @@ package dev.swarmsim.cli.operate;
 
 import dev.swarmsim.cli.command.CliCommand;
 import dev.swarmsim.cli.command.CliContext;
+import dev.swarmsim.cli.command.Version;
 import dev.swarmsim.cli.operate.advice.AdviceMarkdown;
 import dev.swarmsim.cli.operate.advice.AdvicePage;
 import dev.swarmsim.cli.operate.advice.AdviceText;
 import dev.swarmsim.cli.output.ReportSink;
+import dev.swarmsim.cli.report.CheckResults;
 import dev.swarmsim.cli.text.IoErrorText;
 import dev.swarmsim.cli.text.JsonOutput;
 import dev.swarmsim.cli.text.Paint;
@@ -27,13 +29,17 @@ final class AdviceOutput {
     TEXT,
     JSON,
     MARKDOWN,
-    HTML
+    HTML,
+    SARIF,
+    JUNIT
   }
 
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
-      description = "text, json, markdown or html (default: by the extension of -o, else text).")
+      description =
+          "text, json, markdown or html; for check also sarif or junit (default: by the extension"
+              + " of -o, else text).")
   private Optional<Format> format = Optional.empty();
 
   @Option(
@@ -41,6 +47,22 @@ final class AdviceOutput {
       paramLabel = "FILE",
       description = "Write to FILE instead of standard output.")
   private Optional<Path> output = Optional.empty();
+
+  private boolean hasFindings;
+
+  /** Returns whether standard output gets a document, to which no line may be added. */
+  boolean printsDocument() {
+    return output.isEmpty() && !isText();
+  }
+
+  /** Returns the document for a build server, if one is requested. */
+  Optional<String> forBuildServer(CheckResults results) {
+    return switch (format()) {
+      case SARIF -> Optional.of(results.sarif(Version.ofBuild()));
+      case JUNIT -> Optional.of(results.junit());
+      default -> Optional.empty();
+    };
+  }
 
   boolean isText() {
     return format() == Format.TEXT;
@@ -50,7 +72,12 @@ final class AdviceOutput {
     return format() == Format.HTML;
   }
 
-  void requireWritable() {
+  /** Validates the options of a command, which may have findings for a build server. */
+  void requireWritable(boolean withFindings) {
+    hasFindings = withFindings;
+    AdviceCommand.require(
+        hasFindings || (format() != Format.SARIF && format() != Format.JUNIT),
+        "only check writes sarif and junit; use text, json, markdown or html");
     output.ifPresent(ReportSink::requireWritable);
   }
 
@@ -92,6 +119,7 @@ final class AdviceOutput {
       case TEXT -> AdviceText.lines(advice, footer, paint);
       case MARKDOWN -> AdviceMarkdown.lines(advice, footer);
       case HTML -> List.of(AdvicePage.html(advice, footer));
+      case SARIF, JUNIT -> throw new IllegalStateException("only findings have this format");
       case JSON -> {
         advice.data().forEach(json::put);
         yield List.of(JsonOutput.text(json));
@@ -109,6 +137,8 @@ final class AdviceOutput {
           case "json" -> Format.JSON;
           case "md", "markdown" -> Format.MARKDOWN;
           case "html", "htm" -> Format.HTML;
+          case "sarif" -> hasFindings ? Format.SARIF : Format.TEXT;
+          case "xml" -> hasFindings ? Format.JUNIT : Format.TEXT;
           default -> Format.TEXT;
         });
   }

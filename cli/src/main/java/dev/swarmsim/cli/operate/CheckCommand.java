@@ -3,19 +3,18 @@ package dev.swarmsim.cli.operate;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.Simulator;
-import dev.swarmsim.cli.command.UserErrorException;
-import dev.swarmsim.cli.text.IoErrorText;
+import dev.swarmsim.cli.report.CheckResults;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.advisor.Advisor;
+import dev.swarmsim.simulator.assumption.UserAssumptions;
+import dev.swarmsim.simulator.audit.AssumptionFile;
 import dev.swarmsim.simulator.audit.AuditReport;
-import dev.swarmsim.simulator.audit.AuditRule;
 import dev.swarmsim.simulator.audit.AuditedCopy;
 import dev.swarmsim.simulator.audit.Auditor;
 import dev.swarmsim.simulator.audit.FindingPattern;
 import dev.swarmsim.simulator.audit.Severity;
-import dev.swarmsim.simulator.audit.Waiver;
 import dev.swarmsim.simulator.kube.advisor.KubeAdvisor;
 import dev.swarmsim.simulator.kube.audit.ManifestCheck;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
@@ -25,17 +24,16 @@ import dev.swarmsim.simulator.plan.PlanAdvice;
 import dev.swarmsim.simulator.rehearsal.StepWords;
 import dev.swarmsim.simulator.rehearsal.SteppedRun;
 import dev.swarmsim.simulator.scenario.Capability;
-import dev.swarmsim.simulator.scenario.FileLimit;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -54,7 +52,7 @@ import picocli.CommandLine.Parameters;
       "  swarmsim check shop.cluster",
       "  helm template . | swarmsim check -f -               manifests, without a cluster"
     })
-public final class CheckCommand extends AdviceCommand {
+public final class CheckCommand extends AssumingCommand {
 
   @Parameters(
       index = "0",
@@ -109,18 +107,6 @@ public final class CheckCommand extends AdviceCommand {
   private List<String> only = new ArrayList<>();
 
   @Option(
-      names = "--waive",
-      paramLabel = "'FINDING REASON'",
-      description = "Accept these findings for this reason.")
-  private List<String> waived = new ArrayList<>();
-
-  @Option(
-      names = "--waivers",
-      paramLabel = "FILE",
-      description = "File with one waiver on each line.")
-  private List<Path> waiverFiles = new ArrayList<>();
-
-  @Option(
       names = "--fail-on",
       paramLabel = "SEVERITY",
       description = "Least severity for exit code 9: critical, high, medium or low (default).")
@@ -157,49 +143,76 @@ public final class CheckCommand extends AdviceCommand {
       scenario.ifPresent(own -> own.orchestrator().require(Capability.KUBERNETES_API, "check -f"));
     }
     try (ExecutorService threads = threads()) {
-      if (!manifests.isEmpty()) {
-        return new OfManifests().check(threads, scenario);
-      }
-      return check(Advisors.of(scenario.orElseThrow().orchestrator()), scenario.get(), threads);
+      Advisor<?, ?> advisor =
+          scenario.isPresent()
+              ? Advisors.of(scenario.get().orchestrator())
+              : new OfManifests().advisor;
+      AssumptionFile lines = lines(advisor, scenario);
+      var auditor =
+          new Auditor(
+              new Auditor.Request(
+                  only.stream().map(text -> new FindingPattern(text, advisor.rules())).toList(),
+                  lines.waivers(),
+                  all),
+              threads);
+      Map<String, String> texts = ManifestInput.read(manifests, recursive, context, this::protect);
+      return decide(
+          lines,
+          scenario.filter(AdviceCommand::isLarge).isPresent(),
+          assumptions ->
+              manifests.isEmpty()
+                  ? check(advisor, scenario.orElseThrow(), assumptions, auditor)
+                  : new OfManifests().check(scenario, texts, assumptions, auditor));
     }
   }
 
-  private Auditor auditor(List<? extends AuditRule> rules, Executor threads) {
-    return new Auditor(
-        new Auditor.Request(
-            only.stream().map(text -> new FindingPattern(text, rules)).toList(),
-            waivers(rules),
-            all),
-        threads);
+  @Override
+  Optional<CheckResults> results(Map<String, Object> json) {
+    String subject =
+        Stream.of(composeFiles, manifests, cluster.stream().toList())
+            .flatMap(List::stream)
+            .map(Object::toString)
+            .filter(file -> !file.equals("-"))
+            .findFirst()
+            .orElse(ManifestInput.STANDARD_INPUT);
+    return Optional.of(
+        new CheckResults(
+            json,
+            subject,
+            severity ->
+                Severity.valueOf(severity.toUpperCase(Locale.ROOT)).compareTo(failOn) <= 0));
   }
 
   /** Apart from the command, whose methods picocli inspects at each start, also for a swarm. */
   private final class OfManifests {
     private final KubeAdvisor advisor = new KubeAdvisor();
 
-    int check(Executor threads, Optional<ScenarioSpec> scenario) {
-      Auditor auditor = auditor(advisor.rules(), threads);
+    Ruling check(
+        Optional<ScenarioSpec> scenario,
+        Map<String, String> texts,
+        UserAssumptions assumptions,
+        Auditor auditor) {
       String title = "What will hurt after kubectl apply?";
       ManifestCheck applied;
       try {
         applied =
             ManifestCheck.of(
                 scenario,
-                ManifestInput.read(manifests, recursive, context, CheckCommand.this::protect),
+                texts,
                 namespace.orElse("default"),
-                this::open,
+                own -> open(own, assumptions),
                 zones::labels);
       } catch (ManifestCheck.RejectedManifests rejected) {
         List<String> errors = rejected.getMessage().lines().toList();
-        present(
+        return new Ruling(
             new Advice(
                 title,
                 Tone.BAD,
                 "kubectl would reject the manifests.",
                 errors.stream().<Block>map(line -> new Block.Paragraph(Tone.BAD, line)).toList(),
                 Map.of("errors", errors),
-                Optional.empty()));
-        return ExitCode.BLOCKED;
+                Optional.empty()),
+            ExitCode.BLOCKED);
       }
       applied.notes().forEach(CheckCommand.this::note);
       return report(
@@ -210,8 +223,8 @@ public final class CheckCommand extends AdviceCommand {
           title);
     }
 
-    private KubeRehearsal open(ScenarioSpec scenario) {
-      KubeRehearsal rehearsal = openWithSpare(advisor, seeded(scenario));
+    private KubeRehearsal open(ScenarioSpec scenario, UserAssumptions assumptions) {
+      KubeRehearsal rehearsal = openWithSpare(advisor, seeded(scenario), assumptions);
       noteFailedSetup(rehearsal);
       return rehearsal;
     }
@@ -223,10 +236,9 @@ public final class CheckCommand extends AdviceCommand {
         .ifPresent(error -> note("A step of " + cluster.orElseThrow() + " failed, in " + error));
   }
 
-  private <R extends SteppedRun<R>> int check(
-      Advisor<R, ?> advisor, ScenarioSpec scenario, Executor threads) {
-    Auditor auditor = auditor(advisor.rules(), threads);
-    R rehearsal = open(advisor, scenario, cluster.orElseThrow());
+  private <R extends SteppedRun<R>> Ruling check(
+      Advisor<R, ?> advisor, ScenarioSpec scenario, UserAssumptions assumptions, Auditor auditor) {
+    R rehearsal = open(advisor, scenario, assumptions, cluster.orElseThrow());
     List<String> labels = zones.labels(rehearsal.state());
     AuditedCopy before = advisor.audit(rehearsal, labels);
     if (stack.isEmpty()) {
@@ -243,40 +255,22 @@ public final class CheckCommand extends AdviceCommand {
     inputs.forEach(this::protect);
     String title = "What will hurt after docker " + StepWords.join(words) + "?";
     if (plan.error().isPresent()) {
-      present(PlanAdvice.of(title, Forecast.of(List.of(plan))));
-      return ExitCode.BLOCKED;
+      return new Ruling(PlanAdvice.of(title, Forecast.of(List.of(plan))), ExitCode.BLOCKED);
     }
     return report(
         auditor.checkChange(before, advisor.audit(rehearsal.reopen(plan.run()), labels)), title);
   }
 
-  private int report(AuditReport report, String title) {
-    present(writesPage() ? report.page(title, this::shows) : report.advice(title, this::shows));
-    if (report.hasFinding(failOn)) {
-      return ExitCode.AT_RISK;
-    }
-    return report.isUndecided(failOn) ? ExitCode.UNDECIDED : ExitCode.SUCCESS;
+  private Ruling report(AuditReport report, String title) {
+    return new Ruling(
+        writesPage() ? report.page(title, this::shows) : report.advice(title, this::shows),
+        report.hasFinding(failOn)
+            ? ExitCode.AT_RISK
+            : report.isUndecided(failOn) ? ExitCode.UNDECIDED : ExitCode.SUCCESS);
   }
 
   /** Returns the shell command that shows the run of a finding. */
   private String shows(String id) {
-    return showRunCommand(
-        List.of("--only", id), List.of("--only", "--waive", "--waivers", "--fail-on"));
-  }
-
-  private List<Waiver> waivers(List<? extends AuditRule> rules) {
-    var waivers = new ArrayList<Waiver>();
-    waived.forEach(line -> waivers.add(Waiver.parse(line, rules)));
-    for (Path file : waiverFiles) {
-      try {
-        waivers.addAll(
-            Waiver.parseAll(file.toString(), FileLimit.COMMAND_INPUT.readText(file), rules));
-      } catch (IOException unreadable) {
-        throw new UserErrorException(
-            ExitCode.USAGE, "cannot read \"" + file + "\": " + IoErrorText.of(unreadable));
-      }
-      protect(file);
-    }
-    return waivers;
+    return showRunCommand(List.of("--only", id), List.of("--only", "--waive", "--fail-on"));
   }
 }

@@ -9,7 +9,7 @@ import dev.swarmsim.cli.operate.kube.KubeImporter;
 import dev.swarmsim.cli.operate.remote.DockerHostOptions;
 import dev.swarmsim.cli.operate.source.ImportRequest;
 import dev.swarmsim.cli.operate.source.Importer;
-import dev.swarmsim.cli.operate.source.SavedFile;
+import dev.swarmsim.cli.operate.source.SavedInput;
 import dev.swarmsim.cli.operate.swarm.SwarmImporter;
 import dev.swarmsim.cli.output.ReplacedFile;
 import dev.swarmsim.cli.text.DurationConverter;
@@ -46,15 +46,16 @@ import picocli.CommandLine.Parameters;
       "  swarmsim import --context production",
       "  swarmsim import nodes.json services.json tasks.json  saved from docker inspect",
       "  swarmsim import ticket.txt  docker node ls and docker service ls",
-      "  swarmsim import --orchestrator kubernetes -o shop.cluster"
+      "  swarmsim import --orchestrator kubernetes -o shop.cluster",
+      "  swarmsim import support-bundle.tar.gz"
     })
 public final class ImportCommand extends CliCommand {
 
   @Parameters(
       paramLabel = "FILE|DIR",
       description =
-          "Saved output of docker or kubectl, or - for standard input (default: read a live"
-              + " swarm).")
+          "Saved output of docker or kubectl, a dump of Kubernetes as a directory, .tar.gz or .zip,"
+              + " or - for standard input (default: read a live swarm).")
   private List<Path> saved = new ArrayList<>();
 
   @Option(
@@ -128,10 +129,7 @@ public final class ImportCommand extends CliCommand {
     // The first is the default.
     List<Importer> importers =
         List.of(new SwarmImporter(engine), new KubeImporter(kubectl, engine.context()));
-    try {
-      List<SavedFile> files =
-          SavedFile.read(
-              saved, context, text -> importers.stream().anyMatch(one -> one.recognizes(text)));
+    try (var files = new SavedInput(saved, context)) {
       Importer importer = choose(importers, files);
       Path file = output.orElse(Path.of("my" + importer.extension()));
       if (!isStandardOutput(file) && !file.toString().endsWith(importer.extension())) {
@@ -159,17 +157,22 @@ public final class ImportCommand extends CliCommand {
     }
   }
 
-  private Importer choose(List<Importer> importers, List<SavedFile> files) {
+  private Importer choose(List<Importer> importers, SavedInput files) {
     Importer chosen =
         orchestrator
             .map(word -> named(importers, word))
+            .or(() -> importers.stream().filter(one -> one.recognizes(files)).findFirst())
+            .or(() -> importers.stream().filter(Importer::hasOptions).findFirst())
             .or(
                 () ->
                     importers.stream()
                         .filter(
-                            one -> files.stream().map(SavedFile::text).anyMatch(one::recognizes))
+                            one ->
+                                !files.isEmpty()
+                                    && output
+                                        .filter(file -> file.toString().endsWith(one.extension()))
+                                        .isPresent())
                         .findFirst())
-            .or(() -> importers.stream().filter(Importer::hasOptions).findFirst())
             .orElse(importers.getFirst());
     for (Importer other : importers) {
       if (!other.equals(chosen) && other.hasOptions()) {

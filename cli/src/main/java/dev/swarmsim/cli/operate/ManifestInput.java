@@ -6,7 +6,6 @@ import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.operate.source.SavedFile;
 import dev.swarmsim.cli.text.IoErrorText;
 import dev.swarmsim.cli.text.ShellQuoting;
-import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.scenario.FileLimit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,6 +19,8 @@ import java.util.stream.Stream;
 
 /** Reads the manifests that {@code check -f} names. */
 final class ManifestInput {
+  static final String STANDARD_INPUT = "standard input";
+
   private static final FileLimit LIMIT = FileLimit.DOCKER_OUTPUT;
 
   private ManifestInput() {}
@@ -36,9 +37,7 @@ final class ManifestInput {
     for (Path path : paths) {
       try {
         if (path.toString().equals("-")) {
-          texts.computeIfAbsent(
-              "standard input",
-              name -> SavedFile.read(List.of(path), context, any -> true).getFirst().text());
+          texts.putIfAbsent(STANDARD_INPUT, SavedFile.read(STANDARD_INPUT, context.input()).text());
           continue;
         }
         for (Path file : files(path, recursive)) {
@@ -53,8 +52,6 @@ final class ManifestInput {
       } catch (IOException unreadable) {
         throw new UserErrorException(
             ExitCode.USAGE, "cannot read \"" + path + "\": " + IoErrorText.of(unreadable));
-      } catch (ImportException unreadable) {
-        throw new UserErrorException(ExitCode.USAGE, unreadable.getMessage());
       }
     }
     return texts;

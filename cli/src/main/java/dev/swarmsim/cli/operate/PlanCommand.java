@@ -6,8 +6,8 @@ import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.cli.input.ScenarioLoader;
 import dev.swarmsim.cli.operate.kube.Kustomization;
 import dev.swarmsim.cli.text.ShellQuoting;
-import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advisor.Advisor;
+import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.kube.rehearsal.KubectlErrors;
 import dev.swarmsim.simulator.kubectl.KubectlCli;
 import dev.swarmsim.simulator.plan.Forecast;
@@ -52,7 +52,7 @@ import picocli.CommandLine.Parameters;
       "  swarmsim plan -f manifests/ --on shop.cluster",
       "  swarmsim plan --on shop.cluster -- kubectl rollout restart deployment/web"
     })
-public final class PlanCommand extends AdviceCommand {
+public final class PlanCommand extends AssumingCommand {
 
   private static final int FAILING_RUNS = 10;
 
@@ -137,21 +137,36 @@ public final class PlanCommand extends AdviceCommand {
     ScenarioSpec cluster = swarm(swarm);
     Typed typed =
         cluster.orchestrator().has(Capability.KUBERNETES_API) ? kubectlCommand() : dockerCommand();
-    Forecast forecast =
-        forecast(Advisors.of(cluster.orchestrator()), cluster, typed.request(), count);
-    inputs.forEach(this::protect);
-    Advice advice = PlanAdvice.of(typed.title(), forecast);
-    present(advice);
-    int code = exitCode(advice, forecast.isBlocked(), ExitCode.BLOCKED);
-    return code == ExitCode.SUCCESS && !forecast.changes().isEmpty() ? ExitCode.CHANGES : code;
+    return decide(
+        cluster,
+        assumptions -> {
+          Forecast forecast =
+              forecast(
+                  Advisors.of(cluster.orchestrator()),
+                  cluster,
+                  assumptions,
+                  typed.request(),
+                  count);
+          inputs.forEach(this::protect);
+          Ruling ruling =
+              Ruling.of(
+                  PlanAdvice.of(typed.title(), forecast), forecast.isBlocked(), ExitCode.BLOCKED);
+          return ruling.exitCode() == ExitCode.SUCCESS && !forecast.changes().isEmpty()
+              ? new Ruling(ruling.advice(), ExitCode.CHANGES)
+              : ruling;
+        });
   }
 
   private record Typed(String title, PlanRequest request) {}
 
   private <R extends SteppedRun<R>> Forecast forecast(
-      Advisor<R, ?> advisor, ScenarioSpec cluster, PlanRequest request, OptionalInt count) {
-    R opened = open(advisor, cluster, swarm);
-    Function<R, Plan> planner = run -> advisor.plan(run, request);
+      Advisor<R, ?> advisor,
+      ScenarioSpec cluster,
+      UserAssumptions assumptions,
+      PlanRequest request,
+      OptionalInt count) {
+    R opened = open(advisor, cluster, assumptions, swarm);
+    Function<R, Plan> planner = run -> advisor.plan(run, request).under(assumptions);
     return failing > 0
         ? Forecast.of(Runs.of(opened, count.orElse(FAILING_RUNS), planner).results())
         : Forecast.of(opened, planner, count);
@@ -185,7 +200,12 @@ public final class PlanCommand extends AdviceCommand {
     repeatable = withValues || !KubectlErrors.hasPrivateWords(typed);
     String title =
         "Plan: kubectl "
-            + (repeatable ? StepWords.join(typed) : typed.getFirst() + " ...")
+            + (repeatable
+                ? StepWords.join(typed)
+                : (KubectlCli.validate(StepWords.join(typed)).isEmpty()
+                        ? KubectlCli.command(typed)
+                        : typed.getFirst())
+                    + " ...")
             + kustomization
                 .map(directory -> " -k " + ShellQuoting.quote(directory.toString()))
                 .orElse("");

@@ -7,6 +7,7 @@ import dev.swarmsim.cli.text.DurationConverter;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.advisor.Advisor;
+import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.maintenance.RebootOrder;
 import dev.swarmsim.simulator.rehearsal.SteppedRun;
 import dev.swarmsim.simulator.scenario.ScenarioException;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Parameters;
       "Exit codes: 0 no gap, 6 undecided, 9  some node needs a maintenance window."
     },
     footer = "  swarmsim reboots shop.swarm --down 5m")
-public final class RebootsCommand extends AdviceCommand {
+public final class RebootsCommand extends AssumingCommand {
   @Parameters(paramLabel = "CLUSTER", description = SWARM_HELP)
   private Path swarm;
 
@@ -46,13 +47,18 @@ public final class RebootsCommand extends AdviceCommand {
   int advise() throws ScenarioException {
     requireDownTime(downNanos);
     ScenarioSpec cluster = swarm(swarm);
-    Advice advice = ask(Advisors.of(cluster.orchestrator()), cluster);
-    present(advice);
-    return exitCode(advice, advice.tone() == Tone.BAD, ExitCode.AT_RISK);
+    return decide(
+        cluster,
+        assumptions -> {
+          Advice advice = ask(Advisors.of(cluster.orchestrator()), cluster, assumptions);
+          return Ruling.of(advice, advice.tone() == Tone.BAD, ExitCode.AT_RISK);
+        });
   }
 
-  private <R extends SteppedRun<R>, N> Advice ask(Advisor<R, N> advisor, ScenarioSpec cluster) {
-    return RebootOrder.of(advisor.upkeep(), open(advisor, cluster, swarm), downNanos, runs.count());
+  private <R extends SteppedRun<R>, N> Advice ask(
+      Advisor<R, N> advisor, ScenarioSpec cluster, UserAssumptions assumptions) {
+    return RebootOrder.of(
+        advisor.upkeep(), open(advisor, cluster, assumptions, swarm), downNanos, runs.count());
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.swarmsim.cli.text.DurationConverter;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.advisor.Advisor;
+import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.maintenance.NodeSafety;
 import dev.swarmsim.simulator.rehearsal.SteppedRun;
 import dev.swarmsim.simulator.scenario.ScenarioException;
@@ -14,6 +15,7 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,7 +32,7 @@ import picocli.CommandLine.Parameters;
       "  swarmsim safe shop.swarm manager-2",
       "  swarmsim safe shop.swarm worker-7 --to reboot --down 5m"
     })
-public final class SafeCommand extends AdviceCommand {
+public final class SafeCommand extends AssumingCommand {
   @Parameters(index = "0", paramLabel = "CLUSTER", description = SWARM_HELP)
   private Path swarm;
 
@@ -62,16 +64,20 @@ public final class SafeCommand extends AdviceCommand {
   int advise() throws ScenarioException {
     requireDownTime(downNanos);
     ScenarioSpec cluster = swarm(swarm);
-    Advice advice = ask(Advisors.of(cluster.orchestrator()), cluster);
-    present(advice);
-    return exitCode(advice, advice.tone() == Tone.BAD, ExitCode.AT_RISK);
+    return decide(
+        cluster,
+        assumptions -> {
+          Advice advice = ask(Advisors.of(cluster.orchestrator()), cluster, assumptions);
+          return Ruling.of(advice, advice.tone() == Tone.BAD, ExitCode.AT_RISK);
+        });
   }
 
-  private <R extends SteppedRun<R>, N> Advice ask(Advisor<R, N> advisor, ScenarioSpec cluster) {
+  private <R extends SteppedRun<R>, N> Advice ask(
+      Advisor<R, N> advisor, ScenarioSpec cluster, UserAssumptions assumptions) {
     try (ExecutorService threads = threads()) {
       return NodeSafety.of(
           advisor.upkeep(),
-          open(advisor, cluster, swarm),
+          open(advisor, cluster, assumptions, swarm),
           node,
           operations,
           downNanos,
@@ -83,5 +89,10 @@ public final class SafeCommand extends AdviceCommand {
   @Override
   boolean needsSecondRun() {
     return runs.count().orElse(2) > 1;
+  }
+
+  @Override
+  Optional<String> onlyNode() {
+    return Optional.of(node);
   }
 }

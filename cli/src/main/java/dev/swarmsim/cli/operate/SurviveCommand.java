@@ -5,6 +5,7 @@ import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advisor.Advisor;
+import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.rehearsal.NodeInventory;
 import dev.swarmsim.simulator.rehearsal.SteppedRun;
 import dev.swarmsim.simulator.scenario.ScenarioException;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Parameters;
       "  swarmsim survive shop.swarm --by rack  also whole racks",
       "  swarmsim survive shop.swarm --only zone=b,worker-7  one failure"
     })
-public final class SurviveCommand extends AdviceCommand {
+public final class SurviveCommand extends AssumingCommand {
 
   private static final int MAX_RUNS = 1000;
 
@@ -77,15 +78,16 @@ public final class SurviveCommand extends AdviceCommand {
         only.isEmpty() || (sizes.isEmpty() && !zones.isGiven()),
         "--only names one failure; omit --lose and --by");
     ScenarioSpec cluster = swarm(swarm);
-    return examine(Advisors.of(cluster.orchestrator()), cluster);
+    return decide(
+        cluster, assumptions -> examine(Advisors.of(cluster.orchestrator()), cluster, assumptions));
   }
 
-  private <R extends SteppedRun<R>, N> int examine(Advisor<R, N> advisor, ScenarioSpec cluster) {
-    LossStudy<N> study = advisor.losses(open(advisor, cluster, swarm));
-    SurvivalTable<N> table = SurvivalTable.of(study, losses(study.state()), runs);
+  private <R extends SteppedRun<R>, N> Ruling examine(
+      Advisor<R, N> advisor, ScenarioSpec cluster, UserAssumptions assumptions) {
+    LossStudy<N> study = advisor.losses(open(advisor, cluster, assumptions, swarm));
+    SurvivalTable<N> table = SurvivalTable.of(study, losses(study.state()), runs, assumptions);
     Advice advice = SurvivalAdvice.of(table, all);
-    present(advice);
-    return exitCode(advice, !table.harmful().isEmpty(), ExitCode.AT_RISK);
+    return Ruling.of(advice, !table.harmful().isEmpty(), ExitCode.AT_RISK);
   }
 
   private <N> List<Loss<N>> losses(NodeInventory<N> state) {

@@ -62,7 +62,7 @@ public final class SwarmDiffCommand extends CliCommand {
 
   @Override
   public Integer call() {
-    output.requireWritable();
+    output.requireWritable(false);
     Side old = read(earlier);
     Side now = read(later);
     AdviceCommand.require(
@@ -80,7 +80,7 @@ public final class SwarmDiffCommand extends CliCommand {
             advice,
             (sink, paint) -> output.render(advice, List.of(), json, paint).forEach(sink::line))
         .ifPresent(this::print);
-    return AdviceCommand.exitCode(advice, drift.hasChanges(), ExitCode.CHANGES);
+    return AssumingCommand.Ruling.of(advice, drift.hasChanges(), ExitCode.CHANGES).exitCode();
   }
 
   private record Side(OrchestratorProfile orchestrator, ImportedCluster file) {}
@@ -91,7 +91,7 @@ public final class SwarmDiffCommand extends CliCommand {
     }
     output.protect(file);
     try {
-      String text = FileLimit.SWARM.readText(file);
+      String text = FileLimit.ofImported(file).readText(file);
       OrchestratorProfile orchestrator = Orchestrators.ofImported(text);
       orchestrator.require(needs().orElseThrow(), "diff");
       ImportedCluster imported =

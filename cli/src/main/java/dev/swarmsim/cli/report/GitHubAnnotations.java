@@ -52,8 +52,12 @@ public final class GitHubAnnotations {
   }
 
   static String error(String file, int line, String title, String message) {
-    return "::error file=%s,line=%s,title=%s::%s"
-        .formatted(property(file), Math.max(line, 1), property(title), data(message));
+    return command("error", file, line, title, message);
+  }
+
+  static String command(String level, String file, int line, String title, String message) {
+    return "::%s file=%s,line=%s,title=%s::%s"
+        .formatted(level, property(file), Math.max(line, 1), property(title), data(message));
   }
 
   private static String data(String text) {

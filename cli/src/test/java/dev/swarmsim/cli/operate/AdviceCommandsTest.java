@@ -95,7 +95,7 @@ class AdviceCommandsTest {
           2 | check ~/s.yaml --waivers ~/stack.yml | stack.yml:1: there is no rule
           2 | check ~/s.yaml --by rack | the labels are zone
           9 | check ~/kube.yaml --only quorum | The cluster has 1 control plane
-          9 | check -f ../docs/examples/shop-manifests.yaml --only drain-blocked | kubectl scale deployment/storefront
+          9 | check -f ../docs/examples/shop-manifests.yaml --only drain-blocked | +  replicas: 2
           0 | check -f ../docs/examples/shop-manifests.yaml --waive '* a test' | Waived: 2.
           8 | check -f ~/stack.yml | apiVersion or kind is not set
           2 | check ~/s.yaml -f ~/stack.yml | check -f needs the Kubernetes API

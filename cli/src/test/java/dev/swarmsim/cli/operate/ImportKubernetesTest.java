@@ -37,7 +37,7 @@ class ImportKubernetesTest {
       #!/bin/sh
       echo "$*" >> "$HOME/calls"
       if [ "$1" = version ]; then echo '{"serverVersion": {"gitVersion": "v1.33.5-eks-1"}}'; exit; fi
-      if [ -f "$HOME/$2.error" ]; then read -r line < "$HOME/$2.error"; echo "$line" >&2; exit 1; fi
+      if [ -f "$HOME/$2.error" ]; then while read -r line; do echo "$line" >&2; done < "$HOME/$2.error"; exit 1; fi
       read -r line < "$HOME/$2"; printf '%s\\n' "$line"
       """;
 
@@ -77,7 +77,7 @@ class ImportKubernetesTest {
     var result = type("import --orchestrator kubernetes --context prod -o ~/my.cluster");
 
     assertTrue(result.out().startsWith("read Kubernetes v1.33.5-eks-1: 5 nodes"), result.err());
-    assertTrue(result.out().contains(ImportedKinds.roleCommand()));
+    assertFalse(result.out().contains(ImportedKinds.roleCommand()));
     for (String call : Files.readAllLines(home.resolve("calls"))) {
       assertTrue(
           call.matches(
@@ -97,19 +97,22 @@ class ImportKubernetesTest {
 
     assertTrue(
         result.out().contains("unknown, since forbidden: poddisruptionbudgets"), result.err());
+    assertTrue(result.out().contains(ImportedKinds.roleCommand()));
     assertEquals(Map.of(ApiKind.BUDGET, "forbidden"), read(home.resolve("my.cluster")).unread());
   }
 
   @Test
   void lostConnectionWritesNoFile() throws IOException {
     installKubectl();
-    failOn(ApiKind.SERVICE, "Unable to connect to the server: EOF");
+    failOn(ApiKind.SERVICE, "Unable to connect to the server: EOF\nsecond line");
 
     var result = type("import --orchestrator kubernetes -o ~/my.cluster");
 
     assertEquals(3, result.exitCode());
     assertTrue(
         result.err().contains("kubectl get services failed: Unable to connect"), result.err());
+    assertTrue(result.err().endsWith("second line\n"), result.err());
+    assertFalse(result.err().contains("clusterrole"), result.err());
     assertFalse(Files.exists(home.resolve("my.cluster")));
   }
 

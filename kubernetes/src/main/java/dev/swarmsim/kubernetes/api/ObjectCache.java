@@ -247,6 +247,31 @@ public final class ObjectCache {
     }
   }
 
+  /**
+   * Replaces all objects of a kind with those of another cache, without reading or sorting them.
+   */
+  public void copy(ApiKind kind, ObjectCache from) {
+    var known = new OfKind();
+    known.objects.putAll(from.of(kind).objects);
+    known.sorted = new TreeMap<>(from.byKey(kind));
+    kinds.put(kind, known);
+  }
+
+  /** Returns the objects of a kind that another cache lacks, or has in another version. */
+  public List<Tree> notIn(ApiKind kind, ObjectCache other) {
+    var lacking = new ArrayList<Tree>();
+    Map<String, Tree> theirs = other.of(kind).objects;
+    of(kind)
+        .objects
+        .forEach(
+            (key, object) -> {
+              if (!Tree.same(object, theirs.get(key))) {
+                lacking.add(object);
+              }
+            });
+    return lacking;
+  }
+
   /** Removes all objects of a kind. */
   public void clear(ApiKind kind) {
     kinds.remove(kind);

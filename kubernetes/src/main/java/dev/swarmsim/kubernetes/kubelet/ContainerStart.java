@@ -99,7 +99,8 @@ record ContainerStart(ContainerContext container, Listener listener) {
     boolean ends =
         container.init()
             ? !Pods.isSidecar(spec)
-            : Owners.controller(container.pod()).text("kind").equals("Job");
+            : Owners.controller(container.pod()).text("kind").equals("Job")
+                || Pods.isHelmHook(container.pod());
     return new PodRuntime.Launch(
         container.pod(),
         spec,

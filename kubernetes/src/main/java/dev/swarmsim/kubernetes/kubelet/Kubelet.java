@@ -31,6 +31,7 @@ public final class Kubelet {
   private final KubeletContext context;
   private final NodeReporter reporter;
   private final NodeDisks disks;
+  private final DeferredPods deferred;
   private final MemoryEviction eviction;
   private final Map<String, PodWorker> workers = new LinkedHashMap<>();
   private final Set<ApiKind> listed = EnumSet.noneOf(ApiKind.class);
@@ -65,6 +66,7 @@ public final class Kubelet {
     context.objects().clear(ApiKind.POD);
     this.reporter = new NodeReporter(context, node);
     this.disks = new NodeDisks(context, reporter);
+    this.deferred = new DeferredPods(context);
     this.eviction = new MemoryEviction(context, reporter, this::unfinished);
     runtime.onMemoryChange(eviction::measureSoon);
     runtime.onExit(uid -> Optional.ofNullable(workers.get(uid)).ifPresent(PodWorker::sync));
@@ -138,7 +140,8 @@ public final class Kubelet {
     if (started && !change.after().isEmpty()) {
       run(change.after());
     } else if (started) {
-      Optional.ofNullable(workers.remove(change.before().uid())).ifPresent(PodWorker::removed);
+      Optional.ofNullable(workers.remove(change.before().uid()))
+          .ifPresent(worker -> deferred.whenStarted(worker, worker::removed));
     }
   }
 
@@ -152,8 +155,12 @@ public final class Kubelet {
             .ifPresent(worker::fail);
       }
       workers.put(pod.uid(), worker);
+      if (deferred.defer(worker)) {
+        return;
+      }
     }
-    workers.get(pod.uid()).update(pod);
+    PodWorker worker = workers.get(pod.uid());
+    deferred.whenStarted(worker, () -> worker.update(pod));
   }
 
   private List<PodWorker> unfinished() {

@@ -114,6 +114,15 @@ public interface PodRuntime {
     return false;
   }
 
+  /**
+   * Returns whether a pod from before the simulation may count as running, without containers.
+   *
+   * @param start starts them, if the runtime needs them before the pod changes
+   */
+  default boolean defer(Tree pod, Runnable start) {
+    return false;
+  }
+
   /** Returns whether a pod had its volumes before the simulation began. */
   default boolean hadVolumes(String uid) {
     return false;

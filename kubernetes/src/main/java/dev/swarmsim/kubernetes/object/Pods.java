@@ -166,4 +166,10 @@ public final class Pods {
   public static Tree disrupted(Tree pod, String reason, String message, long nowNanos) {
     return withCondition(pod, Conditions.of("DisruptionTarget", true, reason, message), nowNanos);
   }
+
+  /** Returns whether helm waits for a pod to end, as for a test. */
+  public static boolean isHelmHook(Tree pod) {
+    return pod.annotations().get("helm.sh/hook") != null
+        && !pod.text("spec.restartPolicy").equals("Always");
+  }
 }

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Computes where pods would fit, by the scheduler's filters and without a run. Of the nodes that
@@ -48,6 +49,24 @@ public final class PlacementModel {
     objects.all(ApiKind.POD).stream()
         .filter(pod -> !Pods.node(pod).isEmpty() && !Pods.isFinished(pod) && !isPlaceholder(pod))
         .forEach(pod -> cluster.add(PodDemand.of(pod), cluster.node(Pods.node(pod))));
+  }
+
+  /**
+   * Returns whether the successor of a pod may be unable to take its place on a node, apart from
+   * volumes.
+   */
+  public static boolean mayLoseItsPlace(Tree pod, Tree node) {
+    Tree spec = pod.tree("spec");
+    return !Nodes.tolerates(spec, Nodes.taints(node))
+        || !Nodes.isSelected(spec, node)
+        || Stream.of("podAffinity", "podAntiAffinity")
+            .anyMatch(
+                part ->
+                    spec.tree("affinity")
+                        .tree(part)
+                        .has("requiredDuringSchedulingIgnoredDuringExecution"))
+        || spec.trees("topologySpreadConstraints").stream()
+            .anyMatch(one -> one.text("whenUnsatisfiable").equals("DoNotSchedule"));
   }
 
   /** Returns whether a pod is meant to be preempted. */
@@ -97,6 +116,29 @@ public final class PlacementModel {
                     ? Optional.empty()
                     : Optional.of(
                         "no node is available: " + String.join(", ", unplaced(demand).reasons())));
+  }
+
+  /** Adds a pod if it has a node, and returns whether it has. */
+  public boolean place(Tree pod) {
+    PodDemand demand = PodDemand.of(pod);
+    Optional<NodeLoad> node = best(demand);
+    node.ifPresent(one -> cluster.add(demand, one));
+    return node.isPresent();
+  }
+
+  /**
+   * Adds a node with its own pods, and then a further pod. If that has no place, it adds nothing
+   * and returns false.
+   */
+  public boolean placeWithNew(Tree pod, Tree node, List<Tree> own) {
+    cluster.describe(node.name(), node);
+    own.forEach(one -> cluster.add(PodDemand.of(one), cluster.node(node.name())));
+    boolean placed = place(pod);
+    if (!placed) {
+      own.forEach(one -> cluster.remove(one.uid()));
+      cluster.describe(node.name(), Tree.EMPTY);
+    }
+    return placed;
   }
 
   /** Counts the further pods like this one that fit, up to a maximum. */

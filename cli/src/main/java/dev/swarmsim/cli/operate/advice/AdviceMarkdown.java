@@ -57,6 +57,7 @@ public final class AdviceMarkdown {
               "sh",
               commands.stream().map(command -> AdviceText.command(command, Paint.PLAIN)).toList());
       case Block.Diff diff -> fenced("diff", AdviceText.block(diff, Paint.PLAIN));
+      case Block.Patch(var lines) -> fenced("diff", lines.stream().map(AdviceText::inert).toList());
       case Block.Picture picture -> List.of();
     };
   }

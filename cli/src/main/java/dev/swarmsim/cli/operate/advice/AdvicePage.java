@@ -97,6 +97,7 @@ public final class AdvicePage {
           preformatted(
               commands.stream().map(command -> AdviceText.command(command, Paint.PLAIN)).toList());
       case Block.Diff(var entries) -> Markup.each(entries, AdvicePage::entry);
+      case Block.Patch(var lines) -> preformatted(lines);
       case Block.Picture picture -> AdvicePictures.draw(picture);
     };
   }

@@ -51,6 +51,18 @@ public final class AdviceText {
           commands.stream().map(command -> "  " + command(command, paint)).toList();
       case Block.Diff(var entries) ->
           entries.stream().flatMap(entry -> entry(entry, paint).stream()).toList();
+      case Block.Patch(var lines) ->
+          lines.stream()
+              .map(
+                  line ->
+                      "  "
+                          + toned(
+                              line.startsWith("+")
+                                  ? Tone.GOOD
+                                  : line.startsWith("-") ? Tone.BAD : Tone.PLAIN,
+                              line,
+                              paint))
+              .toList();
       case Block.Picture picture -> List.of();
     };
   }

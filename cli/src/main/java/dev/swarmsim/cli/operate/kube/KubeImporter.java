@@ -1,7 +1,10 @@
 package dev.swarmsim.cli.operate.kube;
 
+import dev.swarmsim.cli.operate.remote.ProgramPath;
 import dev.swarmsim.cli.operate.source.ImportRequest;
 import dev.swarmsim.cli.operate.source.Importer;
+import dev.swarmsim.cli.operate.source.SavedInput;
+import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.imported.ImportException;
@@ -11,13 +14,17 @@ import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kube.imported.ImportedKinds;
 import dev.swarmsim.simulator.kube.imported.KubectlOutput;
 import dev.swarmsim.simulator.kube.imported.PrivateValues;
-import dev.swarmsim.simulator.scenario.read.EmbeddedSwarm;
+import dev.swarmsim.simulator.scenario.FileLimit;
+import dev.swarmsim.simulator.text.Prose;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Reads a Kubernetes cluster through kubectl, or from its saved output.
@@ -28,6 +35,10 @@ public record KubeImporter(KubeImportOptions options, Optional<String> context)
     implements Importer {
   /** Each kubectl spends most of its time on its start and on the login. */
   private static final int PARALLEL_REQUESTS = 4;
+
+  private static final int PROGRESS_STEP = 20_000;
+  private static final String FORBIDDEN = "forbidden";
+  private static final String ROLE = "the least role for an import: " + ImportedKinds.roleCommand();
 
   @Override
   public String orchestrator() {
@@ -40,8 +51,12 @@ public record KubeImporter(KubeImportOptions options, Optional<String> context)
   }
 
   @Override
-  public boolean recognizes(String saved) {
-    return KubectlOutput.isIn(saved);
+  public boolean recognizes(SavedInput saved) {
+    return saved.anyMatch(
+            text ->
+                KubectlOutput.hasStoredObjects(text.head())
+                    || (text.named() && KubectlOutput.isIn(text.head())))
+        || saved.hasArchive();
   }
 
   @Override
@@ -57,73 +72,96 @@ public record KubeImporter(KubeImportOptions options, Optional<String> context)
             .map(file -> ImportRequest.parse(file, ClusterFile::parse).capture().hidden())
             .filter(HiddenValues::canCompare)
             .orElseGet(ImportRequest::newKey);
-    List<String> help =
-        List.of(
-            "the least role for an import: " + ImportedKinds.roleCommand(),
-            "to save the cluster for an import elsewhere: " + ImportedKinds.saveCommand());
-    ClusterCapture read;
-    try {
-      read = request.saved().isEmpty() ? live(request) : saved(request);
-    } catch (ImportException failed) {
-      help.forEach(request.warnings());
-      throw failed;
+    var items = new AtomicLong();
+    Runnable progress =
+        () -> {
+          long count = items.incrementAndGet();
+          if (count % PROGRESS_STEP == 0) {
+            request.warnings().accept("reading: " + Prose.count(count, "object") + " so far");
+          }
+        };
+    ClusterCapture read =
+        request.saved().isEmpty() ? live(request, progress) : saved(request.saved(), progress);
+    if (items.get() >= PROGRESS_STEP) {
+      request.warnings().accept("preparing the file");
     }
     ClusterCapture hidden = request.withValues() ? read : PrivateValues.hide(read, key);
     ClusterFile file =
         ClusterFile.of(
             (request.forgetKey() ? hidden.withoutKey() : hidden).withDown(request.down()));
-    if (!EmbeddedSwarm.fits(file.text())) {
+    if (file.text().getBytes(StandardCharsets.UTF_8).length > FileLimit.CLUSTER.maxBytes()) {
       throw new ImportException(
-          "the cluster is too large for a file of 64 MiB (%s); import the saved output of fewer namespaces"
+          "the cluster is too large for a file of 512 MiB (%s); import the saved output of fewer namespaces"
               .formatted(file.summary()));
     }
     var report = new ArrayList<>(file.notes());
     report.addFirst("read " + file.summary());
     report.add("assumed: a local network, images pull in seconds, programs continue as they were");
-    if (request.saved().isEmpty()) {
-      report.add(help.getFirst());
-    } else if (!read.unread().isEmpty()) {
-      report.add(help.getLast());
+    if (hidden.unread().containsValue(FORBIDDEN)) {
+      report.add(ROLE);
     }
-    return new Result(file.text(), report, file.capture().hidden().canCompare(), "serve");
+    return new Result(file.text(), report, file.capture().hidden().canCompare(), "check");
   }
 
-  private static ClusterCapture saved(ImportRequest request) {
+  private static ClusterCapture saved(SavedInput input, Runnable progress) {
     var collector = new ClusterCollector();
-    request.saved().forEach(file -> collector.read(file.name(), file.text()));
-    return collector.capture(collector.savedAt(request.savedAt()));
+    var modified = new TreeSet<>(List.of(Instant.EPOCH));
+    var unused =
+        input.anyMatch(
+            text -> {
+              if (text.named() || KubectlOutput.mayBeIn(text.head())) {
+                collector.read(text.name(), text.named(), text.content(), progress);
+                modified.add(text.modified());
+              }
+              return false;
+            });
+    input
+        .unopened()
+        .forEach(name -> collector.leaveOut("inner archives and unreadable files", name));
+    return collector.capture(collector.savedAt(modified.last()));
   }
 
-  private ClusterCapture live(ImportRequest request) {
+  private ClusterCapture live(ImportRequest request, Runnable progress) {
+    if (ProgramPath.find("kubectl", request.context().environment()).isEmpty()) {
+      request
+          .warnings()
+          .accept("to save the cluster where kubectl works: " + ImportedKinds.saveCommand());
+    }
     var flags = new ArrayList<String>();
     options.kubeconfig().ifPresent(file -> flags.add("--kubeconfig=" + file));
     context.ifPresent(name -> flags.add("--context=" + name));
     var collector = new ClusterCollector();
     try (var kubectl = new Kubectl(flags, request.context(), request.timeoutNanos())) {
       // It runs alone, so that a login happens once.
-      collector.read("kubectl version", kubectl.version().await().requireOutput());
-      var running = new ArrayDeque<Kubectl.Call>();
+      collector.add("kubectl version", kubectl.version().await().requireOutput());
+      var running = new ArrayDeque<Kubectl.Call<List<Tree>>>();
       Iterator<ApiKind> next = ImportedKinds.ALL.iterator();
       for (ApiKind kind : ImportedKinds.ALL) {
         while (running.size() < PARALLEL_REQUESTS && next.hasNext()) {
-          running.add(kubectl.get(ImportedKinds.resource(next.next())));
+          running.add(kubectl.get(ImportedKinds.resource(next.next()), progress));
         }
-        Kubectl.Ended ended = running.remove().await();
+        Kubectl.Ended<List<Tree>> ended = running.remove().await();
+        if (ImportedKinds.REQUIRED.contains(kind)
+            && reasonToSkip(ended).equals(Optional.of(FORBIDDEN))) {
+          throw new ImportException(
+              "a copy needs the %s, but %s failed: %s\n  %s"
+                  .formatted(kind.plural(), ended.command(), ended.error(), ROLE));
+        }
         reasonToSkip(ended)
             .ifPresentOrElse(
                 reason -> collector.skip(kind, reason),
-                () -> collector.read(kind, ended.requireOutput()));
+                () -> collector.addAll(kind, ended.requireOutput()));
       }
     }
     return collector.capture(Instant.now());
   }
 
   /** Any other error, such as a lost connection, ends the import. */
-  private static Optional<String> reasonToSkip(Kubectl.Ended ended) {
+  private static Optional<String> reasonToSkip(Kubectl.Ended<?> ended) {
     if (ended.exitCode() == 0) {
       return Optional.empty();
     } else if (ended.error().contains("(Forbidden)")) {
-      return Optional.of("forbidden");
+      return Optional.of(FORBIDDEN);
     }
     return Optional.of("not served")
         .filter(

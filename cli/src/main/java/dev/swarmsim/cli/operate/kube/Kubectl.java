@@ -2,10 +2,14 @@ package dev.swarmsim.cli.operate.kube;
 
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.operate.remote.ProgramPath;
+import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.imported.ImportException;
+import dev.swarmsim.simulator.kube.imported.KubectlOutput;
 import dev.swarmsim.simulator.scenario.FileLimit;
 import dev.swarmsim.simulator.text.Durations;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +21,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -30,10 +35,10 @@ final class Kubectl implements AutoCloseable {
   /**
    * The result of a command.
    *
-   * @param error the last line of its standard error
+   * @param error its standard error
    */
-  record Ended(String command, int exitCode, String output, String error) {
-    String requireOutput() {
+  record Ended<T>(String command, int exitCode, T output, String error) {
+    T requireOutput() {
       if (exitCode != 0) {
         throw new ImportException(
             command + " failed: " + (error.isEmpty() ? "exit code " + exitCode : error));
@@ -42,32 +47,37 @@ final class Kubectl implements AutoCloseable {
     }
   }
 
+  /** Reads the standard output of a command while it runs. */
+  private interface OutputReader<T> {
+    T read(InputStream output) throws IOException;
+  }
+
   /** A command that runs. */
-  final class Call {
+  final class Call<T> {
     private final String command;
     private final Process process;
     private final long deadlineNanos = System.nanoTime() + timeoutNanos;
-    private final FutureTask<byte[]> output;
+    private final FutureTask<T> output;
     private final FutureTask<byte[]> errors;
 
-    private Call(String command, Process process) {
+    private Call(String command, Process process, OutputReader<T> reader) {
       this.command = command;
       this.process = process;
-      this.output = reading(() -> FileLimit.DOCKER_OUTPUT.readAll(process.getInputStream()));
+      this.output = reading(() -> reader.read(process.getInputStream()));
       this.errors = reading(() -> process.getErrorStream().readNBytes(MAX_ERROR_BYTES));
     }
 
-    Ended await() {
-      String text = new String(await(output), StandardCharsets.UTF_8);
+    Ended<T> await() {
+      T read = await(output);
       String error =
           new String(await(errors), StandardCharsets.UTF_8)
               .lines()
               .filter(line -> !line.isBlank())
-              .reduce("", (earlier, later) -> later);
-      return new Ended(command, await(process.onExit()).exitValue(), text, error);
+              .collect(Collectors.joining("\n  "));
+      return new Ended<>(command, await(process.onExit()).exitValue(), read, error);
     }
 
-    private <T> T await(Future<T> result) {
+    private <V> V await(Future<V> result) {
       while (!context.interrupted().getAsBoolean()) {
         try {
           return result.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
@@ -100,20 +110,31 @@ final class Kubectl implements AutoCloseable {
     this.timeoutNanos = timeoutNanos;
   }
 
-  Call version() {
-    return start(List.of("version"), List.of("--output=json"));
+  Call<List<Tree>> version() {
+    return start(
+        List.of("version"), List.of("--output=json"), output -> documents(output, () -> {}));
   }
 
-  Call get(String resource) {
-    return start(List.of("get", resource), List.of("--all-namespaces", "--output=json"));
+  Call<List<Tree>> get(String resource, Runnable eachItem) {
+    return start(
+        List.of("get", resource),
+        List.of("--all-namespaces", "--output=json"),
+        output -> documents(output, eachItem));
+  }
+
+  private static List<Tree> documents(InputStream output, Runnable eachItem) {
+    return KubectlOutput.read(new InputStreamReader(output, StandardCharsets.UTF_8), eachItem);
   }
 
   /** Renders a kustomization, which asks no cluster. */
-  Call kustomize(Path directory) {
-    return start(List.of("kustomize", directory.toAbsolutePath().toString()), List.of());
+  Call<String> kustomize(Path directory) {
+    return start(
+        List.of("kustomize", directory.toAbsolutePath().toString()),
+        List.of(),
+        output -> new String(FileLimit.DOCKER_OUTPUT.readAll(output), StandardCharsets.UTF_8));
   }
 
-  private Call start(List<String> words, List<String> own) {
+  private <T> Call<T> start(List<String> words, List<String> own, OutputReader<T> reader) {
     String program =
         ProgramPath.find("kubectl", context.environment())
             .orElseThrow(() -> new ImportException("there is no kubectl on the PATH"));
@@ -126,13 +147,13 @@ final class Kubectl implements AutoCloseable {
       Process process = builder.start();
       started.add(process);
       process.getOutputStream().close();
-      return new Call("kubectl " + String.join(" ", words), process);
+      return new Call<>("kubectl " + String.join(" ", words), process, reader);
     } catch (IOException failed) {
       throw new ImportException("cannot run " + program + ": " + failed.getMessage());
     }
   }
 
-  private static FutureTask<byte[]> reading(Callable<byte[]> reader) {
+  private static <T> FutureTask<T> reading(Callable<T> reader) {
     var task = new FutureTask<>(reader);
     Thread.ofPlatform().daemon().start(task);
     return task;

@@ -8,8 +8,6 @@ import dev.swarmsim.simulator.scenario.FileLimit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Instant;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +21,7 @@ import java.util.function.Function;
  * @param timeoutNanos the limit for each request
  */
 public record ImportRequest(
-    List<SavedFile> saved,
+    SavedInput saved,
     Path output,
     Optional<Path> earlier,
     boolean withValues,
@@ -44,19 +42,11 @@ public record ImportRequest(
   /** Reads the file of an earlier import. */
   public static <T> T parse(Path file, Function<String, T> parser) {
     try {
-      return parser.apply(FileLimit.SWARM.readText(file));
+      return parser.apply(FileLimit.ofImported(file).readText(file));
     } catch (IOException unreadable) {
       throw new ImportException("cannot read \"" + file + "\": " + IoErrorText.of(unreadable));
     } catch (ImportException invalid) {
       throw new ImportException(file + ": " + invalid.getMessage());
     }
-  }
-
-  /** Returns the time of the newest saved file. */
-  public Instant savedAt() {
-    return saved.stream()
-        .map(SavedFile::modified)
-        .max(Comparator.naturalOrder())
-        .orElse(Instant.EPOCH);
   }
 }

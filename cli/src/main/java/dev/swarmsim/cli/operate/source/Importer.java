@@ -20,8 +20,8 @@ public interface Importer {
   /** Returns the extension of its files, with the dot. */
   String extension();
 
-  /** Returns whether a text is certainly the output of this orchestrator's client. */
-  boolean recognizes(String saved);
+  /** Returns whether saved input is certainly the output of this orchestrator's client. */
+  boolean recognizes(SavedInput saved);
 
   /** Returns whether an option was given that only this importer has. */
   boolean hasOptions();

@@ -6,6 +6,8 @@ import dev.swarmsim.cli.operate.remote.DockerHostOptions;
 import dev.swarmsim.cli.operate.remote.ReadOnlyClient;
 import dev.swarmsim.cli.operate.source.ImportRequest;
 import dev.swarmsim.cli.operate.source.Importer;
+import dev.swarmsim.cli.operate.source.SavedFile;
+import dev.swarmsim.cli.operate.source.SavedInput;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.imported.ImportSummary;
@@ -15,11 +17,15 @@ import dev.swarmsim.simulator.imported.source.LiveSwarmReader;
 import dev.swarmsim.simulator.imported.source.SavedOutput;
 import dev.swarmsim.simulator.scenario.read.EmbeddedSwarm;
 import dev.swarmsim.simulator.swarm.AssumedTasks;
+import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -37,7 +43,7 @@ public record SwarmImporter(DockerHostOptions engine) implements Importer {
 
   /** The output of docker has too many forms, so it is what no other importer recognizes. */
   @Override
-  public boolean recognizes(String saved) {
+  public boolean recognizes(SavedInput saved) {
     return false;
   }
 
@@ -67,9 +73,18 @@ public record SwarmImporter(DockerHostOptions engine) implements Importer {
 
   private static SwarmCapture saved(ImportRequest request) {
     var output = new SavedOutput();
-    request.saved().forEach(file -> output.read(file.name(), file.text()));
+    List<SavedFile> files = request.saved().topFiles();
+    if (files.isEmpty()) {
+      throw new ImportException(
+          "there is no saved output of docker or kubectl in that directory"
+              + (request.saved().unopened().isEmpty()
+                  ? ""
+                  : "; to read an archive, name it: " + Prose.list(request.saved().unopened())));
+    }
+    Instant savedAt = Collections.max(files.stream().map(SavedFile::modified).toList());
+    files.forEach(file -> output.read(file.name(), file.text()));
     return output.capture(
-        Duration.between(VirtualClock.EPOCH, request.savedAt()).toNanos(), () -> earlier(request));
+        Duration.between(VirtualClock.EPOCH, savedAt).toNanos(), () -> earlier(request));
   }
 
   private SwarmCapture live(ImportRequest request) {

@@ -62,7 +62,8 @@ public final class Checksum {
     if (at < 0) {
       return Seal.NONE;
     }
-    String sealed = line.substring(0, at);
-    return line.equals(sealed + FIELD + of(sealed) + END) ? Seal.SOUND : Seal.BROKEN;
+    return line.substring(at).equals(FIELD + of(line.substring(0, at)) + END)
+        ? Seal.SOUND
+        : Seal.BROKEN;
   }
 }

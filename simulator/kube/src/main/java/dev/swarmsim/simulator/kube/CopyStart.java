@@ -50,6 +50,9 @@ final class CopyStart implements Bootstrap {
               node -> {
                 nodes.put(name, node);
                 host.startAs(node);
+                if (file.standIns().lazy()) {
+                  node.deferHealthyPods();
+                }
               });
       if (file.isUp(name)) {
         host.machine().powered(true);

@@ -9,16 +9,23 @@ import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
+import dev.swarmsim.simulator.kube.imported.StartingStore;
+import dev.swarmsim.simulator.kube.wire.ProcessTimers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Adapts the controllers to an imported cluster, whose load and storage drivers are unknown. */
-record ImportedControllers(ClusterFile file) {
+record ImportedControllers(ClusterFile file, LongSupplier nowNanos) {
+  /** The first leader has listed all objects by then, and no step has changed one. */
+  private static final long START_NANOS = 3 * Times.SECOND;
+
   private static final long RECHECK_NANOS = 15 * Times.SECOND;
 
   /** Returns the controllers of a controller manager of the copy. */
@@ -29,8 +36,36 @@ record ImportedControllers(ClusterFile file) {
             one.name().equals("horizontal-pod-autoscaler")
                 ? new AwaitingLoad(one, byUid(ApiKind.AUTOSCALER))
                 : one);
+    adapted.replaceAll(
+        one ->
+            one.name().equals("garbage-collector-controller")
+                ? new Ignoring(
+                    one,
+                    change ->
+                        !change.after().isDeleting() && file.unsavedOwners().own(change.after()))
+                : one);
+    if (file.standIns().lazy()) {
+      adapted.replaceAll(
+          one ->
+              StartingStore.DERIVING.contains(one.name())
+                  ? new Ignoring(one, this::isDerivedFrom)
+                  : one);
+    }
     adapted.add(new AssumedProvisioner(file.capture()));
+    if (!file.standIns().operators().isEmpty()) {
+      adapted.add(file.operator());
+    }
     return adapted;
+  }
+
+  /**
+   * Returns whether a change only lists an object that the starting store has taken into account.
+   */
+  private boolean isDerivedFrom(CacheChange change) {
+    return nowNanos.getAsLong() < START_NANOS
+        && change.before().isEmpty()
+        && (change.kind() != ApiKind.POD
+            || file.storeAt(ProcessTimers.EPOCH_NANOS).hasStatusOf(change.after()));
   }
 
   private Map<String, Tree> byUid(ApiKind kind) {
@@ -85,6 +120,27 @@ record ImportedControllers(ClusterFile file) {
                       SimAnnotations.load(target, load)
                           .or(() -> SimAnnotations.load(target.tree("spec.template"), load))
                           .isEmpty());
+    }
+  }
+
+  /** Keeps some changes from a controller. */
+  private record Ignoring(Controller controller, Predicate<CacheChange> ignored)
+      implements Controller {
+    @Override
+    public String name() {
+      return controller.name();
+    }
+
+    @Override
+    public void changed(CacheChange change, Consumer<String> enqueue) {
+      if (!ignored.test(change)) {
+        controller.changed(change, enqueue);
+      }
+    }
+
+    @Override
+    public void sync(String key, SyncPlan plan) {
+      controller.sync(key, plan);
     }
   }
 }

@@ -164,8 +164,7 @@ record KubeFacts(KubeSoftware cluster, Infrastructure infrastructure) implements
     return (int)
         names(node)
             .flatMap(name -> host(name).sandboxes().stream())
-            .filter(
-                one -> PodHost.belongs(one.pod(), service.orElse("")) && !one.running().isEmpty())
+            .filter(one -> PodHost.belongs(one.pod(), service.orElse("")) && one.runs())
             .count();
   }
 

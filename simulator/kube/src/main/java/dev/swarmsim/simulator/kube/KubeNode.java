@@ -69,7 +69,10 @@ public final class KubeNode implements NodeSoftware {
       Optional<ClusterFile> imported) {
     List<Controller> controllers() {
       List<Controller> all = ControllerTable.create(cloud);
-      return watched(imported.map(file -> new ImportedControllers(file).adapt(all)).orElse(all));
+      return watched(
+          imported
+              .map(file -> new ImportedControllers(file, infrastructure::nowNanos).adapt(all))
+              .orElse(all));
     }
 
     List<Controller> watched(List<Controller> controllers) {
@@ -305,6 +308,7 @@ public final class KubeNode implements NodeSoftware {
 
   @Override
   public CompletableFuture<Void> stopContainers() {
+    host.stopDeferred();
     return ContainerShutdown.stopAll(host.containers());
   }
 

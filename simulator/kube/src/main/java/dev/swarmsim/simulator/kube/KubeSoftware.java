@@ -75,6 +75,7 @@ public final class KubeSoftware implements MachineSoftware, GroupLinks {
   private final KubeQuietTime quietTime;
   private final PlaneNetworkFaults networkFaults;
   private final Map<String, KubeNode> nodes = new LinkedHashMap<>();
+  private Optional<AssumedNodeAutoscaler> autoscaler = Optional.empty();
 
   /**
    * How a cluster is set up.
@@ -249,6 +250,11 @@ public final class KubeSoftware implements MachineSoftware, GroupLinks {
    */
   public Bootstrap bootstrap(ContainerBehaviours scripted) {
     if (imported.isPresent()) {
+      autoscaler =
+          imported
+              .filter(file -> !file.groups().isEmpty())
+              .map(file -> new AssumedNodeAutoscaler(this, file, scripted));
+      autoscaler.ifPresent(events::listen);
       var start = new CopyStart(this, imported.get(), scripted);
       start.boot();
       return start;
@@ -285,6 +291,11 @@ public final class KubeSoftware implements MachineSoftware, GroupLinks {
    */
   public void skipUntil(long endNanos, LongConsumer done) {
     quietTime.skipUntil(endNanos, done);
+  }
+
+  /** Returns whether an assumed autoscaler may be about to add a node. */
+  public boolean isGrowing() {
+    return autoscaler.filter(AssumedNodeAutoscaler::isBusy).isPresent();
   }
 
   /** Returns what conditions read. */

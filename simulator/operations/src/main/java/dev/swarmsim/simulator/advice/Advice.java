@@ -1,14 +1,12 @@
 package dev.swarmsim.simulator.advice;
 
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The result of an operator's question. All texts are plain; renderers escape them.
@@ -62,11 +60,6 @@ public record Advice(
       return this;
     }
     int more = all.size() - MAX_IN_VERDICT;
-    var details = new ArrayList<Block>();
-    if (more > 0) {
-      details.add(new Block.Heading("Undecided"));
-      all.forEach(reason -> details.add(new Block.Paragraph(Tone.WARNING, "depends on " + reason)));
-    }
     var fields = new LinkedHashMap<>(data);
     fields.put("undecided", all);
     return new Advice(
@@ -78,7 +71,7 @@ public record Advice(
                 tone == Tone.BAD ? "The rest depends" : "Undecided: this depends",
                 String.join("; and on ", all.subList(0, Math.min(all.size(), MAX_IN_VERDICT))),
                 more > 0 ? "; and on " + more + " more" : ""),
-        Stream.concat(blocks.stream(), details.stream()).toList(),
+        blocks,
         fields,
         run,
         all);

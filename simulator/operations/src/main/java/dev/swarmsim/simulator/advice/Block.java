@@ -25,6 +25,9 @@ public sealed interface Block {
   /** Objects that are added, changed or removed. */
   record Diff(List<Entry> entries) implements Block {}
 
+  /** A change of a file. Each line begins with a sign, a space or {@code @@}. */
+  record Patch(List<String> lines) implements Block {}
+
   /** An object in a diff, with a sign such as {@code +}, its settings and the consequences. */
   record Entry(String sign, String subject, List<String> settings, List<Paragraph> effects) {}
 

@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.advisor;
 
+import dev.swarmsim.simulator.assumption.Assumption;
+import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.audit.AuditRule;
 import dev.swarmsim.simulator.audit.AuditedCopy;
 import dev.swarmsim.simulator.drift.DriftReport;
@@ -12,6 +14,7 @@ import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.survive.LossStudy;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -30,8 +33,27 @@ public interface Advisor<R extends SteppedRun<R>, N> {
    */
   List<String> notes(ScenarioSpec cluster);
 
+  /**
+   * Returns whether every report repeats the notes of the import, since no answer says where they
+   * matter.
+   */
+  default boolean repeatsNotes() {
+    return true;
+  }
+
+  /**
+   * Throws a {@code RehearsalException} if an assumption cannot hold for a cluster, or for the
+   * default one.
+   */
+  void validate(Assumption assumption, Optional<ScenarioSpec> cluster);
+
+  /** Returns a cluster with stand-ins for what the user assumes of it. */
+  default ScenarioSpec prepare(ScenarioSpec cluster, UserAssumptions assumptions, CopyNeeds needs) {
+    return cluster;
+  }
+
   /** Starts a copy, and waits until it has settled. */
-  R open(ScenarioSpec cluster, BooleanSupplier cancelled);
+  R open(ScenarioSpec cluster, UserAssumptions assumptions, BooleanSupplier cancelled);
 
   /** Plans a command in one run, to which it stays applied. */
   Plan plan(R run, PlanRequest request);

@@ -63,7 +63,7 @@ public final class AuditReport {
 
   /** Returns whether such a finding may exist, but depends on something that the copy lacks. */
   public boolean isUndecided(Severity least) {
-    return reaches(undecided, least) || !copy.doubts().isEmpty();
+    return reaches(undecided, least);
   }
 
   private static boolean reaches(List<ExaminedWeakness> all, Severity least) {
@@ -87,10 +87,14 @@ public final class AuditReport {
    */
   public Advice advice(String title, UnaryOperator<String> showCommand) {
     var blocks = new ArrayList<Block>();
-    if (findings.size() > 1) {
+    if (findings.size() > 1 && !isReview()) {
       blocks.add(overview());
     }
-    addDetails(blocks, showCommand);
+    if (isReview()) {
+      addReview(blocks, showCommand);
+    } else {
+      addDetails(blocks, showCommand);
+    }
     return complete(title, showCommand, blocks, true);
   }
 
@@ -104,11 +108,20 @@ public final class AuditReport {
           new Block.FindingCard(
               weakness.id(),
               Prose.word(weakness.severity()),
-              text(same),
+              text(same)
+                  + copy.place(weakness).map(place -> " See " + place.text() + ".").orElse(""),
               played().equals(Optional.of(finding)),
               details(finding, showCommand)));
     }
     return complete(title, showCommand, blocks, false);
+  }
+
+  /**
+   * Returns whether it is the short report on files alone, whose author has no cluster to type
+   * commands on.
+   */
+  private boolean isReview() {
+    return !copy.hasOwnNodes() && !request.all() && request.only().isEmpty();
   }
 
   private Optional<ExaminedWeakness> played() {
@@ -143,7 +156,7 @@ public final class AuditReport {
     change.ifPresent(
         since -> data.put("unchangedFindings", since.old()).put("resolved", since.resolved()));
     survey.addTo(data);
-    blocks.addAll(survey.blocks(change.isEmpty(), request.all()));
+    blocks.addAll(isReview() ? survey.summary() : survey.blocks(change.isEmpty(), request.all()));
     if (request.only().isEmpty()) {
       copy.capacity()
           .ifPresent(
@@ -157,7 +170,7 @@ public final class AuditReport {
     copy.remarks().forEach(remark -> blocks.add(new Block.Paragraph(Tone.PLAIN, remark)));
     Optional<ExaminedWeakness> shown = played();
     shown
-        .filter(one -> findings.size() > 1 && (withIds || undecided.contains(one)))
+        .filter(one -> !isReview() && findings.size() > 1 && (withIds || undecided.contains(one)))
         .ifPresent(
             one ->
                 blocks.add(
@@ -177,9 +190,8 @@ public final class AuditReport {
   }
 
   private List<String> doubts() {
-    return Stream.concat(
-            copy.doubts().stream(),
-            undecided.stream().flatMap(one -> one.weakness().dependsOn().stream()))
+    return undecided.stream()
+        .flatMap(one -> one.weakness().dependsOn().stream())
         .distinct()
         .toList();
   }
@@ -205,6 +217,41 @@ public final class AuditReport {
                             same.getFirst().rule().id(),
                             Prose.list(same.stream().map(Weakness::subject).toList()))))
             .toList());
+  }
+
+  /** Of the findings that differ only in their subject, the first gets the details. */
+  private void addReview(List<Block> blocks, UnaryOperator<String> showCommand) {
+    var groups = new LinkedHashMap<List<Object>, List<ExaminedWeakness>>();
+    findings.forEach(
+        one ->
+            groups
+                .computeIfAbsent(
+                    List.of(one.weakness().rule(), one.weakness().severity()),
+                    unused -> new ArrayList<>())
+                .add(one));
+    for (List<ExaminedWeakness> same : groups.values()) {
+      Weakness first = same.getFirst().weakness();
+      addEntry(blocks, first.id(), first.text(), same.getFirst(), showCommand);
+      same.stream()
+          .skip(1)
+          .map(ExaminedWeakness::weakness)
+          .forEach(
+              one ->
+                  blocks.add(
+                      new Block.Paragraph(
+                          one.severity().tone(),
+                          "Also "
+                              + one.id()
+                              + place(one)
+                              + (one.rule().scope() == RuleScope.PLACE
+                                      || one.rule().scope() == RuleScope.GAP
+                                  ? "."
+                                  : ": " + one.text()))));
+    }
+  }
+
+  private String place(Weakness weakness) {
+    return copy.place(weakness).map(place -> " in " + place.text()).orElse("");
   }
 
   private void addDetails(List<Block> blocks, UnaryOperator<String> showCommand) {
@@ -281,7 +328,9 @@ public final class AuditReport {
       ExaminedWeakness finding,
       UnaryOperator<String> showCommand) {
     Weakness weakness = finding.weakness();
-    blocks.add(new Block.Heading(heading + " (" + Prose.word(weakness.severity()) + ")"));
+    blocks.add(
+        new Block.Heading(
+            heading + " (" + Prose.word(weakness.severity()) + ")" + place(weakness)));
     blocks.add(new Block.Paragraph(weakness.severity().tone(), text));
     blocks.addAll(details(finding, showCommand));
   }
@@ -289,19 +338,28 @@ public final class AuditReport {
   private List<Block> details(ExaminedWeakness finding, UnaryOperator<String> showCommand) {
     Weakness weakness = finding.weakness();
     var blocks = new ArrayList<Block>();
+    List<String> diff = finding.fix().map(fix -> copy.diff(fix.remedy())).orElse(List.of());
     Stream.of(
             finding.evidence(),
             cure(finding),
-            source(finding),
+            diff.isEmpty() ? source(finding) : "",
             finding.fix().isPresent() ? weakness.advice() : "")
         .filter(sentence -> !sentence.isEmpty())
         .forEach(sentence -> blocks.add(new Block.Paragraph(Tone.PLAIN, sentence)));
-    var commands =
-        new ArrayList<>(List.of(new Block.Command(show(weakness, showCommand), "shows it")));
-    finding
-        .fix()
-        .ifPresent(fix -> lines(fix).forEach(line -> commands.add(new Block.Command(line, ""))));
-    blocks.add(new Block.Commands(commands));
+    var commands = new ArrayList<Block.Command>();
+    if (!isReview()) {
+      commands.add(new Block.Command(show(weakness, showCommand), "shows it"));
+    }
+    if (diff.isEmpty()) {
+      finding
+          .fix()
+          .ifPresent(fix -> lines(fix).forEach(line -> commands.add(new Block.Command(line, ""))));
+    } else {
+      blocks.add(new Block.Patch(diff));
+    }
+    if (!commands.isEmpty()) {
+      blocks.add(new Block.Commands(commands));
+    }
     return blocks;
   }
 
@@ -313,20 +371,27 @@ public final class AuditReport {
     if (!doubts().isEmpty()) {
       blocks.add(new Block.Heading("Undecided"));
     }
-    copy.doubts()
-        .forEach(
-            doubt ->
-                blocks.add(
-                    new Block.Paragraph(Tone.WARNING, "The result depends on " + doubt + ".")));
-    for (ExaminedWeakness one : undecided) {
-      Weakness weakness = one.weakness();
+    Map<Boolean, List<Weakness>> byLack =
+        undecided.stream()
+            .map(ExaminedWeakness::weakness)
+            .collect(Collectors.partitioningBy(one -> one.proof() instanceof Weakness.Unexamined));
+    if (!byLack.get(true).isEmpty()) {
       blocks.add(
           new Block.Paragraph(
               Tone.WARNING,
-              "%s (%s): %s That depends on %s."
+              "Not fully examined: "
+                  + byLack.get(true).stream().map(Weakness::id).collect(Collectors.joining(", "))
+                  + "."));
+    }
+    for (Weakness weakness : byLack.get(false)) {
+      blocks.add(
+          new Block.Paragraph(
+              Tone.WARNING,
+              "%s (%s)%s: %s That depends on %s."
                   .formatted(
                       weakness.id(),
                       Prose.word(weakness.severity()),
+                      place(weakness),
                       weakness.text(),
                       String.join("; and on ", weakness.dependsOn()))));
     }
@@ -337,6 +402,9 @@ public final class AuditReport {
       return finding.weakness().advice();
     } else if (finding.fix().isEmpty()) {
       String advice = finding.weakness().advice().replaceFirst("^(Or|Otherwise) ", "");
+      if (!advice.isEmpty() && (isReview() || advice.startsWith(Weakness.MANAGED))) {
+        return Prose.capitalized(advice);
+      }
       return "No %s command fixed it on the copy.".formatted(copy.terms().client())
           + (advice.isEmpty()
               ? ""
@@ -446,6 +514,7 @@ public final class AuditReport {
         .put("fix", finding.fix().map(this::json).orElse(null))
         .put("advice", weakness.advice())
         .put("dependsOn", weakness.dependsOn())
+        .put("source", copy.place(weakness).map(SourcePlace::json).orElse(null))
         .build();
   }
 
@@ -457,6 +526,7 @@ public final class AuditReport {
         .put(copy.terms().sourceField(), fix.remedy().source())
         .put("recovery", fix.remedy().isRecovery())
         .put("effects", fix.effects())
+        .put("diff", copy.diff(fix.remedy()))
         .build();
   }
 }

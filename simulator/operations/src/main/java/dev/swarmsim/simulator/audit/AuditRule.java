@@ -13,4 +13,11 @@ public interface AuditRule {
 
   /** Returns one text for several subjects; empty if each finding gets its own entry. */
   Optional<String> summary(List<String> subjects);
+
+  /**
+   * Returns whether its entries limit the findings of all rules, so that {@code --only} keeps them.
+   */
+  default boolean concernsAll() {
+    return false;
+  }
 }

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.audit;
 
+import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.rehearsal.StepWords;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -31,6 +32,9 @@ public interface AuditedCopy {
 
   Terms terms();
 
+  /** Returns what the user has stated. */
+  UserAssumptions assumptions();
+
   /** Opens another copy, without the steps added to this one. */
   AuditedCopy fresh();
 
@@ -58,16 +62,24 @@ public interface AuditedCopy {
     return true;
   }
 
+  /** Returns where the checked files have the subject of a weakness. */
+  default Optional<SourcePlace> place(Weakness weakness) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the lines of a diff that makes a fix in the checked files; none if it changes something
+   * else.
+   */
+  default List<String> diff(Remedy remedy) {
+    return List.of();
+  }
+
   /** Returns sentences on what was not examined. */
   List<String> remarks();
 
   /** Returns the sentences that limit the verdict, each after a space. */
   String caveat();
-
-  /** Returns what the whole result depends on and the copy lacks, each as a noun phrase. */
-  default List<String> doubts() {
-    return List.of();
-  }
 
   /** Returns a key that is equal for the weaknesses that may share their runs. */
   Object batch(Weakness weakness);

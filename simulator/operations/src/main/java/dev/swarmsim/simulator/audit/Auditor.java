@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.audit;
 
+import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.rehearsal.Runs;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -62,7 +63,7 @@ public final class Auditor {
     Optional<Survey> survey = Optional.of(copy).filter(any -> surveyed).map(this::survey);
     var suspects = new ArrayList<>(copy.suspects());
     var earlier = new ArrayList<>(before.map(AuditedCopy::suspects).orElse(List.of()));
-    var selection = new Selection();
+    var selection = new Selection(copy.assumptions());
     List<Weakness> open = selection.open(suspects, earlier);
     var findings =
         new ArrayList<>(
@@ -117,10 +118,15 @@ public final class Auditor {
     return findings.stream().map(ExaminedWeakness::weakness).toList();
   }
 
-  /** Sorts out the weaknesses that are not requested, not new, or waived. */
+  /** Sorts out the weaknesses that are not requested, not new, waived or ruled out. */
   private final class Selection {
     private final Map<String, Waiver> waived = new LinkedHashMap<>();
+    private final UserAssumptions assumptions;
     private int old;
+
+    Selection(UserAssumptions assumptions) {
+      this.assumptions = assumptions;
+    }
 
     List<Weakness> open(List<Weakness> suspects, List<Weakness> earlier) {
       Map<String, Severity> known =
@@ -133,6 +139,7 @@ public final class Auditor {
         Optional<Waiver> waiver =
             request.waivers().stream().filter(one -> one.findings().matches(suspect)).findFirst();
         if (!request.only().isEmpty()
+            && !suspect.rule().concernsAll()
             && request.only().stream().noneMatch(pattern -> pattern.matches(suspect))) {
           continue;
         }
@@ -142,7 +149,7 @@ public final class Auditor {
         } else if (waiver.isPresent()) {
           waived.put(suspect.id(), waiver.get());
         } else {
-          open.add(suspect);
+          suspect.under(assumptions).ifPresent(open::add);
         }
       }
       return open;

@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.audit;
 
+import dev.swarmsim.simulator.assumption.HarmWaiver;
+import dev.swarmsim.simulator.assumption.Wildcards;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.text.Suggestions;
 import java.util.List;
@@ -24,7 +26,7 @@ public final class FindingPattern {
     this.rule = parts[0];
     this.subject = parts.length == 1 ? "*" : parts[1];
     List<String> rules = table.stream().map(AuditRule::id).toList();
-    if (rules.stream().noneMatch(id -> matches(rule, id))) {
+    if (rules.stream().noneMatch(id -> Wildcards.match(rule, id))) {
       throw new RehearsalException(
           "there is no rule \"%s\"; %s"
               .formatted(
@@ -36,28 +38,18 @@ public final class FindingPattern {
   }
 
   boolean matches(Weakness weakness) {
-    return matches(rule, weakness.rule().id()) && matches(subject, weakness.subject());
+    return Wildcards.match(rule, weakness.rule().id())
+        && Wildcards.match(subject, weakness.subject());
   }
 
   /** Returns whether it can match a finding that only the everyday events show. */
   boolean needsEvents() {
-    return Stream.of(HarmRule.values()).anyMatch(one -> matches(rule, one.id()));
+    return Stream.of(HarmRule.values()).anyMatch(one -> Wildcards.match(rule, one.id()));
   }
 
-  private static boolean matches(String pattern, String name) {
-    String[] parts = pattern.split("\\*", -1);
-    if (parts.length == 1 || !name.startsWith(parts[0])) {
-      return pattern.equals(name);
-    }
-    int next = parts[0].length();
-    for (int i = 1; i < parts.length - 1; i++) {
-      int found = name.indexOf(parts[i], next);
-      if (found < 0) {
-        return false;
-      }
-      next = found + parts[i].length();
-    }
-    return name.substring(next).endsWith(parts[parts.length - 1]);
+  /** Returns what a waiver of these findings means to the other commands. */
+  HarmWaiver asWaiver(String line) {
+    return new HarmWaiver(rule, subject, line);
   }
 
   @Override

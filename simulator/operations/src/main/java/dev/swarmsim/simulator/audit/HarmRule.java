@@ -21,14 +21,10 @@ public enum HarmRule implements AuditRule {
   }
 
   static HarmRule of(Harm harm) {
-    return switch (harm.kind()) {
-      case QUORUM, QUORUM_GAP -> QUORUM_LOST;
-      case DATA_DELETED, DATA_LEFT, DATA_DISCARDED -> DATA_LOST;
-      case REPLICAS, GAP -> REPLICAS_LOST;
-      case ROUTE -> NO_ROUTE;
-      case PROGRESS -> NEVER_FINISHES;
-      case REPLACEMENT -> CANNOT_RESTART;
-    };
+    return Stream.of(values())
+        .filter(one -> one.id().equals(harm.kind().finding()))
+        .findFirst()
+        .orElseThrow();
   }
 
   Severity severity(EverydayEvent event) {

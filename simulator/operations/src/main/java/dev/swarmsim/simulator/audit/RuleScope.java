@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.audit;
 
 import dev.swarmsim.simulator.harm.Harm;
-import java.util.regex.Pattern;
 
 /** The harms whose cause a rule's finding names, so that they need no finding of their own. */
 public enum RuleScope {
@@ -26,13 +25,6 @@ public enum RuleScope {
   /** Data of its subject that stays behind. */
   DATA;
 
-  private static final Pattern NO_ROOM = Pattern.compile("(?i)insufficient |too many pods");
-
-  /** Returns whether a scheduler has found no room. */
-  public static boolean lacksRoom(Harm harm) {
-    return NO_ROOM.matcher(harm.reason().text()).find();
-  }
-
   /** Returns whether it covers harms to other subjects than that of its finding. */
   boolean isWide() {
     return this == QUORUM || this == ROOM || this == ADDRESSES || this == NAMED;
@@ -47,7 +39,7 @@ public enum RuleScope {
       case NONE -> false;
       case SUBJECT -> true;
       case QUORUM -> harm.is(Harm.Kind.QUORUM);
-      case ROOM -> event.kind().takesNodes() && lacksRoom(harm);
+      case ROOM -> event.kind().takesNodes() && harm.lacksRoom();
       case NAMED -> !harm.is(Harm.Kind.ROUTE) && names(harm, finding.subject());
       case ADDRESSES -> harm.reason().text().contains("addresses");
       case PLACE -> event.kind().takesNodes();

@@ -45,14 +45,7 @@ record SurveyReport(List<Survey.Outcome> outcomes, Map<String, Harm> accepted) {
                       + harm.reason().doubt().map(doubt -> "; that depends on " + doubt).orElse("")
                       + "."));
     } else if (withAccepted && !accepted.isEmpty()) {
-      lines.add(
-          "Harm that fails nothing (--all has the reasons): "
-              + Prose.list(
-                  accepted.keySet().stream()
-                      .sorted(Comparator.comparing(id -> accepted.get(id).kind()))
-                      .map(id -> id + size(accepted.get(id)))
-                      .toList())
-              + ".");
+      lines.add(acceptedText());
     }
     var blocks = new ArrayList<Block>();
     lines.forEach(line -> blocks.add(new Block.Paragraph(Tone.PLAIN, line)));
@@ -60,6 +53,30 @@ record SurveyReport(List<Survey.Outcome> outcomes, Map<String, Harm> accepted) {
       blocks.addFirst(new Block.Heading("Everyday events"));
     }
     return blocks;
+  }
+
+  private String acceptedText() {
+    return "Harm that fails nothing (--all has the reasons): "
+        + Prose.list(
+            accepted.keySet().stream()
+                .sorted(Comparator.comparing(id -> accepted.get(id).kind()))
+                .map(id -> id + size(accepted.get(id)))
+                .toList())
+        + ".";
+  }
+
+  /** Returns the section in one paragraph. */
+  List<Block> summary() {
+    long skipped = outcomes.stream().filter(one -> one.method() == Survey.Method.SKIPPED).count();
+    return List.of(
+        new Block.Heading("Everyday events"),
+        new Block.Paragraph(
+            Tone.PLAIN,
+            "Examined %s%s; --all lists them, and shows every fix.%s"
+                .formatted(
+                    Prose.count(outcomes.size() - skipped, "event"),
+                    skipped == 0 ? "" : ", and left " + skipped + " to the rules",
+                    accepted.isEmpty() ? "" : " " + acceptedText())));
   }
 
   private static String size(Harm harm) {

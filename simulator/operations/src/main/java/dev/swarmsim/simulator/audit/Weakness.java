@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.audit;
 
+import dev.swarmsim.simulator.assumption.UserAssumptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -26,6 +27,9 @@ public record Weakness(
     String advice,
     List<String> dependsOn,
     String cause) {
+  /** Begins the advice on an object that an operator manages, for which no fix is tried. */
+  public static final String MANAGED = "It is managed by ";
+
   /** Creates a weakness with a cause of its own. */
   public Weakness(
       AuditRule rule,
@@ -111,6 +115,26 @@ public record Weakness(
             : subject.substring(0, subject.indexOf('/') + 1)
                 + " "
                 + reason.replaceFirst("(, requested: |(?<=\"): |: must specify ).*", ""));
+  }
+
+  /** Returns this weakness with a cause that others share, in any namespace. */
+  public Weakness sharing(String common) {
+    return new Weakness(rule, severity, subject, text, proof, remedies, advice, dependsOn, common);
+  }
+
+  /** Returns this weakness with other fixes. */
+  public Weakness curedBy(Supplier<List<Remedy>> fixes, String otherwise) {
+    return new Weakness(rule, severity, subject, text, proof, fixes, otherwise, dependsOn, cause);
+  }
+
+  /** Returns what remains of it once the user has ruled out harm from some things. */
+  Optional<Weakness> under(UserAssumptions assumptions) {
+    List<String> open = assumptions.open(dependsOn);
+    return open.equals(dependsOn)
+        ? Optional.of(this)
+        : Optional.of(
+                new Weakness(rule, severity, subject, text, proof, remedies, advice, open, cause))
+            .filter(any -> proof instanceof Unexamined && !open.isEmpty());
   }
 
   /** Returns whether the copy can decide it. */

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Something that an event has made worse.
@@ -14,6 +15,8 @@ import java.util.Optional;
  * @param effect a clause that names the subject, such as "web stays at 2/3"
  */
 public record Harm(Kind kind, Subject subject, String effect, Reason reason, Extent extent) {
+  private static final Pattern NO_ROOM = Pattern.compile("(?i)insufficient |too many pods");
+
   /** The kinds of harm, the worst first. */
   public enum Kind {
     /** The cluster cannot be changed. */
@@ -35,7 +38,19 @@ public record Harm(Kind kind, Subject subject, String effect, Reason reason, Ext
     /** A workload has no ready replica for a while. */
     GAP,
     /** Data is deleted as the command asks. */
-    DATA_DISCARDED
+    DATA_DISCARDED;
+
+    /** Returns the rule under which {@code check} reports it if no other knows its cause. */
+    public String finding() {
+      return switch (this) {
+        case QUORUM, QUORUM_GAP -> "quorum-lost";
+        case DATA_DELETED, DATA_LEFT, DATA_DISCARDED -> "data-lost";
+        case REPLICAS, GAP -> "replicas-lost";
+        case ROUTE -> "no-route";
+        case PROGRESS -> "never-finishes";
+        case REPLACEMENT -> "cannot-restart";
+      };
+    }
   }
 
   /**
@@ -75,6 +90,11 @@ public record Harm(Kind kind, Subject subject, String effect, Reason reason, Ext
   /** Returns whether it is of one of these kinds. */
   public boolean is(Kind... kinds) {
     return List.of(kinds).contains(kind);
+  }
+
+  /** Returns whether a scheduler has found no room. */
+  public boolean lacksRoom() {
+    return NO_ROOM.matcher(reason.text()).find();
   }
 
   /** Identifies it in all runs and commands. */

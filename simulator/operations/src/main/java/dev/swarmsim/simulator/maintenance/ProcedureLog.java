@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.maintenance;
 
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Threshold;
 import dev.swarmsim.simulator.rehearsal.Finding;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 /** The commands of a procedure so far, and what was noticed between them. */
 public final class ProcedureLog {
   private final SteppedRun<?> run;
+  private final UserAssumptions assumptions;
   private final long startNanos;
   private final List<Block.Command> commands = new ArrayList<>();
   private final Set<Finding> notes = new LinkedHashSet<>();
@@ -34,7 +36,8 @@ public final class ProcedureLog {
 
   private Optional<String> withoutQuorum = Optional.empty();
 
-  public ProcedureLog(SteppedRun<?> run) {
+  public ProcedureLog(SteppedRun<?> run, UserAssumptions assumptions) {
+    this.assumptions = assumptions;
     this.run = run;
     this.startNanos = run.nowNanos();
   }
@@ -82,14 +85,28 @@ public final class ProcedureLog {
    * @param startTime says where the time of a workload's start comes from
    */
   public <I extends ServiceImpact> Attempt attempt(
-      List<Harm> harms,
+      List<Harm> judged,
       List<I> impacts,
       List<Finding> cautions,
       List<String> doubts,
       Function<I, String> startTime,
       Supplier<Block> nodes) {
+    // Steps that cannot be completed are no harm that one could accept.
+    boolean hangs = commands.stream().anyMatch(command -> command.comment().equals(Attempt.HANGS));
+    List<Harm> harms =
+        hangs && judged.stream().anyMatch(harm -> harm.is(Harm.Kind.PROGRESS) && harm.isCertain())
+            ? judged
+            : assumptions.remaining(judged, Threshold.SAFE, List.of());
     var findings = new ArrayList<>(notes);
     findings.addAll(cautions);
+    if (hangs
+        && harms.stream().noneMatch(harm -> harm.is(Harm.Kind.PROGRESS))
+        && !harms.equals(judged)) {
+      findings.add(
+          Finding.of(
+              Tone.WARNING,
+              "the drain does not finish on the copy, so no step after it was tried"));
+    }
     Map<String, I> gaps =
         impacts.stream()
             .filter(one -> one.hasGap() && one.after() > 0)
@@ -135,7 +152,10 @@ public final class ProcedureLog {
                 .toList(),
             List.copyOf(impacts),
             run.nowNanos() - startNanos,
-            Stream.concat(doubts.stream(), Harm.doubts(harms).stream()).toList());
+            Stream.concat(
+                    assumptions.open(doubts).stream(),
+                    assumptions.open(Harm.doubts(harms)).stream())
+                .toList());
     return new Attempt(assessment, harms, findings, nodes, run.scenario());
   }
 }

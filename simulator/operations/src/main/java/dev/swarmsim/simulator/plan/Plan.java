@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.plan;
 
+import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Threshold;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -48,6 +49,22 @@ public record Plan(
   /** Returns the rollouts of all affected workloads. */
   public List<Rollout> rollouts() {
     return changes.stream().flatMap(change -> change.rollout().stream()).toList();
+  }
+
+  /**
+   * Returns this plan without the harms that the user accepts, and the doubts that they have
+   * settled.
+   */
+  public Plan under(UserAssumptions assumptions) {
+    List<Harm> remaining = assumptions.remaining(harms, Threshold.PLAN, List.of());
+    List<String> open =
+        doubts.stream()
+            .filter(
+                doubt ->
+                    !Harm.doubts(harms).contains(doubt) || Harm.doubts(remaining).contains(doubt))
+            .toList();
+    return new Plan(
+        changes, errors, warnings, unchanged, remaining, assumptions.open(open), wording, run);
   }
 
   /** Returns the errors as one text; empty if the command succeeds. */

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.survive;
 
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Threshold;
 import dev.swarmsim.simulator.text.Prose;
@@ -159,5 +160,13 @@ public record LossOutcome(List<Harm> harms, Optional<Fill> fullest, List<String>
     return isHarmful()
         ? Tone.BAD
         : warnings().isEmpty() && undecided().isEmpty() ? Tone.GOOD : Tone.WARNING;
+  }
+
+  /** Returns it without what the user accepts of a failure. */
+  LossOutcome under(UserAssumptions assumptions, Loss<?> loss) {
+    return new LossOutcome(
+        assumptions.remaining(harms, Threshold.SURVIVE, List.of(loss.unit(), loss.name())),
+        fullest,
+        assumptions.open(doubts));
   }
 }

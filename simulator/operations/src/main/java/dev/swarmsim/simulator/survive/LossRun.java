@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.survive;
 
 import dev.swarmsim.simulator.advice.Block;
+import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 
@@ -23,5 +24,14 @@ public record LossRun(
   /** Returns whether model and run have the same quorum and the same running tasks per service. */
   public boolean agrees() {
     return outcome.harm().equals(expected.harm());
+  }
+
+  LossRun under(UserAssumptions assumptions, Loss<?> loss) {
+    return new LossRun(
+        outcome.under(assumptions, loss),
+        expected.under(assumptions, loss),
+        bystanders,
+        pictures,
+        scenario);
   }
 }

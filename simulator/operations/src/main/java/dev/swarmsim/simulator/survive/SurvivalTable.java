@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.survive;
 
+import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.rehearsal.NodeInventory;
 import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.ArrayList;
@@ -46,10 +47,20 @@ public record SurvivalTable<N>(LossStudy<N> study, List<Case<N>> cases) {
    * @param runs the number of full runs: half for the worst failures, half for a random sample
    */
   public static <N> SurvivalTable<N> of(LossStudy<N> study, List<Loss<N>> losses, int runs) {
+    return of(study, losses, runs, UserAssumptions.none());
+  }
+
+  /** Like {@link #of(LossStudy, List, int)}, without the harms that the user accepts. */
+  public static <N> SurvivalTable<N> of(
+      LossStudy<N> study, List<Loss<N>> losses, int runs, UserAssumptions assumptions) {
     var cases = new ArrayList<Case<N>>();
     for (Loss<N> loss : losses) {
       study.opened().checkCancelled();
-      List<LossOutcome> outcomes = study.outcomes(loss);
+      List<LossOutcome> outcomes =
+          study.outcomes(loss).stream()
+              .map(one -> one.under(assumptions, loss))
+              .sorted(LossOutcome.BY_HARM.reversed())
+              .toList();
       cases.add(
           new Case<>(
               loss,
@@ -61,7 +72,8 @@ public record SurvivalTable<N>(LossStudy<N> study, List<Case<N>> cases) {
     for (int index :
         toVerify(cases, Math.min(runs, cases.size()), study.opened().scenario().seed())) {
       Case<N> computed = cases.get(index);
-      cases.set(index, computed.with(study.run(computed.loss())));
+      cases.set(
+          index, computed.with(study.run(computed.loss()).under(assumptions, computed.loss())));
     }
     cases.sort(WORST_FIRST);
     return new SurvivalTable<>(study, List.copyOf(cases));

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.audit.Auditor;
-import dev.swarmsim.simulator.audit.RuleScope;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.kube.advisor.KubeAdvisor;
 import dev.swarmsim.simulator.kube.rehearsal.TestClusters;
@@ -143,7 +142,7 @@ class CommandsAgreeTest {
         // Where replicas compete for room or follow each other, the scheduler's ties decide which
         // of them is harmed.
         if (Stream.concat(run.outcome().harms().stream(), run.expected().harms().stream())
-            .noneMatch(harm -> RuleScope.lacksRoom(harm) || harm.text().contains("pod affinity"))) {
+            .noneMatch(harm -> harm.lacksRoom() || harm.text().contains("pod affinity"))) {
           assertEquals(
               harms(event),
               run.expected().harms().stream().map(Harm::key).toList(),

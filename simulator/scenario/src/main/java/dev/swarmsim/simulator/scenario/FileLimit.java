@@ -14,8 +14,13 @@ public enum FileLimit {
   /** Stack files, environment files, secrets, configs and standard input. */
   COMMAND_INPUT(4, "the input of a docker command"),
 
-  /** The files that {@code swarmsim import} writes. */
+  /**
+   * The files that {@code swarmsim import} writes for a swarm, and any that a scenario starts from.
+   */
   SWARM(64, "a swarm file"),
+
+  /** The files that it writes for Kubernetes. */
+  CLUSTER(512, "a cluster file"),
 
   /** Saved output of the docker command, for {@code swarmsim import}. */
   DOCKER_OUTPUT(256, "the input of import");
@@ -46,7 +51,12 @@ public enum FileLimit {
 
   /** Returns the limit of a file that is opened as a scenario, by its extension. */
   public static FileLimit ofScenario(Path file) {
-    return isImported(file.toString()) ? SWARM : SCENARIO;
+    return isImported(file.toString()) ? ofImported(file) : SCENARIO;
+  }
+
+  /** Returns the limit of an imported file, by its extension. */
+  public static FileLimit ofImported(Path file) {
+    return file.toString().endsWith(".cluster") ? CLUSTER : SWARM;
   }
 
   /** Returns whether a file has the extension of one that {@code swarmsim import} writes. */

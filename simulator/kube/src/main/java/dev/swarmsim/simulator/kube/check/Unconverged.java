@@ -107,7 +107,7 @@ public record Unconverged(ObjectCache objects, List<PodHost> healed) {
           pod.has(Owners.FINALIZERS), "a pod on %s is still terminating".formatted(host.name()));
     } else if (Pods.isReady(pod)) {
       return unless(
-          host.sandbox(pod.uid()).filter(one -> !one.running().isEmpty()).isPresent(),
+          host.sandbox(pod.uid()).filter(PodHost.Sandbox::runs).isPresent(),
           "a pod on %s counts as ready and does not run".formatted(host.name()));
     }
     // A pod whose containers are all ready has no reason to be unready.

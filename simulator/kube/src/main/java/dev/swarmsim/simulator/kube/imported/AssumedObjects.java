@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.kube.imported;
 
+import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.object.Names;
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Pods;
@@ -31,6 +32,7 @@ final class AssumedObjects {
               + " .+/(.+)");
 
   private final ClusterCapture capture;
+  private final ObjectCache saved = new ObjectCache();
   private final SortedMap<ApiKind, SortedMap<String, Tree>> assumed = new TreeMap<>();
 
   /** What pods report as missing: {@code secret shop/db}, and with a space, one of its keys. */
@@ -38,6 +40,7 @@ final class AssumedObjects {
 
   private AssumedObjects(ClusterCapture capture) {
     this.capture = capture;
+    capture.objects().forEach(saved::mirror);
   }
 
   static List<Tree> of(ClusterCapture capture, ObservedPrograms programs) {
@@ -94,7 +97,7 @@ final class AssumedObjects {
     missing.addAll(awaited);
   }
 
-  private static Stream<Tree> volumeSources(Tree pod) {
+  static Stream<Tree> volumeSources(Tree pod) {
     return pod.trees("spec.volumes").stream()
         .flatMap(
             volume ->
@@ -211,13 +214,12 @@ final class AssumedObjects {
 
   /** Without the revision that its pods name, a set would replace them all. */
   private void addRevision(Tree set) {
-    if (capture.knows(ApiKind.CONTROLLER_REVISION)) {
+    if (capture.knows(ApiKind.CONTROLLER_REVISION, set.namespace())) {
       return;
     }
     String label = "controller-revision-hash";
     String hash =
-        capture.all(ApiKind.POD).stream()
-            .filter(pod -> Owners.controller(pod).text("uid").equals(set.uid()))
+        saved.ownedBy(ApiKind.POD, set.uid()).stream()
             .max(Comparator.comparing(pod -> pod.text("metadata.creationTimestamp")))
             .map(pod -> pod.labels().value(label))
             .orElse("");
@@ -235,7 +237,9 @@ final class AssumedObjects {
   }
 
   private void assume(ApiKind kind, String namespace, String name, UnaryOperator<Tree> complete) {
-    if (!name.isEmpty() && !capture.knows(kind)) {
+    if (!name.isEmpty()
+        && !capture.knows(kind, namespace)
+        && saved.find(kind, namespace, name).isEmpty()) {
       put(kind, namespace, name, complete);
     }
   }

@@ -7,6 +7,8 @@ import dev.swarmsim.simulator.imported.HiddenValues;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
 
 /**
  * What was read of a cluster.
@@ -14,6 +16,8 @@ import java.util.SortedMap;
  * @param version of the API server, or else of a kubelet
  * @param objects of each kind that was read, in normal form and sorted by key
  * @param unread why each other kind of {@link ImportedKinds} is unknown
+ * @param partial the kinds of which only some objects were saved, each with the namespaces that are
+ *     complete
  * @param down the nodes that the user has marked as powered off
  * @param notes what was left out while reading
  */
@@ -23,17 +27,39 @@ public record ClusterCapture(
     HiddenValues hidden,
     SortedMap<ApiKind, List<Tree>> objects,
     SortedMap<ApiKind, String> unread,
+    SortedMap<ApiKind, SortedSet<String>> partial,
     List<String> down,
     List<String> notes) {
 
-  /** Returns the objects of a kind; none if it is unknown, for which see {@link #knows}. */
+  /** Creates a capture in which each kind is complete or unknown. */
+  public ClusterCapture(
+      Instant captured,
+      String version,
+      HiddenValues hidden,
+      SortedMap<ApiKind, List<Tree>> objects,
+      SortedMap<ApiKind, String> unread,
+      List<String> down,
+      List<String> notes) {
+    this(captured, version, hidden, objects, unread, new TreeMap<>(), down, notes);
+  }
+
+  /** Returns the objects of a kind; see {@link #knows} for whether there may be more. */
   public List<Tree> all(ApiKind kind) {
     return objects.getOrDefault(kind, List.of());
   }
 
-  /** Returns whether a kind was read, so that {@link #all} is complete. */
+  /**
+   * Returns whether {@link #all} is complete: the kind was read, or the cluster is older than it.
+   */
   public boolean knows(ApiKind kind) {
-    return objects.containsKey(kind);
+    return objects.containsKey(kind)
+        ? !partial.containsKey(kind)
+        : ImportedKinds.isNewerThan(kind, version);
+  }
+
+  /** Returns whether the objects of a kind are known that are in a namespace, or that it uses. */
+  public boolean knows(ApiKind kind, String namespace) {
+    return partial.containsKey(kind) ? partial.get(kind).contains(namespace) : knows(kind);
   }
 
   long capturedNanos() {
@@ -42,11 +68,12 @@ public record ClusterCapture(
 
   /** Returns this capture without its hash key. */
   public ClusterCapture withoutKey() {
-    return new ClusterCapture(captured, version, HiddenValues.NONE, objects, unread, down, notes);
+    return new ClusterCapture(
+        captured, version, HiddenValues.NONE, objects, unread, partial, down, notes);
   }
 
   /** Returns this capture with nodes that are powered off. */
   public ClusterCapture withDown(List<String> nodes) {
-    return new ClusterCapture(captured, version, hidden, objects, unread, nodes, notes);
+    return new ClusterCapture(captured, version, hidden, objects, unread, partial, nodes, notes);
   }
 }

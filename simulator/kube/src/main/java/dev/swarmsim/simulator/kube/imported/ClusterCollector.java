@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.kube.imported;
 
+import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.rules.RuleTable;
@@ -8,12 +9,16 @@ import dev.swarmsim.kubernetes.schema.TreeDecoder;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.text.NaturalOrder;
+import dev.swarmsim.simulator.text.Prose;
+import java.io.Reader;
+import java.io.StringReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -29,35 +34,63 @@ public final class ClusterCollector {
   /** Twice the period in which a kubelet renews the dates in its node. */
   private static final Duration MAX_SILENCE = Duration.ofMinutes(10);
 
+  /** The objects that keep their uid for as long as their cluster exists. */
+  private static final List<String> PERMANENT =
+      List.of("NAMESPACE /kube-system", "SERVICE default/kubernetes");
+
   private final SortedMap<ApiKind, SortedMap<String, Tree>> objects = new TreeMap<>();
   private final SortedMap<ApiKind, String> unread = new TreeMap<>();
-  private final Set<String> otherKinds = new TreeSet<>();
   private final Set<String> unknownFields = new TreeSet<>();
+  private final SortedMap<String, Set<String>> leftOut = new TreeMap<>();
+  private final Set<String> namedByFile = new TreeSet<>();
+  private final SavedCoverage coverage = new SavedCoverage();
+  private final DamagedValues damaged = new DamagedValues();
+
+  /** By kind and key, the resource version of each object; never iterated. */
+  private final Map<String, Long> revisions = new HashMap<>();
+
   private String version = "";
-  private boolean hasAllPods;
   private Optional<Instant> savedAt = Optional.empty();
 
-  /**
-   * Adds saved output, or that of {@code kubectl version}. Of two versions of an object, the later
-   * one stays.
-   */
+  /** Adds saved output that the user has named. */
   public void read(String source, String text) {
-    KubectlOutput.read(source, text, this::add);
+    read(source, true, new StringReader(text), () -> {});
+  }
+
+  /**
+   * Adds saved output. Of two versions of an object, the newer one stays.
+   *
+   * @param named whether the user has named the file. Any other is left out if it is malformed or a
+   *     manifest
+   * @param eachItem called for each object
+   */
+  public void read(String source, boolean named, Reader text, Runnable eachItem) {
+    boolean parsed = false;
+    try {
+      List<Tree> documents = KubectlOutput.read(text, eachItem);
+      parsed = true;
+      add(source, named, documents);
+    } catch (ImportException invalid) {
+      if (named || parsed) {
+        throw new ImportException(source + ": " + invalid.getMessage());
+      }
+      leaveOut("files that are damaged or have another format:", source);
+      SavedKinds.ofPath(source, 2).ifPresent(kind -> coverage.damaged(kind, source));
+    }
   }
 
   /** Adds the complete list of a kind, which is then known even if it is empty. */
-  public void read(ApiKind kind, String text) {
-    String source = "kubectl get " + kind.plural();
-    if (!KubectlOutput.isIn(text)) {
-      throw new ImportException(source + " printed no list");
+  public void addAll(ApiKind kind, List<Tree> documents) {
+    if (documents.stream().noneMatch(ClusterCollector::isList)) {
+      throw new ImportException("kubectl get " + kind.plural() + " printed no list");
     }
     complete(kind);
-    read(source, text);
+    add("", documents);
   }
 
   private void complete(ApiKind kind) {
     objects.putIfAbsent(kind, new TreeMap<>());
-    hasAllPods |= kind == ApiKind.POD;
+    coverage.complete(kind);
   }
 
   /** Records why a kind could not be read. */
@@ -65,55 +98,118 @@ public final class ClusterCollector {
     unread.put(kind, reason);
   }
 
-  private void add(Tree document) {
-    String kind = document.text("kind");
-    if (document.has("serverVersion.gitVersion")) {
-      version = document.text("serverVersion.gitVersion");
-    } else if (document.size() == 1 && Times.isCanonical(document.text("at"), false)) {
-      savedAt = Optional.of(Instant.parse(document.text("at")));
-    } else if (document.size() == 1 && document.has("read")) {
-      ImportedKinds.ALL.stream()
-          .filter(one -> ImportedKinds.resource(one).equals(document.text("read")))
-          .forEach(this::complete);
-    } else if (kind.endsWith("List") && document.name().isEmpty()) {
-      // In a list of the API, such as a PodList, the items have no kind.
-      Tree type =
-          Tree.of("apiVersion", document.get("apiVersion"), "kind", kind.replaceFirst("List$", ""));
-      imported(type).ifPresent(known -> objects.putIfAbsent(known, new TreeMap<>()));
-      for (Object item : document.get("items") instanceof List<?> items ? items : List.of()) {
-        if (item instanceof Tree object) {
-          addObject(type.putAll(object));
-        }
+  /** Notes a file of some sort, such as "manifests", by the end of its path. */
+  public void leaveOut(String sort, String path) {
+    note("the " + sort, path.substring(path.lastIndexOf('/', path.lastIndexOf('/') - 1) + 1));
+  }
+
+  private void note(String sort, String name) {
+    leftOut.computeIfAbsent(sort, unused -> new TreeSet<>()).add(name);
+  }
+
+  /** Adds what a command has printed. */
+  public void add(String source, List<Tree> documents) {
+    add(source, true, documents);
+  }
+
+  private void add(String source, boolean named, List<Tree> documents) {
+    var single = new ArrayList<Tree>();
+    for (Tree document : documents) {
+      String release =
+          document.text(
+              "serverVersion.gitVersion",
+              document.text("info.gitVersion", document.text("gitVersion")));
+      if (release.matches("v1\\.\\d+[\\w.+-]*")) {
+        version = release;
+      } else if (document.size() == 1 && Times.isCanonical(document.text("at"), false)) {
+        savedAt = Optional.of(Instant.parse(document.text("at")));
+      } else if (document.size() == 1 && document.has("read")) {
+        SavedKinds.named(document.text("read")).ifPresent(this::complete);
+      } else if (document.has("selfLink") && document.has("Items")) {
+        throw new ImportException(
+            "an old kubectl has written its internal types here, and not those of the API; save the"
+                + " cluster with kubectl get -o json");
+      } else if (isList(document)) {
+        addList(source, named, document);
+      } else {
+        addObject(source, named, document).ifPresent(single::add);
       }
-    } else if (!kind.isEmpty()) {
-      addObject(document);
+    }
+    if (single.size() > 1) {
+      coverage.list(single, source);
     }
   }
 
-  private static Optional<ApiKind> imported(Tree object) {
-    return ApiKind.of(object).filter(ImportedKinds.ALL::contains);
+  private static boolean isList(Tree document) {
+    return document.name().isEmpty()
+        && (document.text("kind").endsWith("List") || document.has("items"));
   }
 
-  private void addObject(Tree object) {
-    Optional<ApiKind> known = imported(object);
+  private void addList(String source, boolean named, Tree list) {
+    // In a list of the API, such as a PodList, the items have no kind.
+    String kind = list.text("kind").replaceFirst("List$", "");
+    Tree type =
+        kind.isEmpty() ? Tree.EMPTY : Tree.of("apiVersion", list.get("apiVersion"), "kind", kind);
+    List<?> items = list.get("items") instanceof List<?> some ? some : List.of();
+    if (items.isEmpty()) {
+      (kind.isEmpty() ? SavedKinds.ofPath(source, 2) : SavedKinds.ofEmptyList(type))
+          .ifPresent(
+              known -> {
+                objects.putIfAbsent(known, new TreeMap<>());
+                coverage.emptyList(known, source + list.text("metadata.selfLink"));
+                if (kind.isEmpty()) {
+                  namedByFile.add(known.plural());
+                }
+              });
+    }
+    var added = new ArrayList<Tree>();
+    for (Object item : items) {
+      if (item instanceof Tree object) {
+        addObject(source, named, type.putAll(object)).ifPresent(added::add);
+      }
+    }
+    coverage.list(added, source);
+  }
+
+  private Optional<Tree> addObject(String source, boolean named, Tree object) {
+    Optional<ApiKind> known = SavedKinds.of(object, source).filter(any -> object.has("metadata"));
     if (known.isEmpty()) {
-      otherKinds.add(object.text("kind") + " (" + object.text("apiVersion") + ")");
-      return;
+      if (!object.name().isEmpty() && object.has("kind")) {
+        note("objects of the kinds", object.text("kind") + " (" + object.text("apiVersion") + ")");
+      }
+      return Optional.empty();
     }
     ApiKind kind = known.get();
-    if (object.uid().isEmpty()) {
-      throw new ImportException(
-          "the %s \"%s\" has no uid; import reads the output of kubectl get, and no manifests"
-              .formatted(kind.kind(), object.name()));
+    if (!object.has("metadata.uid")) {
+      if (named) {
+        throw new ImportException(
+            "the %s \"%s\" has no uid; import reads the output of kubectl get, and no manifests"
+                .formatted(kind.kind(), object.name()));
+      }
+      leaveOut("manifests", source);
+      return Optional.empty();
     }
     Tree stored =
-        object
+        SavedKinds.current(kind, object)
             .without("metadata.managedFields")
             .without("metadata.resourceVersion")
             .without("status.images");
-    objects
-        .computeIfAbsent(kind, unused -> new TreeMap<>())
-        .put(object.key(), normal(kind, stored, unknownFields));
+    try {
+      stored = normal(kind, stored, unknownFields);
+    } catch (ImportException invalid) {
+      stored = normal(kind, damaged.repair(kind, stored), unknownFields);
+    }
+    SortedMap<String, Tree> byKey = objects.computeIfAbsent(kind, unused -> new TreeMap<>());
+    String id = kind + " " + stored.key();
+    if (PERMANENT.contains(id)
+        && !byKey.getOrDefault(stored.key(), stored).uid().equals(stored.uid())) {
+      throw new ImportException(
+          "it is from another cluster than the files before it; import one dump at a time");
+    }
+    if (revisions.merge(id, object.revision(), Math::max) == object.revision()) {
+      byKey.put(stored.key(), SavedKinds.withCurrentReferences(stored));
+    }
+    return Optional.of(stored);
   }
 
   /**
@@ -191,15 +287,20 @@ public final class ClusterCollector {
         modified.isAfter(last) && modified.isBefore(last.plus(MAX_SILENCE)) ? modified : last);
   }
 
-  private static void requireOwnUids(List<Tree> objects) {
-    var names = new HashMap<String, String>();
-    for (Tree object : objects) {
-      String other = names.put(object.uid(), object.name());
-      if (other != null) {
-        throw new ImportException(
-            "the %s \"%s\" has the uid of \"%s\"; import the output of kubectl without changes"
-                .formatted(object.text("kind"), object.name(), other));
-      }
+  /** In a list of all nodes, a missing one was deleted. Of single files, it was not saved. */
+  private void requireAllNodes(List<Tree> pods) {
+    List<String> missing =
+        pods.stream()
+            .filter(Pods::isReady)
+            .map(Pods::node)
+            .distinct()
+            .filter(node -> !objects.get(ApiKind.NODE).containsKey("/" + node))
+            .sorted()
+            .toList();
+    if (!coverage.isListed(ApiKind.NODE) && !missing.isEmpty()) {
+      throw new ImportException(
+          "a copy needs all nodes, but saved pods run on some that were not saved: %s; add the output of kubectl get nodes -o json"
+              .formatted(Prose.list(missing)));
     }
   }
 
@@ -230,22 +331,25 @@ public final class ClusterCollector {
     ImportedKinds.ALL.stream()
         .filter(kind -> !lists.containsKey(kind))
         .forEach(kind -> unread.putIfAbsent(kind, "not in the saved files"));
+    var notes = new ArrayList<String>();
+    leftOut.forEach((sort, names) -> NoteText.add(notes, "left out: " + sort + " %s", names));
     for (ApiKind kind : ImportedKinds.REQUIRED) {
-      if (unread.containsKey(kind)) {
-        throw new ImportException(
-            "a copy needs the %s, which are %s".formatted(kind.plural(), unread.get(kind)));
+      if (unread.containsKey(kind)
+          || (kind == ApiKind.NODE && lists.get(kind).isEmpty() && !coverage.isListed(kind))) {
+        notes.addFirst(
+            "a copy needs the %s, which are %s; add the output of kubectl get %1$s -A -o json"
+                .formatted(kind.plural(), unread.getOrDefault(kind, "not in the saved files")));
+        throw new ImportException(String.join("\n  ", notes));
       }
     }
-    lists.values().forEach(ClusterCollector::requireOwnUids);
-    var notes = new ArrayList<String>();
-    NoteText.add(notes, "left out: objects of the kinds %s", otherKinds);
+    requireAllNodes(lists.get(ApiKind.POD));
+    damaged.separateUids(lists);
     NoteText.add(notes, "left out: fields that Kubernetes 1.34 does not have: %s", unknownFields);
-    if (!hasAllPods) {
-      NoteText.add(
-          notes,
-          "assumed: only the namespaces %s have pods",
-          lists.get(ApiKind.POD).stream().map(Tree::namespace).distinct().toList());
-    }
+    NoteText.add(notes, "repaired or left out: damaged values of %s", damaged.paths());
+    NoteText.add(
+        notes,
+        "assumed: the empty lists in the files for %s come from commands that succeeded",
+        namedByFile);
     String ofKubelet =
         lists.get(ApiKind.NODE).stream()
             .map(node -> node.text("status.nodeInfo.kubeletVersion"))
@@ -257,6 +361,7 @@ public final class ClusterCollector {
         HiddenValues.NONE,
         lists,
         unread,
+        coverage.partial(lists),
         List.of(),
         notes);
   }

@@ -22,27 +22,46 @@ import java.util.stream.Stream;
 
 /** A Kubernetes cluster as {@code swarmsim import} has read it. Immutable. */
 public final class ClusterFile implements ImportedCluster, ImportedObjects {
-  private final String text;
+  private final String savedText;
+  private final StandIns standIns;
+  private final GrowingGroups groups;
   private final ClusterCapture capture;
   private final Set<String> uids;
   private final ClusterMachines machines;
   private final long bytes;
+  private final UnsavedOwners unsavedOwners;
 
   // Derived from the capture when they are first used, once for all runs; null before that.
+  private String text;
+  private AssumedOperator operator;
   private ObservedPrograms programs;
   private ForeignParts foreignParts;
   private List<Tree> assumed;
   private StartingStore store;
 
-  private ClusterFile(String text, ClusterCapture capture) {
-    this.text = text;
+  private ClusterFile(ClusterFile base, ClusterCapture capture, StandIns standIns) {
+    this.savedText = base.savedText;
     this.capture = capture;
-    this.uids =
-        capture.objects().values().stream()
-            .flatMap(List::stream)
-            .map(Tree::uid)
-            .collect(Collectors.toSet());
-    this.machines = new ClusterMachines(capture);
+    this.uids = uids(capture);
+    this.bytes = base.bytes;
+    this.unsavedOwners = new UnsavedOwners(capture, uids);
+    this.programs = base.programs();
+    this.foreignParts = base.foreignParts();
+    this.assumed = base.assumed();
+    this.standIns = standIns;
+    this.groups = new GrowingGroups(capture, standIns.nodeGroups());
+    this.machines = new ClusterMachines(capture, groups.spares());
+  }
+
+  ClusterFile(String text, ClusterCapture capture, StandIns standIns) {
+    this.savedText = text;
+    this.text = text;
+    this.standIns = standIns;
+    this.groups = new GrowingGroups(capture, standIns.nodeGroups());
+    this.capture = capture;
+    this.uids = uids(capture);
+    this.unsavedOwners = new UnsavedOwners(capture, uids);
+    this.machines = new ClusterMachines(capture, groups.spares());
     this.bytes =
         capture.objects().values().stream().flatMap(List::stream).mapToLong(Tree::sizeBytes).sum();
   }
@@ -55,7 +74,7 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
   public static ClusterFile parse(String text) {
     String plain =
         (text.startsWith("\ufeff") ? text.substring(1) : text).replace("\r\n", "\n").strip() + "\n";
-    return new ClusterFile(plain, ClusterFileFormat.read(plain));
+    return ClusterFileFormat.read(plain);
   }
 
   /**
@@ -64,7 +83,8 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
    * @throws ImportException if no copy could start from it
    */
   public static ClusterFile of(ClusterCapture capture) {
-    var file = new ClusterFile(ClusterFileFormat.write(capture), capture);
+    var file =
+        new ClusterFile(ClusterFileFormat.write(capture, StandIns.NONE), capture, StandIns.NONE);
     ClusterLayout.of(file)
         .problem()
         .ifPresent(
@@ -80,8 +100,59 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
   }
 
   @Override
-  public String text() {
+  public synchronized String text() {
+    if (text == null) {
+      text = ClusterFileFormat.write(capture, standIns);
+    }
     return text;
+  }
+
+  /** Returns whether it has placeholders for private values. */
+  public boolean hasHiddenValues() {
+    return savedText.contains("\"hidden:");
+  }
+
+  /** Returns this file with other stand-ins. */
+  public ClusterFile with(StandIns other) {
+    return other.equals(standIns) ? this : new ClusterFile(this, capture, other);
+  }
+
+  /** Like {@link #with}, with only the workloads that work on one node can affect. */
+  public ClusterFile around(String node, StandIns other) {
+    return new ClusterFile(
+        this, node(node).map(one -> NodeSurroundings.of(capture, one)).orElse(capture), other);
+  }
+
+  private static Set<String> uids(ClusterCapture capture) {
+    return capture.objects().values().stream()
+        .flatMap(List::stream)
+        .map(Tree::uid)
+        .collect(Collectors.toSet());
+  }
+
+  public StandIns standIns() {
+    return standIns;
+  }
+
+  /** Returns the node groups that are assumed to grow. */
+  public GrowingGroups groups() {
+    return groups;
+  }
+
+  /** Returns the stand-in for operators. */
+  public synchronized AssumedOperator operator() {
+    if (operator == null) {
+      operator = new AssumedOperator(this);
+    }
+    return operator;
+  }
+
+  /** Returns whether the saved objects show that some of a kind exist and were not saved. */
+  public boolean lacksSome(ApiKind kind) {
+    return kind == ApiKind.POD
+        || kind == ApiKind.NAMESPACE
+        || unsavedOwners.includes(kind)
+        || assumed().stream().anyMatch(one -> one.value("kind").equals(kind.kind()));
   }
 
   @Override
@@ -112,7 +183,7 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
 
   @Override
   public Tree withPlaceholders(ApiKind kind, Tree written, Tree stored) {
-    return capture.hidden().canCompare() && capture.knows(kind)
+    return capture.hidden().canCompare() && capture.objects().containsKey(kind)
         ? PrivateValues.recognize(capture.hidden(), kind, written, stored)
         : written;
   }
@@ -120,6 +191,11 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
   /** Returns what was read, which also says which kinds are unknown. */
   public ClusterCapture capture() {
     return capture;
+  }
+
+  /** Returns the owners that the copy lacks. */
+  public UnsavedOwners unsavedOwners() {
+    return unsavedOwners;
   }
 
   /** Returns the node on a machine; empty for a control plane that the copy has added. */
@@ -135,7 +211,7 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
   /** Returns the store of a copy that starts at a date, in nanoseconds since 1970. */
   public synchronized StartingStore storeAt(long dateNanos) {
     if (store == null || store.dateNanos() != dateNanos) {
-      store = new StartingStore(new StartingObjects(capture, dateNanos).all(assumed()), dateNanos);
+      store = new StartingStore(new StartingObjects(this, dateNanos).all(assumed()), dateNanos);
     }
     return store;
   }
@@ -167,7 +243,7 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
   public String summary() {
     return Stream.of(
             ApiKind.NODE, ApiKind.POD, ApiKind.DEPLOYMENT, ApiKind.STATEFUL_SET, ApiKind.DAEMON_SET)
-        .filter(capture::knows)
+        .filter(kind -> !capture.unread().containsKey(kind))
         .map(kind -> Prose.count(capture.all(kind).size(), kind.resource().singular()))
         .collect(Collectors.joining(", ", ("Kubernetes " + capture.version()).strip() + ": ", ""));
   }
@@ -180,9 +256,25 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
         .unread()
         .forEach(
             (kind, reason) ->
-                unread.computeIfAbsent(reason, unused -> new ArrayList<>()).add(kind.plural()));
-    unread.forEach(
-        (reason, kinds) -> notes.add("unknown, since " + reason + ": " + String.join(", ", kinds)));
+                unread
+                    .computeIfAbsent(
+                        capture.knows(kind)
+                            ? "assumed: " + capture.version() + " is too old for"
+                            : "unknown, since " + reason,
+                        unused -> new ArrayList<>())
+                    .add(kind.plural()));
+    capture
+        .partial()
+        .forEach(
+            (kind, saved) ->
+                unread
+                    .computeIfAbsent(
+                        kind.isNamespaced() && !saved.isEmpty()
+                            ? "unknown outside the namespaces " + Prose.list(saved)
+                            : "unknown, except for those that were saved",
+                        unused -> new ArrayList<>())
+                    .add(kind.plural()));
+    unread.forEach((reason, kinds) -> notes.add(reason + ": " + String.join(", ", kinds)));
     if (!capture.version().matches("|v1\\.34\\..*")) {
       notes.add("assumed: " + capture.version() + " behaves as the simulated Kubernetes 1.34");
     }
@@ -202,7 +294,7 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
         notes,
         "left out of the copy, since their replica sets are unknown: the deployments %s",
         ApiKind.DEPLOYMENT,
-        any -> !StartingObjects.isCopied(capture, ApiKind.DEPLOYMENT));
+        one -> unsavedOwners.contains(one.uid()));
     note(
         notes,
         "assumed: the autoscalers %s keep their replicas until you state a load",
@@ -263,12 +355,12 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof ClusterFile file && text.equals(file.text);
+    return this == other || (other instanceof ClusterFile file && text().equals(file.text()));
   }
 
   @Override
   public int hashCode() {
-    return text.hashCode();
+    return Long.hashCode(bytes);
   }
 
   @Override

@@ -6,27 +6,38 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.stored.Checksum;
+import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 
 /**
  * Reads and writes the text of a cluster file: JSON with one object on each line, and a checksum.
  */
 final class ClusterFileFormat {
-  private static final String FORMAT = "swarmsim kubernetes 1";
+  private static final String START = "{\"format\": \"swarmsim kubernetes ";
+
+  /** With more pods, repeated parts are stored once. A smaller file stays easy to search. */
+  private static final int MAX_PLAIN_PODS = 1_000;
 
   private ClusterFileFormat() {}
 
-  static String write(ClusterCapture capture) {
+  /** Writes format 1, which older versions open too, unless the file needs a field of format 2. */
+  static String write(ClusterCapture capture, StandIns standIns) {
     var unread = new TreeMap<String, String>();
     capture.unread().forEach((kind, reason) -> unread.put(kind.plural(), reason));
-    var text = new StringBuilder("{\"format\": \"" + FORMAT + "\"");
+    boolean large = capture.all(ApiKind.POD).size() > MAX_PLAIN_PODS;
+    var text =
+        new StringBuilder(
+            START
+                + (large || !capture.partial().isEmpty() || !standIns.equals(StandIns.NONE) ? 2 : 1)
+                + "\"");
     BiConsumer<String, Object> field =
         (name, value) -> text.append(",\n\"" + name + "\": ").append(TreeJson.of(value));
     field.accept("captured", capture.captured().toString());
@@ -35,22 +46,38 @@ final class ClusterFileFormat {
     field.accept("notes", capture.notes());
     field.accept("down", capture.down());
     field.accept("unread", Tree.from(unread));
-    for (ApiKind kind : ImportedKinds.ALL) {
-      if (capture.knows(kind)) {
-        text.append(",\n\"" + kind.plural() + "\": ")
-            .append(
-                capture.all(kind).stream()
-                    .map(object -> "\n  " + object)
-                    .collect(Collectors.joining(",", "[", "\n]")));
-      }
+    if (!capture.partial().isEmpty()) {
+      var partial = new TreeMap<String, List<String>>();
+      capture
+          .partial()
+          .forEach((kind, namespaces) -> partial.put(kind.plural(), List.copyOf(namespaces)));
+      field.accept("partial", Tree.from(partial));
     }
+    if (!standIns.equals(StandIns.NONE)) {
+      field.accept("standIns", standIns.stored());
+    }
+    var lists = new TreeMap<ApiKind, List<?>>(capture.objects());
+    if (large) {
+      var parts = new RepeatedParts();
+      lists.values().forEach(objects -> objects.forEach(parts::count));
+      lists.replaceAll((kind, objects) -> objects.stream().map(parts::shorten).toList());
+      writeList("parts", parts.table(), text);
+    }
+    ImportedKinds.ALL.stream()
+        .filter(lists::containsKey)
+        .forEach(kind -> writeList(kind.plural(), lists.get(kind), text));
     return Checksum.seal(text.append("\n}").toString()) + "\n";
   }
 
-  static ClusterCapture read(String text) {
+  private static void writeList(String name, List<?> items, StringBuilder text) {
+    text.append(",\n\"" + name + "\": [");
+    items.forEach(item -> TreeJson.write(item, TreeJson.separate(text).append("\n  ")));
+    text.append("\n]");
+  }
+
+  static ClusterFile read(String text) {
     // Another format may have another checksum.
-    if (!text.startsWith("{\"format\": \"" + FORMAT + "\"")
-        && text.matches("(?s)\\{\"format\": \"swarmsim kubernetes \\d+\".*")) {
+    if (Pattern.compile(Pattern.quote(START) + "(?![12]\")\\d+\"").matcher(text).lookingAt()) {
       throw new ImportException("the format of this cluster file needs a newer swarmsim");
     } else if (Checksum.sealOf(text.strip()) != Checksum.Seal.SOUND) {
       throw new ImportException(
@@ -58,16 +85,27 @@ final class ClusterFileFormat {
               + " with swarmsim import");
     }
     try {
-      return capture((Tree) SharedTrees.parse(text));
-    } catch (JsonException | DateTimeException | ClassCastException invalid) {
+      Tree file =
+          (Tree)
+              Json.parseWhole(
+                  text, text.startsWith(START + 1) ? new SharedTrees() : RepeatedParts.resolver());
+      return new ClusterFile(text, capture(file), StandIns.of(file.tree("standIns")));
+    } catch (JsonException
+        | DateTimeException
+        | ClassCastException
+        | IndexOutOfBoundsException invalid) {
       throw new ImportException("not a cluster file; write it with swarmsim import");
     }
   }
 
   private static ClusterCapture capture(Tree file) {
     var objects = new TreeMap<ApiKind, List<Tree>>();
+    var partial = new TreeMap<ApiKind, SortedSet<String>>();
     var unread = new TreeMap<ApiKind, String>();
     for (ApiKind kind : ImportedKinds.ALL) {
+      if (file.has("partial." + kind.plural())) {
+        partial.put(kind, new TreeSet<>(file.texts("partial." + kind.plural())));
+      }
       if (file.has(kind.plural())) {
         objects.put(
             kind,
@@ -84,6 +122,7 @@ final class ClusterFileFormat {
         new HiddenValues(file.text("hashKey")),
         objects,
         unread,
+        partial,
         file.texts("down"),
         file.texts("notes"));
   }

@@ -45,12 +45,14 @@ final class ClusterMachines {
   private final List<String> added = new ArrayList<>();
   private long invented = FIRST_INVENTED;
 
-  ClusterMachines(ClusterCapture capture) {
-    capture.all(ApiKind.NODE).forEach(node -> nodes.put(node.name(), node));
+  /** The spares are not ready, and so powered off. */
+  ClusterMachines(ClusterCapture capture, List<Tree> spares) {
+    Stream.concat(capture.all(ApiKind.NODE).stream(), spares.stream())
+        .forEach(node -> nodes.put(node.name(), node));
     nodes.values().stream()
         .filter(node -> !Conditions.holds(node, "Ready"))
         .forEach(node -> off.add(node.name()));
-    List<String> labelled = nodes.keySet().stream().filter(this::isControlPlane).toList();
+    List<String> labelled = named(ClusterMachines::isControlPlane);
     // The API has responded, so without a majority of these nodes its store is elsewhere.
     boolean visible = hasQuorum(labelled) && labelled.size() <= ClusterLayout.MAX_MANAGERS;
     for (String name : capture.down()) {
@@ -68,7 +70,7 @@ final class ClusterMachines {
         .sorted(Comparator.comparing(node -> off.contains(node.name())))
         .forEachOrdered(
             node -> {
-              boolean plane = visible && isControlPlane(node.name());
+              boolean plane = visible && isControlPlane(node);
               (plane ? planes : workers).add(plan(node, plane));
             });
     for (int i = 1; !visible && added.size() < ADDED_PLANES; i++) {
@@ -79,8 +81,8 @@ final class ClusterMachines {
     }
   }
 
-  private boolean isControlPlane(String name) {
-    Tree labels = nodes.get(name).labels();
+  static boolean isControlPlane(Tree node) {
+    Tree labels = node.labels();
     return labels.get(Nodes.CONTROL_PLANE) != null
         || labels.get("node-role.kubernetes.io/master") != null;
   }

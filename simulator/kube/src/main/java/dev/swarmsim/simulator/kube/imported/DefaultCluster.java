@@ -1,8 +1,6 @@
 package dev.swarmsim.simulator.kube.imported;
 
-import dev.swarmsim.kubernetes.object.Conditions;
 import dev.swarmsim.kubernetes.object.Names;
-import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.rules.StorageRules;
 import dev.swarmsim.kubernetes.schema.ApiKind;
@@ -12,32 +10,30 @@ import java.time.Instant;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 
 /** The cluster on which manifests are examined if the user names none. */
 public final class DefaultCluster {
-  /** What it is, for a report. */
-  public static final String DESCRIPTION =
-      "Examined on the default cluster: Kubernetes 1.34 with a managed control plane, 6 nodes of 16"
-          + " CPUs and 64 GiB in 3 zones, and disks that are tied to a zone.";
+  /** The beginning of its only note, which describes it. */
+  private static final String DESCRIPTION = "Examined on the default cluster: ";
 
-  private static final List<String> ZONES = List.of("a", "b", "c");
   private static final String SHARED = "swarmsim-shared";
-  private static final int NODES = 6;
+
   private static final Instant CREATED = Instant.parse("2026-01-01T00:00:00Z");
 
   private DefaultCluster() {}
 
   /** Returns whether a capture is that of the default cluster. */
   public static boolean is(ClusterCapture capture) {
-    return capture.notes().contains(DESCRIPTION);
+    return capture.notes().stream().anyMatch(note -> note.startsWith(DESCRIPTION));
   }
 
-  /** Returns the cluster, with the storage classes that some manifests define or name. */
+  /** Returns the cluster, with the nodes and the storage classes that some manifests ask for. */
   public static ClusterFile of(ManifestSet manifests) {
     var objects = new TreeMap<ApiKind, List<Tree>>();
     ImportedKinds.ALL.forEach(kind -> objects.put(kind, List.of()));
-    objects.put(ApiKind.NODE, IntStream.range(0, NODES).mapToObj(DefaultCluster::node).toList());
+    var nodes = new RequestedNodes(manifests);
+    objects.put(
+        ApiKind.NODE, nodes.all().stream().map(node -> stored(ApiKind.NODE, node)).toList());
     var classes = new TreeMap<String, Tree>();
     manifests.storageClassNames().forEach(name -> classes.put(name, zonal(name)));
     classes.put("standard", zonal("standard").withAnnotation(StorageRules.DEFAULT_CLASS, "true"));
@@ -54,7 +50,7 @@ public final class DefaultCluster {
             objects,
             new TreeMap<>(),
             List.of(),
-            List.of(DESCRIPTION)));
+            List.of(DESCRIPTION + "Kubernetes 1.34 on " + nodes.description())));
   }
 
   /**
@@ -74,41 +70,6 @@ public final class DefaultCluster {
         .named("", name)
         .put("provisioner", "disk.swarmsim.dev")
         .put("volumeBindingMode", "WaitForFirstConsumer");
-  }
-
-  private static Tree node(int index) {
-    String name = "w" + (index + 1);
-    Tree size = Tree.of("cpu", "16", "memory", "64Gi", "ephemeral-storage", "100Gi", "pods", "110");
-    return stored(
-        ApiKind.NODE,
-        ApiKind.NODE
-            .named("", name)
-            .with(
-                "metadata.labels",
-                Tree.of(
-                    Nodes.HOSTNAME,
-                    name,
-                    Nodes.ZONE,
-                    ZONES.get(index % ZONES.size()),
-                    "topology.kubernetes.io/region",
-                    "default",
-                    "kubernetes.io/os",
-                    "linux",
-                    "kubernetes.io/arch",
-                    "amd64",
-                    "beta.kubernetes.io/os",
-                    "linux",
-                    "beta.kubernetes.io/arch",
-                    "amd64"))
-            .put(
-                "status",
-                Tree.of(
-                    "capacity",
-                    size,
-                    "allocatable",
-                    size,
-                    "conditions",
-                    List.of(Conditions.of("Ready", true, "KubeletReady", "")))));
   }
 
   private static Tree stored(ApiKind kind, Tree object) {

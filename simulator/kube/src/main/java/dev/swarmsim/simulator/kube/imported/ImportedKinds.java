@@ -3,6 +3,9 @@ package dev.swarmsim.simulator.kube.imported;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.schema.ResourceName;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The table of the kinds that an import reads. Secrets are not among them. */
@@ -46,7 +49,31 @@ public final class ImportedKinds {
   /** Without these there is no copy. */
   public static final List<ApiKind> REQUIRED = List.of(ApiKind.NODE, ApiKind.POD);
 
+  private static final Pattern MINOR = Pattern.compile("v1\\.(\\d{1,3})\\b");
+
   private ImportedKinds() {}
+
+  /** Returns the kind that a word names, such as {@code pdb} or {@code ResourceQuota}. */
+  public static Optional<ApiKind> named(String word) {
+    return SavedKinds.named(word);
+  }
+
+  /**
+   * Returns whether a version such as {@code v1.24.9} lacks a kind, unless a feature gate is turned
+   * on.
+   */
+  static boolean isNewerThan(ApiKind kind, String version) {
+    int since =
+        switch (kind) {
+          case ADMISSION_POLICY -> 30;
+          case INGRESS_CLASS -> 18;
+          case RUNTIME_CLASS, CSI_NODE, CSI_DRIVER -> 14;
+          case MUTATING_WEBHOOKS, VALIDATING_WEBHOOKS -> 9;
+          default -> 0;
+        };
+    Matcher minor = MINOR.matcher(version);
+    return minor.lookingAt() && Integer.parseInt(minor.group(1)) < since;
+  }
 
   /** Returns a name for {@code kubectl get} that no custom resource shares, with its version. */
   public static String resource(ApiKind kind) {

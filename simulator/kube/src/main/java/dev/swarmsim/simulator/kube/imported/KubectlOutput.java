@@ -1,152 +1,294 @@
 package dev.swarmsim.simulator.kube.imported;
 
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.object.TreeJson;
 import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.kubectl.text.ManifestYaml;
 import dev.swarmsim.simulator.text.json.JsonException;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.UncheckedIOException;
+import java.nio.CharBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Splits the output of {@code kubectl get} into documents, and skips prompts and warnings. */
+/**
+ * Splits the output of {@code kubectl get} into documents, and skips prompts and warnings. Of a
+ * list, it holds the text of only one item at a time.
+ */
 public final class KubectlOutput {
+  /** Ten times what etcd stores of one object. */
+  private static final int MAX_OBJECT_CHARACTERS = 16 << 20;
+
+  private static final int MAX_ITEMS = 2_000_000;
+
   private static final Pattern API_VERSION =
-      Pattern.compile("(?m)^(?:- )?apiVersion: |(?<!\\\\)\"apiVersion\"\\s*:");
+      Pattern.compile("(?m)^\ufeff?(?:- )?apiVersion: |(?<!\\\\)\"apiVersion\"\\s*:");
   private static final Pattern CONTENT =
-      Pattern.compile("(?m)^(?:metadata|items):|\"(?:metadata|items)\"\\s*:");
-  private static final Pattern JSON_START = Pattern.compile("\\s*\\{\\s*(\".*)?", Pattern.DOTALL);
+      Pattern.compile("(?m)^\ufeff?(?:- |  )?(?:metadata|items):|\"(?:metadata|items)\"\\s*:");
+  private static final Pattern STORED =
+      Pattern.compile("(?m)^ ++(?:uid|resourceVersion): |\"(?:uid|resourceVersion)\"\\s*:");
+  private static final Pattern SELF_LINK = Pattern.compile("\"selfLink\": ?\"/api");
+  private static final Pattern OTHER =
+      Pattern.compile("gitVersion\"?:|\\{\"(?:read|at)\":|\\A\\s*+\\[]\\s*+\\z");
+  private static final Pattern JSON_START =
+      Pattern.compile("[ \t]*+(\\{\\s*+(\"|\\z)|\\[\\s*+(\\{|]|\\z))");
   private static final Pattern YAML_KEY =
       Pattern.compile("(?!error:)[a-z][A-Za-z]*:( .*)?", Pattern.DOTALL);
+  private static final int LOOKAHEAD = 200;
 
-  private final String text;
-  private final Consumer<Tree> documents;
-  private final StringBuilder yaml = new StringBuilder();
-  private final Set<String> yamlKeys = new TreeSet<>();
+  private final Reader input;
+  private final Runnable eachItem;
+  private final SharedTrees json = new SharedTrees();
+  private final List<Tree> documents = new ArrayList<>();
+  private final char[] buffer = new char[1 << 14];
   private int position;
-  private int documentStart;
+  private int end;
+  private long line = 1;
+  private long documentLine;
+  private int count;
 
-  private KubectlOutput(String text, Consumer<Tree> documents) {
-    this.text = text.replace("\ufeff", "").replace("\r\n", "\n");
-    this.documents = documents;
+  // The present document without its items, its present item, and those before it.
+  private final StringBuilder rest = new StringBuilder();
+  private final StringBuilder item = new StringBuilder();
+  private final List<Object> items = new ArrayList<>();
+  private final Set<String> yamlKeys = new TreeSet<>();
+  private boolean inYamlItems;
+
+  /** What begins an item of the present YAML list; empty before the first. */
+  private String dash = "";
+
+  private KubectlOutput(Reader input, Runnable eachItem) {
+    this.input = input;
+    this.eachItem = eachItem;
   }
 
-  /** Returns whether a text has objects of Kubernetes. */
+  /** Returns whether a text has objects of Kubernetes, which may be manifests. */
   public static boolean isIn(String text) {
-    String plain = text.startsWith("\ufeff") ? text.substring(1) : text;
-    return API_VERSION.matcher(plain).find() && CONTENT.matcher(plain).find();
+    return API_VERSION.matcher(text).find() && CONTENT.matcher(text).find();
+  }
+
+  /** Returns whether a text has objects that come from an API server. */
+  public static boolean hasStoredObjects(String text) {
+    return SELF_LINK.matcher(text).find()
+        || (CONTENT.matcher(text).find() && STORED.matcher(text).find());
+  }
+
+  /** Returns whether a file that begins with this text is worth reading. */
+  public static boolean mayBeIn(String head) {
+    return Stream.of(API_VERSION, CONTENT, SELF_LINK, OTHER)
+        .anyMatch(sign -> sign.matcher(head).find());
   }
 
   /**
-   * Passes on each document of a text.
+   * Returns the documents of a text. An array becomes a {@code List}.
    *
-   * @param source the text's name in errors, which quote none of its content
+   * @param eachItem called for each document and each item of a list
+   * @throws ImportException if it is malformed; the message quotes none of it
    */
-  static void read(String source, String text, Consumer<Tree> documents) {
-    var output = new KubectlOutput(text, documents);
+  public static List<Tree> read(Reader input, Runnable eachItem) {
+    var output = new KubectlOutput(input, eachItem);
     try {
       output.split();
-    } catch (ImportException invalid) {
-      throw new ImportException(source + ": " + invalid.getMessage());
+      return output.documents;
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    } catch (ImportException tooLarge) {
+      throw tooLarge;
     } catch (JsonException | IllegalArgumentException malformed) {
       throw new ImportException(
-          "%s: the JSON or YAML that begins in line %d is damaged or cut off; save it again"
-              .formatted(
-                  source, output.text.substring(0, output.documentStart).lines().count() + 1));
+          "the JSON or YAML that begins in line %s is damaged or cut off; save it again"
+              .formatted(output.documentLine));
     }
   }
 
-  private void split() {
-    while (position < text.length()) {
-      int end = text.indexOf('\n', position);
-      String line = text.substring(position, end < 0 ? text.length() : end);
-      if (!yaml.isEmpty() && (line.isEmpty() || line.startsWith(" ") || line.startsWith("- "))) {
-        yaml.append(line).append('\n');
-      } else if (line.startsWith("==== START logs for ")) {
-        // kubectl cluster-info dump has the logs of containers between its lists.
-        endYaml();
-        int last = text.indexOf("==== END logs for ", position);
-        position = last < 0 ? text.length() : last;
-        continue;
-      } else if (YAML_KEY.matcher(line).matches()) {
-        addKey(line);
-      } else if (JSON_START.matcher(line).matches()) {
+  /** Buffers some characters, as far as the input has them; returns whether any is left. */
+  private boolean fill(int needed) throws IOException {
+    if (end - position < needed) {
+      System.arraycopy(buffer, position, buffer, 0, end - position);
+      end -= position;
+      position = 0;
+      for (int read = 0; read >= 0 && end < needed; end += Math.max(0, read)) {
+        read = input.read(buffer, end, buffer.length - end);
+      }
+    }
+    return position < end;
+  }
+
+  private String readLine() throws IOException {
+    var text = new StringBuilder();
+    while (fill(1) && buffer[position++] != '\n') {
+      requireSmall(text.append(buffer[position - 1]));
+    }
+    line++;
+    return text.toString().replace("\r", "");
+  }
+
+  private void requireSmall(StringBuilder text) {
+    if (text.length() > MAX_OBJECT_CHARACTERS) {
+      throw new ImportException(
+          "the text at line %s is larger than 16 MiB, swarmsim's limit for one object"
+              .formatted(line));
+    }
+  }
+
+  private void split() throws IOException {
+    boolean inLogs = false;
+    while (fill(LOOKAHEAD)) {
+      if (buffer[position] == '\ufeff') {
+        position++;
+      } else if (inLogs) {
+        inLogs = !readLine().contains("==== END logs for ");
+      } else if ((rest.isEmpty() || buffer[position] != ' ')
+          && JSON_START.matcher(CharBuffer.wrap(buffer, position, end - position)).lookingAt()) {
         endYaml();
         readJson();
-        continue;
-      } else if (!line.startsWith("#")) {
-        endYaml();
+      } else {
+        String text = readLine();
+        // kubectl cluster-info dump has the logs of containers between its lists.
+        inLogs = text.startsWith("==== START logs for ");
+        addYaml(text);
       }
-      position += line.length() + 1;
     }
     endYaml();
   }
 
-  /** The outputs of two commands follow each other without a separator, so a key repeats. */
-  private void addKey(String line) {
-    String key = line.substring(0, line.indexOf(':'));
-    if (yamlKeys.contains(key)) {
+  private void addYaml(String text) {
+    if (rest.isEmpty() && text.matches("- (apiVersion|kind|metadata):.*")) {
+      addYaml("kind: List");
+      addYaml("items:");
+    }
+    if (!rest.isEmpty() && (text.isEmpty() || text.startsWith(" ") || text.startsWith("- "))) {
+      if (inYamlItems
+          && (dash.isEmpty() ? text.stripLeading().startsWith("- ") : text.startsWith(dash))) {
+        dash = text.substring(0, text.indexOf('-') + 2);
+        endYamlItem();
+      }
+      requireSmall((dash.isEmpty() ? rest : item).append(text).append('\n'));
+    } else if (YAML_KEY.matcher(text).matches()) {
+      String key = text.substring(0, text.indexOf(':'));
+      // The outputs of two commands follow each other without a separator, so a key repeats.
+      if (yamlKeys.contains(key)) {
+        endYaml();
+      }
+      documentLine = rest.isEmpty() ? line - 1 : documentLine;
+      yamlKeys.add(key);
+      requireSmall(rest.append(text).append('\n'));
+      inYamlItems = text.strip().equals("items:");
+      dash = "";
+    } else if (!text.startsWith("#")) {
       endYaml();
     }
-    documentStart = yaml.isEmpty() ? position : documentStart;
-    yamlKeys.add(key);
-    yaml.append(line).append('\n');
   }
 
-  private void readJson() {
-    documentStart = position;
-    int depth = 0;
-    boolean quoted = false;
-    while (position < text.length()) {
-      char next = text.charAt(position++);
-      if (quoted && next == '\\') {
-        position++;
-      } else if (next == '"') {
-        quoted = !quoted;
-      } else if (!quoted && next == '{') {
-        depth++;
-      } else if (!quoted && next == '}' && --depth == 0) {
-        break;
-      }
+  /** The way through JSON lets equal parts share their memory. */
+  private Object yaml(StringBuilder text) {
+    Object value;
+    try {
+      value = ManifestYaml.read(text.toString());
+    } catch (IllegalArgumentException malformed) {
+      // Scrubbing leaves values such as ***HIDDEN***, which YAML takes for an alias.
+      value = ManifestYaml.read(text.toString().replaceAll("(?m)(?<=[:-] )\\*\\*[^'\n]*$", "'$0'"));
     }
-    position = Math.min(position, text.length());
-    pass(SharedTrees.parse(text.substring(documentStart, position)));
+    return json.parse(TreeJson.of(value));
   }
 
-  /** Reads the items of a list one by one, since together they exceed the limit of a manifest. */
+  private void endYamlItem() {
+    if (!item.isEmpty()) {
+      ((List<?>) yaml(item)).forEach(this::addItem);
+    }
+  }
+
   private void endYaml() {
-    if (yaml.isEmpty()) {
-      return;
-    }
-    var rest = new StringBuilder();
-    var items = new ArrayList<Object>();
-    boolean inItems = false;
-    for (String part : yaml.toString().split("(?<=\n)(?=[^ \n])", -1)) {
-      if (inItems && part.startsWith("- ")) {
-        items.addAll((List<?>) ManifestYaml.read(part));
-      } else {
-        inItems = part.strip().equals("items:");
-        rest.append(part);
-      }
-    }
-    yaml.setLength(0);
-    yamlKeys.clear();
-    Object document = ManifestYaml.read(rest.toString());
-    if (!items.isEmpty() && document instanceof Tree list) {
-      // kubectl prints the kind after the items.
-      if (!list.has("kind")) {
+    if (!rest.isEmpty()) {
+      endYamlItem();
+      // kubectl prints the kind and the metadata after the items.
+      if (!items.isEmpty() && !yamlKeys.contains("kind") && !yamlKeys.contains("metadata")) {
         throw new IllegalArgumentException("a list without its end");
       }
-      document = list.put("items", items);
+      yamlKeys.clear();
+      endDocument(yaml(rest));
     }
-    pass(document);
   }
 
-  private void pass(Object document) {
+  private void readJson() throws IOException {
+    documentLine = line;
+    StringBuilder target = rest;
+    int depth = 0;
+    int listDepth = -1;
+    while ((depth > 0 || rest.isEmpty()) && fill(1)) {
+      char next = buffer[position++];
+      if (next <= ' ') {
+        line += next == '\n' ? 1 : 0;
+        continue;
+      }
+      if (depth == listDepth && (next == ',' || next == ']')) {
+        if (!item.isEmpty()) {
+          addItem(json.parse(item.toString()));
+        }
+        if (next == ',') {
+          continue;
+        }
+        target = rest;
+        listDepth = -1;
+      }
+      requireSmall(target.append(next));
+      switch (next) {
+        case '"' -> copyString(target);
+        case '{', '[' -> depth++;
+        case '}', ']' -> depth--;
+        default -> {}
+      }
+      String opening = "\"items\":[";
+      if (next == '['
+          && (depth == 1
+              || (depth == 2 && rest.indexOf(opening, rest.length() - opening.length()) >= 0))) {
+        listDepth = depth;
+        target = item;
+      }
+    }
+    Object document = json.parse(rest.toString());
+    endDocument(document instanceof List<?> ? Tree.of("kind", "List") : document);
+  }
+
+  private void copyString(StringBuilder target) throws IOException {
+    boolean escaped = false;
+    boolean closed = false;
+    while (!closed && fill(1)) {
+      int start = position;
+      while (!closed && position < end) {
+        char next = buffer[position++];
+        closed = next == '"' && !escaped;
+        escaped = next == '\\' && !escaped;
+      }
+      requireSmall(target.append(buffer, start, position - start));
+    }
+  }
+
+  private void addItem(Object value) {
+    item.setLength(0);
+    items.add(value);
+    countItem();
+  }
+
+  private void endDocument(Object document) {
     if (document instanceof Tree tree) {
-      documents.accept(tree);
+      documents.add(items.isEmpty() ? tree : tree.put("items", items));
+    }
+    rest.setLength(0);
+    items.clear();
+    countItem();
+  }
+
+  private void countItem() {
+    eachItem.run();
+    if (++count > MAX_ITEMS) {
+      throw new ImportException(
+          "it has more than 2,000,000 objects, swarmsim's limit; save it without the events");
     }
   }
 }

@@ -10,6 +10,8 @@ import dev.swarmsim.simulator.kubectl.text.ManifestYaml;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +19,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -34,6 +35,9 @@ public final class ManifestSet {
               Stream.of("extensions"))
           .collect(Collectors.toSet());
 
+  private static final Pattern HELM_SOURCE =
+      Pattern.compile("(?m)^# Source: (\\S+/(?:templates|crds)/\\S+)$");
+
   /** "assumed" in Base64. */
   private static final String SECRET_VALUE = "YXNzdW1lZA==";
 
@@ -49,6 +53,9 @@ public final class ManifestSet {
   private final Set<String> customWorkloadKinds = new TreeSet<>();
   private final Set<String> hooks = new TreeSet<>();
   private final String namespace;
+
+  /** By kind and key; never iterated. */
+  private final Map<String, ManifestOrigin> origins = new HashMap<>();
 
   private ManifestSet(String namespace) {
     this.namespace = namespace;
@@ -80,32 +87,52 @@ public final class ManifestSet {
     long line = 1;
     for (String document :
         text.replace("\ufeff", "").replace("\r\n", "\n").split("(?m)^(?=---[ \t]*(#.*)?$)", -1)) {
-      String place = source + ", in the document from line " + line;
-      Object value;
+      var origin =
+          new ManifestOrigin(
+              source,
+              line,
+              HELM_SOURCE.matcher(document).results().findFirst().map(found -> found.group(1)));
       try {
-        value = ManifestYaml.read(document);
-      } catch (IllegalArgumentException malformed) {
-        // The parser's message may quote a value.
-        Matcher inner = Pattern.compile("yaml: line (\\d+):").matcher(malformed.getMessage());
-        throw new ImportException(
-            (inner.lookingAt() ? source + ":" + (line - 1 + Long.parseLong(inner.group(1))) : place)
-                + ": this is not valid YAML");
-      }
-      boolean list =
-          value instanceof Tree tree && tree.text("kind").endsWith("List") && tree.name().isEmpty();
-      for (Object item :
-          list && ((Tree) value).get("items") instanceof List<?> items
-              ? items
-              : list ? List.of() : List.of(value)) {
-        if (item != Tree.Null.NULL) {
-          add(place, item);
-        }
+        addDocument(origin, document);
+      } catch (ImportException invalid) {
+        throw YamlMistakes.in(document, origin.line())
+            .map(cause -> new ImportException(source + ":" + cause))
+            .orElse(invalid);
       }
       line += document.lines().count();
     }
   }
 
-  private void add(String place, Object item) {
+  private void addDocument(ManifestOrigin start, String document) {
+    var lines = new IdentityHashMap<Object, Integer>();
+    Object value;
+    try {
+      value = ManifestYaml.read(document, lines::put);
+    } catch (IllegalArgumentException malformed) {
+      // The parser's message may quote a value.
+      Matcher inner = Pattern.compile("yaml: line (\\d+):").matcher(malformed.getMessage());
+      throw new ImportException(
+          "%s:%s: this is not valid YAML; check its indentation, colons and quotes"
+              .formatted(
+                  start.file(),
+                  start.line() + (inner.lookingAt() ? Long.parseLong(inner.group(1)) - 1 : 0)));
+    }
+    boolean list =
+        value instanceof Tree tree && tree.text("kind").endsWith("List") && tree.name().isEmpty();
+    for (Object item :
+        list && ((Tree) value).get("items") instanceof List<?> items
+            ? items
+            : list ? List.of() : List.of(value)) {
+      if (item != Tree.Null.NULL) {
+        add(
+            new ManifestOrigin(
+                start.file(), start.line() + lines.getOrDefault(item, 0), start.template()),
+            item);
+      }
+    }
+  }
+
+  private void add(ManifestOrigin place, Object item) {
     if (!(item instanceof Tree object)
         || object.text("kind").isEmpty()
         || object.text("apiVersion").isEmpty()) {
@@ -130,10 +157,11 @@ public final class ManifestSet {
       objects
           .computeIfAbsent(known.get(), unused -> new ArrayList<>())
           .add(decode(place, known.get(), object));
+      origins.put(known.get().kind() + " " + all(known.get()).getLast().key(), place);
     }
   }
 
-  private Tree decode(String place, ApiKind kind, Tree object) {
+  private Tree decode(ManifestOrigin place, ApiKind kind, Tree object) {
     String invalid = "%s: the %s \"%s\" ".formatted(place, kind.kind(), object.name());
     var decoder = new TreeDecoder(false);
     Tree decoded;
@@ -179,6 +207,19 @@ public final class ManifestSet {
   /** Returns the objects of a kind. */
   public List<Tree> all(ApiKind kind) {
     return Collections.unmodifiableList(objects.getOrDefault(kind, List.of()));
+  }
+
+  /** Returns where the manifests have an object of a copy. */
+  public Optional<ManifestOrigin> origin(Tree object) {
+    return Optional.ofNullable(origins.get(object.text("kind") + " " + object.key()));
+  }
+
+  /** Returns an object of a copy as the manifests have it. */
+  public Optional<Tree> written(Tree object) {
+    return ApiKind.of(object).stream()
+        .flatMap(kind -> all(kind).reversed().stream())
+        .filter(one -> one.key().equals(object.key()))
+        .findFirst();
   }
 
   /** Returns the configurations of webhooks, with their defaults. A copy does not get them. */
@@ -234,9 +275,9 @@ public final class ManifestSet {
    * @param present the objects of the copy
    */
   public List<Tree> assumed(ClusterCapture cluster, ObjectCache present) {
-    Predicate<ApiKind> unknown = kind -> DefaultCluster.is(cluster) || !cluster.knows(kind);
+
     var users = new TreeMap<ApiKind, List<Tree>>();
-    Stream.of(ApiKind.CONTROLLER_REVISION, ApiKind.VOLUME, ApiKind.CLAIM)
+    Stream.of(ApiKind.CONTROLLER_REVISION, ApiKind.CLAIM)
         .forEach(kind -> users.put(kind, List.of()));
     // Under one kind, since a kind that has objects counts as known.
     users.put(
@@ -251,6 +292,7 @@ public final class ManifestSet {
         .map(
             one ->
                 one.without("metadata.uid")
+                    .without("spec.claimRef")
                     .without("metadata.creationTimestamp")
                     .put("status", null))
         .filter(
@@ -266,7 +308,7 @@ public final class ManifestSet {
                   kind == ApiKind.SERVICE_ACCOUNT
                       ? one.name().equals("default")
                       : one.name().equals("kube-root-ca.crt");
-              return unknown.test(kind)
+              return (DefaultCluster.is(cluster) || !cluster.knows(kind, one.namespace()))
                   && !exists
                   && !automatic
                   && all(kind).stream().noneMatch(own -> own.key().equals(one.key()));

@@ -102,6 +102,7 @@ public final class PrivateValues {
         key,
         objects,
         capture.unread(),
+        capture.partial(),
         capture.down(),
         notes);
   }

@@ -16,11 +16,9 @@ final class SharedTrees implements Json.Builder {
   /** Each text and tree so far; never iterated. */
   private final Map<Object, Object> known = new HashMap<>();
 
-  private SharedTrees() {}
-
   /** Returns a value as {@link Tree#fromJson} does, or throws a {@code JsonException}. */
-  static Object parse(String json) {
-    return present(Json.parseWhole(json, new SharedTrees()));
+  Object parse(String json) {
+    return present(Json.parseWhole(json, this));
   }
 
   private static Object present(Object value) {
@@ -39,6 +37,10 @@ final class SharedTrees implements Json.Builder {
 
   @Override
   public Object object(List<Object> fields) {
+    return shared(tree(fields));
+  }
+
+  static Tree tree(List<Object> fields) {
     Object[] pairs = fields.toArray();
     boolean sorted = true;
     for (int i = 0; i < pairs.length; i += 2) {
@@ -46,13 +48,13 @@ final class SharedTrees implements Json.Builder {
       sorted &= i == 0 || ((String) pairs[i - 2]).compareTo((String) pairs[i]) < 0;
     }
     if (sorted) {
-      return shared(Tree.of(pairs));
+      return Tree.of(pairs);
     }
     var byKey = new TreeMap<String, Object>();
     for (int i = 0; i < pairs.length; i += 2) {
       byKey.put((String) pairs[i], pairs[i + 1]);
     }
-    return shared(Tree.from(byKey));
+    return Tree.from(byKey);
   }
 
   @Override

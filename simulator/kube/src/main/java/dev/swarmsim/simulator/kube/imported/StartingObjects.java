@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.kube.imported;
 
+import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.object.Addresses;
 import dev.swarmsim.kubernetes.object.CronSchedule;
 import dev.swarmsim.kubernetes.object.Nodes;
@@ -31,16 +32,20 @@ final class StartingObjects {
   private static final long FIRST_RANGE = Addresses.parse("10.244.0.0");
   private static final int RANGE_SIZE = 256;
 
+  private final ClusterFile file;
   private final ClusterCapture capture;
+  private final ObjectCache pods = new ObjectCache();
   private final long startNanos;
 
   /** The pod range of each node, by its name. */
   private final Map<String, String> ranges = new TreeMap<>();
 
   /** The date at which the copy starts is in nanoseconds since 1970. */
-  StartingObjects(ClusterCapture capture, long startNanos) {
-    this.capture = capture;
+  StartingObjects(ClusterFile file, long startNanos) {
+    this.file = file;
+    this.capture = file.capture();
     this.startNanos = startNanos / Times.SECOND * Times.SECOND;
+    pods.mirror(ApiKind.POD, capture.all(ApiKind.POD));
     assignRanges();
   }
 
@@ -48,33 +53,44 @@ final class StartingObjects {
     var disks = new ImportedDisks(capture);
     return Stream.of(
             capture.objects().keySet().stream()
-                .filter(kind -> isCopied(capture, kind) && !ImportedDisks.KINDS.contains(kind))
+                .filter(kind -> !FOREIGN.contains(kind) && !ImportedDisks.KINDS.contains(kind))
                 .flatMap(kind -> capture.all(kind).stream()),
             ImportedDisks.KINDS.stream().flatMap(kind -> disks.all(kind).stream()),
             assumed.stream())
         .flatMap(Function.identity())
+        .filter(object -> !file.unsavedOwners().contains(object.uid()))
+        .filter(
+            object ->
+                !object.value("kind").equals(ApiKind.BUDGET.kind())
+                    || !file.standIns().liftedBudgets().contains(object.key()))
         .map(object -> adapt(ApiKind.of(object).orElseThrow(), object))
         .toList();
-  }
-
-  /** A deployment whose replica sets are unknown would start all its pods a second time. */
-  static boolean isCopied(ClusterCapture capture, ApiKind kind) {
-    return capture.knows(kind)
-        && !FOREIGN.contains(kind)
-        && (kind != ApiKind.DEPLOYMENT || capture.knows(ApiKind.REPLICA_SET));
   }
 
   private Tree adapt(ApiKind kind, Tree read) {
     // The garbage collector would delete an object whose owner is only unknown.
     List<Tree> owners =
         read.trees(Owners.PATH).stream()
-            .filter(owner -> ApiKind.of(owner).map(known -> isCopied(capture, known)).orElse(true))
+            .filter(
+                owner ->
+                    ApiKind.of(owner)
+                        .map(
+                            known ->
+                                !FOREIGN.contains(known)
+                                    && (capture.knows(known, read.namespace())
+                                        || file.hasUid(owner.text("uid"))
+                                        || file.unsavedOwners().contains(owner.text("uid"))))
+                        .orElse(true))
             .toList();
     Tree object = SchemaWalk.rewrite(kind, read.with(Owners.PATH, owners), this::moved);
+    for (String finalizer : file.standIns().finalizers()) {
+      object = object.isDeleting() ? object : Owners.withoutFinalizer(object, finalizer);
+    }
     return TreeDecoder.normal(
         kind.type(),
         switch (kind) {
           case NODE -> withRange(object);
+          case BUDGET -> file.operator().countable(object, pods);
           case SERVICE -> withOneFamily(object);
           case CRON_JOB -> withoutMissedRun(object);
           default -> object;

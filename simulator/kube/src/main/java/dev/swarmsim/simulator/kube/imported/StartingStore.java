@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  */
 public final class StartingStore {
   /** Each copy would otherwise write their objects through its API, and send them to each node. */
-  private static final Set<String> DERIVING =
+  public static final Set<String> DERIVING =
       Set.of("endpoint-controller", "endpoint-slice-controller", "root-ca-cert-publisher");
 
   private final long dateNanos;
@@ -104,6 +104,12 @@ public final class StartingStore {
   /** Returns the writes that create all keys. */
   public List<StoreTransaction.Put> puts() {
     return puts;
+  }
+
+  /** Returns whether a pod still has the status with which it started. */
+  public boolean hasStatusOf(Tree pod) {
+    return podsOn(Pods.node(pod)).stream()
+        .anyMatch(one -> Tree.same(one.get("status"), pod.get("status")));
   }
 
   /** Returns the pods of a node. */

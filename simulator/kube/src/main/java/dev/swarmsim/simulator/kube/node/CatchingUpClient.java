@@ -55,7 +55,9 @@ final class CatchingUpClient implements ApiClient {
                 .filter(
                     was ->
                         node.isStuck(pod)
-                            || (timers.monotonicNanos() < deadlineNanos && isBehind(pod, was)))
+                            || ((timers.monotonicNanos() < deadlineNanos
+                                    || node.isDeferred(pod.uid()))
+                                && isBehind(pod, was)))
                 .isPresent();
     if (!holds) {
       node.caughtUp(pod.uid());

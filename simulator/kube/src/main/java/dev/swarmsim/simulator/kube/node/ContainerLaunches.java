@@ -89,6 +89,9 @@ final class ContainerLaunches {
     var binds = new ArrayList<Map<String, Object>>();
     Stream<PodRuntime.VolumeMount> names =
         Stream.of("hosts", "resolv.conf")
+            .filter(
+                file ->
+                    launch.mounts().stream().noneMatch(own -> own.target().equals("/etc/" + file)))
             .map(
                 file ->
                     new PodRuntime.VolumeMount(

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.kube.node;
 import dev.swarmsim.kubernetes.api.Timers;
 import dev.swarmsim.kubernetes.kubelet.PodRuntime;
 import dev.swarmsim.kubernetes.object.AttachableDisk;
+import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.archive.FileContent;
@@ -163,6 +164,28 @@ final class DockerRuntime implements PodRuntime {
   @Override
   public boolean continues(String uid) {
     return host.imported().filter(node -> node.continues(uid)).isPresent();
+  }
+
+  @Override
+  public boolean defer(Tree pod, Runnable start) {
+    boolean deferred =
+        Pods.isActive(pod)
+            && host.imported()
+                .filter(
+                    node ->
+                        node.isDeferred(pod.uid())
+                            && node.address(pod.uid())
+                                .filter(
+                                    old ->
+                                        !host.network().isTakenOn(host, old)
+                                            || pod.flag("spec.hostNetwork"))
+                                .isPresent())
+                .isPresent();
+    if (deferred) {
+      var unused = host.connect(pod, "", infrastructure.nowNanos());
+      host.network().defer(() -> timers.after(0, start));
+    }
+    return deferred;
   }
 
   @Override
@@ -338,6 +361,14 @@ final class DockerRuntime implements PodRuntime {
     Optional<String> stuck = host.imported().flatMap(node -> node.creationError(given));
     if (stuck.isPresent()) {
       timers.after(0, () -> done.accept(stuck.get()));
+      return;
+    }
+    long waitNanos =
+        host.imported().filter(node -> node.mayCallOthers(given)).isPresent()
+            ? host.network().startDeferred()
+            : 0;
+    if (waitNanos > 0) {
+      timers.after(waitNanos, () -> start(given, done));
       return;
     }
     Launch launch = host.imported().map(node -> node.adapt(given)).orElse(given);

@@ -17,6 +17,7 @@ import dev.swarmsim.simulator.kube.imported.ObservedPrograms;
 import dev.swarmsim.simulator.scenario.ContainerBehaviours;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +43,9 @@ public final class ImportedNode {
   /** The uids of the pods whose status the kubelet has yet to reach. */
   private final Set<String> catchingUp = new TreeSet<>();
 
+  /** Those of them that count as running before their containers start; never iterated. */
+  private final Set<String> deferred = new HashSet<>();
+
   private final long startNanos;
   private long lostPowerNanos;
 
@@ -63,6 +67,34 @@ public final class ImportedNode {
     this.startNanos = startNanos;
     pods.forEach(pod -> this.pods.put(pod.uid(), pod));
     pods.stream().filter(Pods::isActive).forEach(pod -> catchingUp.add(pod.uid()));
+  }
+
+  /** Defers the start of each pod that would only keep running. */
+  public void deferHealthyPods() {
+    pods.values().stream()
+        .filter(
+            pod ->
+                Pods.isActive(pod)
+                    && Pods.isReady(pod)
+                    && pod.text("spec.restartPolicy").equals("Always")
+                    && !pod.has("spec.activeDeadlineSeconds")
+                    && Pods.lastingContainers(pod)
+                        .allMatch(
+                            container ->
+                                ObservedPrograms.status(pod, container.text("name"))
+                                    .has("state.running"))
+                    && !programs.keepsFailing(pod)
+                    && pod.annotations().keys().stream()
+                        .noneMatch(key -> key.startsWith("swarmsim.dev/")))
+        .forEach(pod -> deferred.add(pod.uid()));
+  }
+
+  boolean hasDeferred() {
+    return !deferred.isEmpty();
+  }
+
+  boolean isDeferred(String uid) {
+    return deferred.contains(uid);
   }
 
   /** Puts the images that have run here on the machine. */
@@ -95,6 +127,7 @@ public final class ImportedNode {
   void powerOff(long dateNanos) {
     lostPowerNanos = lostPowerNanos == 0 ? dateNanos : lostPowerNanos;
     catchingUp.clear();
+    deferred.clear();
   }
 
   /**
@@ -132,6 +165,7 @@ public final class ImportedNode {
 
   void caughtUp(String uid) {
     catchingUp.remove(uid);
+    deferred.remove(uid);
   }
 
   /**
@@ -226,10 +260,13 @@ public final class ImportedNode {
     return catchingUp.stream()
         .allMatch(
             uid ->
-                host.containersOf(uid).filter(one -> one.container().startedAtNanos() > 0).count()
-                    >= ObservedPrograms.statuses(pods.get(uid)).stream()
-                        .filter(status -> status.has("state.running"))
-                        .count());
+                isDeferred(uid)
+                    || host.containersOf(uid)
+                            .filter(one -> one.container().startedAtNanos() > 0)
+                            .count()
+                        >= ObservedPrograms.statuses(pods.get(uid)).stream()
+                            .filter(status -> status.has("state.running"))
+                            .count());
   }
 
   /** Returns the address that a pod had, if it is to get that again. */
@@ -345,6 +382,20 @@ public final class ImportedNode {
   Optional<String> creationError(PodRuntime.Launch launch) {
     return Optional.of("it could not be created when the cluster was imported")
         .filter(any -> is(launch.pod(), launch.container(), ObservedPrograms.State.STUCK));
+  }
+
+  /** Returns whether a container is new to the copy, and has a command that really runs. */
+  boolean mayCallOthers(PodRuntime.Launch launch) {
+    Tree container = launch.container();
+    return Stream.of(
+                "command",
+                "args",
+                "lifecycle",
+                "startupProbe.exec",
+                "readinessProbe.exec",
+                "livenessProbe.exec")
+            .anyMatch(container::has)
+        && programs.of(launch.pod(), container).isEmpty();
   }
 
   /**

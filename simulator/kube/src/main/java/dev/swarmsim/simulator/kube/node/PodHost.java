@@ -46,6 +46,12 @@ public final class PodHost {
       return !pod.flag("spec.hostNetwork");
     }
 
+    /** Returns whether a container runs, or counts as running. */
+    public boolean runs() {
+      return host.imported.filter(node -> node.isDeferred(pod.uid())).isPresent()
+          || !running().isEmpty();
+    }
+
     /** Returns the pod's containers that run. */
     public List<StandaloneContainer> running() {
       return host.containersOf(pod.uid()).filter(one -> one.container().state().alive()).toList();
@@ -282,6 +288,13 @@ public final class PodHost {
     List.copyOf(sandboxes.keySet()).forEach(this::disconnect);
     routes.clear();
     return containers.powerOff();
+  }
+
+  /** Ends the pods that only count as running. */
+  public void stopDeferred() {
+    imported
+        .filter(ImportedNode::hasDeferred)
+        .ifPresent(node -> node.powerOff(ProcessTimers.EPOCH_NANOS + infrastructure.nowNanos()));
   }
 
   /** Removes everything, because the machine is replaced. */

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.kube.node;
 
 import dev.swarmsim.kubernetes.object.PodHostPort;
 import dev.swarmsim.kubernetes.object.Pods;
+import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.proxy.NetworkPolicies;
 import dev.swarmsim.simulator.container.MachineNetwork;
@@ -44,6 +45,7 @@ public final class PodNetwork {
   /** The address from which visitors come, as network policies see it (RFC 5737). */
   private static final String VISITOR = "203.0.113.1";
 
+  private static final long DEFERRED_START_NANOS = 5 * Times.SECOND;
   private static final long LOCAL_NANOS = 100_000;
 
   private final Infrastructure infrastructure;
@@ -61,10 +63,29 @@ public final class PodNetwork {
 
   private final List<Consumer<PodHost.Sandbox>> listeners = new ArrayList<>();
 
+  /** What starts each deferred pod, and the time by which they run after that. */
+  private final List<Runnable> deferred = new ArrayList<>();
+
+  private long completeNanos;
+
   public PodNetwork(Infrastructure infrastructure) {
     this.infrastructure = infrastructure;
     this.filters = infrastructure.network().filters();
     this.random = infrastructure.streams().stream("pod-traffic");
+  }
+
+  void defer(Runnable start) {
+    deferred.add(start);
+  }
+
+  /** Starts all deferred pods, and returns how long it takes until they accept connections. */
+  long startDeferred() {
+    if (!deferred.isEmpty()) {
+      completeNanos = infrastructure.nowNanos() + DEFERRED_START_NANOS;
+      deferred.forEach(Runnable::run);
+      deferred.clear();
+    }
+    return Math.max(0, completeNanos - infrastructure.nowNanos());
   }
 
   void add(PodHost host) {

@@ -75,7 +75,7 @@ record KubeView(KubeSoftware software, Injectors faults) implements ClusterView 
 
   private Stream<Tree> runningPods(String node) {
     return software.node(node).host().sandboxes().stream()
-        .filter(one -> !one.running().isEmpty())
+        .filter(PodHost.Sandbox::runs)
         .map(PodHost.Sandbox::pod);
   }
 

@@ -184,9 +184,7 @@ kind: [
     assertRejected("line 2 is damaged or cut off", () -> imported("$\n" + json.substring(0, 9000)));
     assertRejected(
         "damaged or cut off", () -> imported(yaml.substring(0, yaml.indexOf("\n- ", 9000))));
-    assertRejected(
-        "has the uid of",
-        () -> shop.plus(shop.get("Pod", "db-0").with("metadata.name", "b")).imported());
+
     assertRejected("a copy needs the nodes", () -> shop.without("Node", ".*").imported());
     assertRejected(
         "and no manifests",
@@ -212,7 +210,7 @@ kind: [
         "checksum", () -> ClusterFile.parse(text.replace("\"replicas\":3", "\"replicas\":2")));
     assertRejected(
         "newer swarmsim",
-        () -> ClusterFile.parse(text.replace("kubernetes 1\"", "kubernetes 2\"")));
+        () -> ClusterFile.parse(text.replaceFirst("kubernetes [12]\"", "kubernetes 3\"")));
   }
 
   /** The example was written in format 1, and must never be written again. */

@@ -477,4 +477,39 @@ class ImportedCopyTest {
     assertTrue(kubectl("get services -l a=b").contains("web"));
     assertTrue(kubectl("get pods").contains(WEB_ON_W1));
   }
+
+  @Test
+  void podMayMountItsOwnHostsFile() {
+    assertRests(
+        shop.edit(
+                "Pod",
+                SavedCluster.WEB_ON_W1,
+                pod ->
+                    pod.plus(
+                            "spec.volumes",
+                            SavedCluster.yaml("{name: hosts, hostPath: {path: /etc/hosts}}"))
+                        .edit(
+                            "spec.containers",
+                            one ->
+                                one.plus(
+                                    "volumeMounts",
+                                    Tree.of("name", "hosts", "mountPath", "/etc/hosts"))))
+            .imported(),
+        1);
+  }
+
+  @Test
+  void podOfAHelmTestEnds() {
+    start(shop);
+    files.put(
+        "test.yaml",
+        "{apiVersion: v1, kind: Pod, metadata: {name: probe, annotations: {helm.sh/hook: test}},"
+            + " spec: {restartPolicy: Never, containers: [{name: a, image: example.org/probe,"
+            + " command: [probe]}]}}");
+
+    kubectl("apply -f test.yaml");
+    stage.runFor(Times.MINUTE);
+
+    assertEquals("Succeeded", Pods.phase(pods("probe").getFirst()));
+  }
 }

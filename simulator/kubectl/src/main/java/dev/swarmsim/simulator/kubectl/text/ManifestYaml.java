@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ObjIntConsumer;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
@@ -42,10 +43,12 @@ public final class ManifestYaml {
 
   private final Iterator<Event> events;
   private final Map<String, Anchored> anchors = new TreeMap<>();
+  private final ObjIntConsumer<Tree> lines;
   private long size;
   private int deepest;
 
-  private ManifestYaml(String text) {
+  private ManifestYaml(String text, ObjIntConsumer<Tree> lines) {
+    this.lines = lines;
     // A small buffer would take quadratic time.
     LoadSettings settings =
         LoadSettings.builder()
@@ -61,11 +64,16 @@ public final class ManifestYaml {
    * @throws IllegalArgumentException if it is malformed or too large
    */
   public static Object read(String text) {
+    return read(text, (tree, line) -> {});
+  }
+
+  /** Like {@link #read(String)}, and reports the line in which each mapping begins, from 0. */
+  public static Object read(String text, ObjIntConsumer<Tree> lines) {
     try {
       // JSON may be indented with tabs.
       var reader =
           new ManifestYaml(
-              text.stripLeading().startsWith("{") ? text.replaceAll("(?m)^\t+", " ") : text);
+              text.stripLeading().startsWith("{") ? text.replaceAll("(?m)^\t+", " ") : text, lines);
       Object value = Tree.Null.NULL;
       while (reader.events.hasNext()) {
         if (reader.events.next() instanceof NodeEvent first) {
@@ -136,7 +144,11 @@ public final class ManifestYaml {
               scalar.isPlain() && !scalar.getTag().orElse("").endsWith(":str")
                   ? resolve(scalar.getValue())
                   : scalar.getValue();
-          case MappingStartEvent start -> mapping(depth + 1);
+          case MappingStartEvent start -> {
+            Tree tree = mapping(depth + 1);
+            lines.accept(tree, start.getStartMark().map(Mark::getLine).orElse(0));
+            yield tree;
+          }
           default -> sequence(depth + 1);
         };
     event

@@ -2,6 +2,9 @@ package dev.swarmsim.simulator.kube.advisor;
 
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.advisor.Advisor;
+import dev.swarmsim.simulator.advisor.CopyNeeds;
+import dev.swarmsim.simulator.assumption.Assumption;
+import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.audit.AuditRule;
 import dev.swarmsim.simulator.audit.AuditedCopy;
 import dev.swarmsim.simulator.audit.HarmRule;
@@ -22,6 +25,7 @@ import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Answers questions about a Kubernetes cluster. */
@@ -50,8 +54,9 @@ public final class KubeAdvisor implements Advisor<KubeRehearsal, Tree> {
   }
 
   @Override
-  public KubeRehearsal open(ScenarioSpec cluster, BooleanSupplier cancelled) {
-    return KubeRehearsal.open(cluster, cancelled);
+  public KubeRehearsal open(
+      ScenarioSpec cluster, UserAssumptions assumptions, BooleanSupplier cancelled) {
+    return KubeRehearsal.open(cluster, assumptions, cancelled);
   }
 
   @Override
@@ -87,5 +92,20 @@ public final class KubeAdvisor implements Advisor<KubeRehearsal, Tree> {
   @Override
   public boolean hidesValues(ImportedCluster file) {
     return ClusterDrift.hides((ClusterFile) file);
+  }
+
+  @Override
+  public void validate(Assumption assumption, Optional<ScenarioSpec> cluster) {
+    KubeAssumptions.validate(assumption, cluster.flatMap(ClusterFile::of));
+  }
+
+  @Override
+  public ScenarioSpec prepare(ScenarioSpec cluster, UserAssumptions assumptions, CopyNeeds needs) {
+    return KubeAssumptions.prepare(cluster, assumptions, needs);
+  }
+
+  @Override
+  public boolean repeatsNotes() {
+    return false;
   }
 }

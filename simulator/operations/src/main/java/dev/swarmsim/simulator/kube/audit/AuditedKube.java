@@ -11,12 +11,15 @@ import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.kube.imported.ClusterCapture;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kube.imported.DefaultCluster;
+import dev.swarmsim.simulator.kube.imported.GrowingGroups;
+import dev.swarmsim.simulator.kube.imported.ImportedKinds;
+import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeUnknowns;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
-import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.survive.Loss;
 import dev.swarmsim.simulator.survive.Losses;
+import dev.swarmsim.simulator.text.Prose;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,6 +31,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -49,16 +53,19 @@ final class AuditedKube {
   private final Map<String, Long> namesakes;
   private final Map<Tree, List<Tree>> eligible = new HashMap<>();
   private final List<KubeWorkload> lasting;
+  private final List<String> groups;
   private PlacementModel model;
 
   /**
    * @param labels the labels whose nodes fail together
    * @param applied the configurations of webhooks in the manifests, which the copy lacks
    */
-  AuditedKube(KubeState state, ScenarioSpec scenario, List<String> labels, List<Tree> applied) {
-    this.state = state;
-    this.unknowns = KubeUnknowns.of(scenario);
-    this.imported = ClusterFile.of(scenario).map(ClusterFile::capture);
+  AuditedKube(KubeRehearsal run, List<String> labels, List<Tree> applied) {
+    this.state = run.state();
+    this.unknowns = run.unknowns();
+    this.imported = ClusterFile.of(run.scenario()).map(ClusterFile::capture);
+    this.groups =
+        ClusterFile.of(run.scenario()).map(file -> file.groups().growing()).orElse(List.of());
     this.ownNodes = imported.filter(DefaultCluster::is).isEmpty();
     this.liveNodes = state.nodes().stream().filter(state::isUp).toList();
     // A label that has the same value everywhere separates nothing.
@@ -66,7 +73,17 @@ final class AuditedKube {
         Losses.singles(state, labels).stream()
             .filter(loss -> !isNode(loss) && loss.nodes().size() < liveNodes.size())
             .toList();
-    this.lasting = lasting(state).toList();
+    // Where the copy has placed the pods that were not saved says nothing of the real ones.
+    Predicate<Tree> isSaved =
+        object -> ClusterFile.of(run.scenario()).orElseThrow().hasUid(object.uid());
+    this.lasting =
+        lasting(state)
+            .filter(
+                one ->
+                    unknowns.unread().knows(ApiKind.POD, one.namespace())
+                        || !isSaved.test(state.object(one))
+                        || state.pods(one).stream().allMatch(isSaved))
+            .toList();
     this.namesakes =
         state.workloads().stream()
             .filter(state::isSteady)
@@ -107,13 +124,14 @@ final class AuditedKube {
   }
 
   /**
-   * Returns whether the copy has the workloads of a namespace. Manifests that have none there refer
-   * to those of someone else.
+   * Returns whether the copy would have the workload that a service, a budget or an autoscaler
+   * refers to.
    */
-  boolean knowsPodsOf(String namespace) {
+  boolean knowsTargetOf(Tree object) {
     return ownNodes
-        ? KubeWorkload.KINDS.stream().allMatch(unknowns::knows)
-        : lasting.stream().anyMatch(one -> one.namespace().equals(namespace));
+        ? Stream.concat(Stream.of(ApiKind.POD), KubeWorkload.KINDS.stream())
+            .allMatch(kind -> unknowns.unread().knows(kind, object.namespace()))
+        : OutsideReferences.isMistake(state, object);
   }
 
   /** Returns the date of the import, in nanoseconds since 1970. */
@@ -280,6 +298,72 @@ final class AuditedKube {
   /** Returns what may find a node for a pod that has none on the copy. */
   List<String> placementDoubts(Tree pod, Collection<String> lostZones) {
     return unknowns.ofPending(state, pod, lostZones).stream().toList();
+  }
+
+  /** Returns the doubts about some kinds, as far as the namespaces with pods have them. */
+  List<String> unread(ApiKind... kinds) {
+    return Stream.of(kinds)
+        .flatMap(
+            kind ->
+                kind == ApiKind.POD || !kind.isNamespaced() || lasting.isEmpty()
+                    ? unknowns.unread().anywhere(kind).stream()
+                    : lasting()
+                        .map(KubeWorkload::namespace)
+                        .distinct()
+                        .flatMap(namespace -> unknowns.unread().in(namespace, kind).stream())
+                        .limit(1))
+        .toList();
+  }
+
+  /**
+   * Returns whether a node group is assumed to grow, and has nodes for a pod. The everyday events
+   * then show whether that is enough.
+   */
+  boolean growsFor(Tree pod) {
+    return groups.stream()
+        .anyMatch(
+            label -> eligible(pod).stream().anyMatch(node -> GrowingGroups.isMember(node, label)));
+  }
+
+  /** Returns the object that a weakness is about; empty if it has none. */
+  Tree objectOf(Weakness weakness) {
+    String subject = weakness.subject();
+    if (weakness.rule() == KubeAuditRule.WEBHOOK_DEADLOCK) {
+      return webhooks.get(Prose.capitalized(subject).replace("/", "WebhookConfiguration/"));
+    } else if (weakness.rule() == KubeAuditRule.DRAIN_BLOCKED) {
+      return state.objects().find(ApiKind.BUDGET, subject).orElse(Tree.EMPTY);
+    }
+    int dot = subject.lastIndexOf('.');
+    return Stream.concat(KubeWorkload.KINDS.stream(), Stream.of(ApiKind.POD, ApiKind.CLAIM))
+        .flatMap(kind -> state.objects().find(kind, subject).stream())
+        .findFirst()
+        .or(
+            () ->
+                ImportedKinds.named(
+                        subject
+                            .substring(dot + 1)
+                            .replace("budget", "pdb")
+                            .replace("autoscaler", "hpa")
+                            .replace("claim", "pvc"))
+                    .filter(any -> dot > 0)
+                    .flatMap(kind -> state.objects().find(kind, subject.substring(0, dot))))
+        .orElse(Tree.EMPTY);
+  }
+
+  /** Returns the object that a command of {@link KubectlRemedies} names; empty if it names none. */
+  Tree target(List<String> words) {
+    String[] named = words.get(words.getFirst().equals("rollout") ? 2 : 1).split("/", 2);
+    String namespace = words.contains("-n") ? words.get(words.indexOf("-n") + 1) : "";
+    return ImportedKinds.named(named[0])
+        .filter(any -> named.length == 2)
+        .map(
+            kind ->
+                state
+                    .objects()
+                    .find(kind, namespace, named[1])
+                    .orElseGet(
+                        () -> webhooks.getOrDefault(kind.kind() + "/" + named[1], Tree.EMPTY)))
+        .orElse(Tree.EMPTY);
   }
 
   /** Returns the zones that a failure takes, in which no node can be added. */

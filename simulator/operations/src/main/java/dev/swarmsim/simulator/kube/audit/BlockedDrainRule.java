@@ -11,7 +11,6 @@ import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
-import dev.swarmsim.simulator.kube.rehearsal.KubeUnknowns;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.kube.rehearsal.NodeDrain;
 import dev.swarmsim.simulator.scenario.Action;
@@ -192,9 +191,12 @@ final class BlockedDrainRule {
                                 + " is not evicted"));
     Tree pod = blockade.pods().getFirst();
     var doubts = new ArrayList<String>();
-    KubeUnknowns.ofOwner(budget).ifPresent(doubts::add);
+
     if (Conditions.find(budget, "DisruptionAllowed").text("reason").equals("SyncFailed")) {
       cluster.unknowns().ofController(state, state.workload(pod)).ifPresent(doubts::add);
+    }
+    if (doubts.isEmpty()) {
+      cluster.unknowns().ofBudget(budget).ifPresent(doubts::add);
     }
     cluster.webhooks().stream()
         .flatMap(one -> one.trees("webhooks").stream())
@@ -206,12 +208,7 @@ final class BlockedDrainRule {
             hook ->
                 new Webhooks(state.objects())
                     .selects(hook, "CREATE", ApiKind.POD.resource(), "eviction", List.of(pod)))
-        .forEach(
-            hook ->
-                doubts.add(
-                    "the webhook "
-                        + hook.text("name")
-                        + ", which sees evictions and may move the pod itself"));
+        .forEach(hook -> cluster.unknowns().ofEvictions(hook).ifPresent(doubts::add));
     return new Weakness(
         KubeAuditRule.DRAIN_BLOCKED,
         Severity.HIGH,

@@ -19,6 +19,7 @@ public enum KubeAuditRule implements AuditRule {
   NOT_RUNNING(
       RuleScope.SUBJECT,
       NotRunningRule::find,
+      ApiKind.POD,
       ApiKind.DEPLOYMENT,
       ApiKind.REPLICA_SET,
       ApiKind.STATEFUL_SET,
@@ -45,7 +46,9 @@ public enum KubeAuditRule implements AuditRule {
   SINGLE_REPLICA(RuleScope.GAP, SingleReplicaRule::find, ApiKind.SERVICE, ApiKind.INGRESS),
   NO_EFFECT(RuleScope.NONE, NoEffectRule::find),
   NODE_DOWN(RuleScope.NONE, NodeDownRule::find),
-  NO_HEALTH_CHECK(RuleScope.NONE, NoProbeRule::find, ApiKind.SERVICE);
+  NO_HEALTH_CHECK(RuleScope.NONE, NoProbeRule::find, ApiKind.SERVICE),
+  /** What the whole result depends on; see {@link KubeCopy#suspects}. */
+  UNEXAMINED(RuleScope.NONE, cluster -> Stream.empty());
 
   @SuppressWarnings("ImmutableEnumChecker") // A method reference has no state.
   private final Function<AuditedKube, Stream<Weakness>> finder;
@@ -82,13 +85,22 @@ public enum KubeAuditRule implements AuditRule {
         : Optional.empty();
   }
 
+  @Override
+  public boolean concernsAll() {
+    return this == UNEXAMINED;
+  }
+
   /** Returns the suspects of all rules, the worst first. Without a quorum, only that is judged. */
   static List<Weakness> suspects(AuditedKube cluster) {
     return Arrays.stream(values())
         .filter(rule -> rule == QUORUM || cluster.state().hasQuorum())
         .flatMap(
             rule ->
-                Stream.concat(rule.finder.apply(cluster), rule.unexamined(rule.lacking(cluster))))
+                Stream.concat(
+                    rule.finder
+                        .apply(cluster)
+                        .map(one -> ManagedObjects.withoutTheirFixes(cluster, one)),
+                    rule.unexamined(rule.lacking(cluster))))
         .sorted(
             Comparator.comparing((Weakness one) -> !one.isDecided())
                 .thenComparing(Weakness::severity))
@@ -103,7 +115,7 @@ public enum KubeAuditRule implements AuditRule {
             .filter(any -> this == UPDATE_STUCK)
             .flatMap(one -> cluster.state().pods(one).stream().limit(1))
             .flatMap(pod -> KubeUnknowns.absent(cluster.state(), pod).stream());
-    return Stream.concat(cluster.unknowns().unread(needed).stream(), absent).distinct().toList();
+    return Stream.concat(cluster.unread(needed).stream(), absent).distinct().toList();
   }
 
   /** Returns the undecided result of this rule, if it lacks some kinds. */

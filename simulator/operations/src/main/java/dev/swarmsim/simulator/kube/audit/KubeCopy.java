@@ -1,15 +1,20 @@
 package dev.swarmsim.simulator.kube.audit;
 
-import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.audit.AuditedCopy;
 import dev.swarmsim.simulator.audit.CapacityReport;
 import dev.swarmsim.simulator.audit.EverydayEvents;
+import dev.swarmsim.simulator.audit.Remedy;
+import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.SideEffect;
+import dev.swarmsim.simulator.audit.SourcePlace;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Threshold;
 import dev.swarmsim.simulator.kube.harm.KubeObservations;
+import dev.swarmsim.simulator.kube.imported.ManifestSet;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
+import dev.swarmsim.simulator.kube.rehearsal.UnreadKinds;
 import dev.swarmsim.simulator.kube.rehearsal.WorkloadWatch;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -17,7 +22,9 @@ import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A rehearsal of Kubernetes, as {@code check} uses it. */
@@ -32,7 +39,7 @@ public final class KubeCopy implements AuditedCopy {
 
   private final KubeRehearsal run;
   private final List<String> labels;
-  private final List<Tree> webhooks;
+  private final Optional<ManifestSet> manifests;
   private final List<String> doubts;
 
   /** The cluster as it was last read, and when; null before that. */
@@ -46,25 +53,29 @@ public final class KubeCopy implements AuditedCopy {
    * @param labels the labels whose nodes fail together
    */
   public KubeCopy(KubeRehearsal run, List<String> labels) {
-    this(run, labels, List.of(), List.of());
+    this(run, labels, Optional.empty(), List.of());
   }
 
   /**
    * Wraps a rehearsal that has applied manifests.
    *
-   * @param webhooks their configurations of webhooks, which were not applied
    * @param doubts what may have changed or rejected them
    */
-  KubeCopy(KubeRehearsal run, List<String> labels, List<Tree> webhooks, List<String> doubts) {
+  KubeCopy(
+      KubeRehearsal run,
+      List<String> labels,
+      Optional<ManifestSet> manifests,
+      List<String> doubts) {
     this.run = run;
     this.labels = labels;
-    this.webhooks = webhooks;
+    this.manifests = manifests;
     this.doubts = doubts;
   }
 
   private AuditedKube audited() {
     if (audited == null || auditedNanos != run.nowNanos()) {
-      audited = new AuditedKube(run.state(), run.scenario(), labels, webhooks);
+      audited =
+          new AuditedKube(run, labels, manifests.map(ManifestSet::webhooks).orElse(List.of()));
       auditedNanos = run.nowNanos();
     }
     return audited;
@@ -76,8 +87,13 @@ public final class KubeCopy implements AuditedCopy {
   }
 
   @Override
+  public UserAssumptions assumptions() {
+    return run.assumptions();
+  }
+
+  @Override
   public AuditedCopy fresh() {
-    return new KubeCopy(run.fresh(), labels, webhooks, doubts);
+    return new KubeCopy(run.fresh(), labels, manifests, doubts);
   }
 
   @Override
@@ -92,7 +108,31 @@ public final class KubeCopy implements AuditedCopy {
 
   @Override
   public List<Weakness> suspects() {
-    return KubeAuditRule.suspects(audited());
+    return Stream.concat(
+            KubeAuditRule.suspects(audited()).stream(),
+            Stream.concat(doubts.stream(), run.doubts().stream())
+                .collect(
+                    Collectors.groupingBy(KubeCopy::subject, TreeMap::new, Collectors.toList()))
+                .entrySet()
+                .stream()
+                .map(
+                    same ->
+                        new Weakness(
+                            KubeAuditRule.UNEXAMINED,
+                            Severity.CRITICAL,
+                            same.getKey(),
+                            "The copy may differ from your cluster.",
+                            new Weakness.Unexamined(),
+                            List::of,
+                            "",
+                            same.getValue())))
+        .toList();
+  }
+
+  private static String subject(String doubt) {
+    return UserAssumptions.subjectOf(doubt)
+        .replaceFirst("^the (controller of )?", "")
+        .replaceAll(",? ", "-");
   }
 
   @Override
@@ -108,6 +148,18 @@ public final class KubeCopy implements AuditedCopy {
   @Override
   public boolean hasOwnNodes() {
     return audited().hasOwnNodes();
+  }
+
+  @Override
+  public Optional<SourcePlace> place(Weakness weakness) {
+    return manifests
+        .flatMap(all -> all.origin(audited().objectOf(weakness)))
+        .map(origin -> new SourcePlace(origin.file(), origin.line(), origin.template()));
+  }
+
+  @Override
+  public List<String> diff(Remedy remedy) {
+    return manifests.map(all -> ManifestDiff.of(remedy, audited(), all)).orElse(List.of());
   }
 
   @Override
@@ -133,11 +185,6 @@ public final class KubeCopy implements AuditedCopy {
   @Override
   public String caveat() {
     return hasOwnNodes() ? "" : " This holds for the default cluster.";
-  }
-
-  @Override
-  public List<String> doubts() {
-    return Stream.concat(doubts.stream(), run.doubts().stream()).distinct().toList();
   }
 
   @Override
@@ -189,7 +236,12 @@ public final class KubeCopy implements AuditedCopy {
                         audited().subject(impact.workload()),
                         impact.hasGap() ? impact.lowPoint() : "")));
     List<String> unknown =
-        Stream.concat(watch.doubts().stream(), Harm.doubts(harms).stream()).distinct().toList();
+        assumptions()
+            .open(
+                Stream.concat(watch.doubts().stream(), Harm.doubts(harms).stream())
+                    .distinct()
+                    .filter(doubt -> !UnreadKinds.isOne(doubt))
+                    .toList());
     if (!unknown.isEmpty()) {
       effects.add(
           new SideEffect.Caution(
@@ -215,7 +267,9 @@ public final class KubeCopy implements AuditedCopy {
     }
     var aftermath =
         new KubeTrial.KubeAftermath(
-            watch, run.state(), new KubeObservations(run, watch).evidentHarms());
+            watch,
+            run.state(),
+            assumptions().withoutToleratedGaps(new KubeObservations(run, watch).evidentHarms()));
     return trial -> ((KubeTrial) trial).harm().apply(aftermath);
   }
 }

@@ -5,7 +5,6 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.audit.EverydayEvent;
 import dev.swarmsim.simulator.audit.EverydayEvents;
-import dev.swarmsim.simulator.audit.RuleScope;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Judge;
@@ -310,7 +309,7 @@ final class KubeEveryday implements EverydayEvents {
     // Pods that are kept apart, or keep their identity, are meant to wait for their node while the
     // others serve.
     boolean waitsForNode =
-        (unplaced && !RuleScope.lacksRoom(harm))
+        (unplaced && !harm.lacksRoom())
             || List.of(PodShortfalls.STATEFUL, PodShortfalls.SPARED, PodShortfalls.TOLERATES)
                 .contains(reason);
     // What needs the only control plane is part of the finding about the quorum.
@@ -336,7 +335,7 @@ final class KubeEveryday implements EverydayEvents {
       return internal && reason.startsWith("the network policy");
     }
     return incomplete
-        || !cluster.knowsPodsOf(service.namespace())
+        || !cluster.knowsTargetOf(service)
         || (internal && lasting.stream().noneMatch(one -> one.label().equals(service.key())));
   }
 

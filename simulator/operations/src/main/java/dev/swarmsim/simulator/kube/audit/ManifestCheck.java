@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -83,27 +84,27 @@ public record ManifestCheck(Optional<AuditedCopy> before, AuditedCopy after, Lis
         objects.stream().collect(Collectors.partitioningBy(ManifestCheck::hasPods));
     Predicate<Tree> isNamespace = one -> one.text("kind").equals(ApiKind.NAMESPACE.kind());
     // Pods come last, so that they find their accounts, quotas and limits.
-    apply(run, "assumed-namespaces", assumed.stream().filter(isNamespace).toList());
+    apply(run, manifests, "assumed-namespaces", assumed.stream().filter(isNamespace).toList());
     WorkloadWatch watch = run.watch();
-    apply(run, "namespaces", objects.stream().filter(isNamespace).toList());
+    apply(run, manifests, "namespaces", objects.stream().filter(isNamespace).toList());
     apply(
         run,
+        manifests,
         "settings",
         Stream.concat(assumed.stream(), byPods.get(false).stream())
             .filter(isNamespace.negate())
             .map(one -> cluster.isPresent() ? one : DefaultCluster.adapted(one))
             .toList());
-    apply(run, "workloads", byPods.get(true));
+    apply(run, manifests, "workloads", byPods.get(true));
     var doubts = new ArrayList<>(cluster.isPresent() ? watch.doubts() : run.doubts());
     List<String> deciding =
         byPods.get(true).isEmpty() ? manifests.customKinds() : manifests.customWorkloadKinds();
-    if (!deciding.isEmpty()) {
-      doubts.add("the controller of " + Prose.list(deciding) + ", which does not run on the copy");
-    }
+    deciding.forEach(
+        kind -> doubts.add("the controller of " + kind + ", which does not run on the copy"));
     return new ManifestCheck(
         before,
-        new KubeCopy(run.reopen(run.scenario()), zones, manifests.webhooks(), doubts),
-        notes(cluster.isEmpty(), manifests, assumed));
+        new KubeCopy(run.reopen(run.scenario()), zones, Optional.of(manifests), doubts),
+        notes(cluster.isEmpty(), run, manifests, assumed));
   }
 
   private static ManifestSet read(
@@ -139,7 +140,8 @@ public record ManifestCheck(Optional<AuditedCopy> before, AuditedCopy after, Lis
         .isPresent();
   }
 
-  private static void apply(KubeRehearsal run, String name, List<Tree> objects)
+  private static void apply(
+      KubeRehearsal run, ManifestSet manifests, String name, List<Tree> objects)
       throws RejectedManifests {
     if (objects.isEmpty()) {
       return;
@@ -154,23 +156,42 @@ public record ManifestCheck(Optional<AuditedCopy> before, AuditedCopy after, Lis
                 file, objects.stream().map(Tree::toString).collect(Collectors.joining("\n---\n"))));
     watch.close();
     if (end.exitCode() != 0) {
+      UnaryOperator<String> placed =
+          line ->
+              objects.stream()
+                  .filter(
+                      one ->
+                          line.startsWith(
+                              one.text("kind").toLowerCase(Locale.ROOT)
+                                  + " "
+                                  + one.key().replaceFirst("^/", "")
+                                  + ": "))
+                  .flatMap(one -> manifests.origin(one).stream())
+                  .findFirst()
+                  .map(origin -> origin + ": " + line)
+                  .orElse(line);
       throw new RejectedManifests(
-          String.join(
-                  "\n", KubectlErrors.of(words, end, watch.writes(), kind -> true, false).lines())
+          KubectlErrors.of(words, end, watch.writes(), kind -> List.of(), false).lines().stream()
+              .map(placed)
+              .collect(Collectors.joining("\n"))
               .replaceAll("( from)? \"" + Pattern.quote(file) + "\"", ""));
     }
     run.settle();
   }
 
-  private static List<String> notes(boolean byDefault, ManifestSet manifests, List<Tree> assumed) {
-    var notes = new ArrayList<String>(byDefault ? List.of(DefaultCluster.DESCRIPTION) : List.of());
+  private static List<String> notes(
+      boolean byDefault, KubeRehearsal run, ManifestSet manifests, List<Tree> assumed) {
+    var notes =
+        new ArrayList<String>(
+            byDefault ? ClusterFile.of(run.scenario()).orElseThrow().capture().notes() : List.of());
     List<String> names =
         assumed.stream()
             .filter(one -> !one.text("kind").equals(ApiKind.NAMESPACE.kind()))
             .map(one -> one.text("kind").toLowerCase(Locale.ROOT) + "/" + one.name())
-            .toList();
+            .collect(Collectors.toCollection(ArrayList::new));
+    names.addAll(byDefault ? OutsideReferences.assumed(run.state()) : List.of());
     if (!names.isEmpty()) {
-      notes.add("Assumed to exist: " + Prose.list(names) + ".");
+      notes.add("Assumed to exist: " + String.join(", ", names) + ".");
     }
     if (!manifests.customKinds().isEmpty()) {
       notes.add(

@@ -42,7 +42,7 @@ final class NoEffectRule {
             any ->
                 Owners.controller(budget).isEmpty()
                     && state.objects().selected(ApiKind.POD, budget.namespace(), selector).isEmpty()
-                    && cluster.knowsPodsOf(budget.namespace())
+                    && cluster.knowsTargetOf(budget)
                     && !KubeRoutes.hasTemplate(state, budget.namespace(), selector))
         .map(
             any ->
@@ -64,7 +64,7 @@ final class NoEffectRule {
                   "autoscaler",
                   "is for the %s %s, which does not exist".formatted(target.kind(), target.name()),
                   "Correct its scaleTargetRef, or delete it."))
-          .filter(any -> cluster.knowsPodsOf(scaler.namespace()));
+          .filter(any -> cluster.knowsTargetOf(scaler));
     }
     return cluster.state().ready(target).stream()
         .limit(1)

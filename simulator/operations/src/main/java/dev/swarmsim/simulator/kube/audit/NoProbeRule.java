@@ -22,6 +22,10 @@ final class NoProbeRule {
   private static final long HANG_NANOS = Times.MINUTE;
 
   private static final List<Integer> HTTP_PORTS = List.of(80, 3000, 5000, 8000, 8080, 9000, 9090);
+
+  /** The names of ports that exist for a scraper, or only because a service needs one. */
+  private static final String NO_REQUESTS = "dummy|unused|placeholder|.*metrics?";
+
   private static final String OWN_CHECK = "YOUR-CHECK";
 
   private NoProbeRule() {}
@@ -31,6 +35,12 @@ final class NoProbeRule {
     return cluster
         .lasting()
         .filter(one -> !state.ready(one).isEmpty() && state.object(one).has("spec.template"))
+
+        // The probes of the platform and of operators are not the user's to choose.
+        .filter(
+            one ->
+                !(cluster.hasOwnNodes() && one.namespace().equals("kube-system"))
+                    && ManagedObjects.manager(cluster, state.object(one)).isEmpty())
         .flatMap(one -> find(cluster, one).stream());
   }
 
@@ -42,6 +52,7 @@ final class NoProbeRule {
     List<Tree> ports =
         PodTraits.services(cluster.state(), pod).stream()
             .flatMap(service -> service.trees("spec.ports").stream())
+            .filter(port -> !port.text("name").matches(NO_REQUESTS))
             .toList();
     if (ports.isEmpty()
         || containers.stream()

@@ -36,6 +36,7 @@ final class NoReplacementRule {
     if (object.isEmpty()
         || pods.size() > 1
         || PodTraits.isReplaced(pod)
+        || cluster.unknowns().isReplacedByOperator(cluster.state().objects(), pod)
         || place.filter(cluster::keepsQuorum).isEmpty()) {
       return Optional.empty();
     }
@@ -71,7 +72,8 @@ final class NoReplacementRule {
                           .asRecovery()
                           .provided(
                               "It is for after the failure, and only if the node is really off.")),
-              "If your provider removes lost nodes, or this is in your runbook, waive this."));
+              "If your provider removes lost nodes, or this is in your runbook, waive this.",
+              cluster.unknowns().ofStranded(object).stream().toList()));
     }
     // The first toleration that matches a taint decides.
     var tolerations =

@@ -51,7 +51,7 @@ final class NoRoomRule {
                             PodTraits::isReplaced,
                             unplaced ->
                                 unplaced.stream()
-                                    .filter(PlacementModel.Unplaced::lacksRoom)
+                                    .filter(one -> one.lacksRoom() && !cluster.growsFor(one.pod()))
                                     .toList())))
         .filter(overflow -> !overflow.pods().isEmpty())
         .forEach(

@@ -62,7 +62,9 @@ final class NotRunningRule {
 
   private static Optional<Weakness> shortage(AuditedKube cluster, KubeWorkload workload) {
     KubeState state = cluster.state();
-    int ready = state.ready(workload).size();
+    // A pod in a crash loop may be ready by chance.
+    long ready =
+        state.ready(workload).stream().filter(pod -> !cluster.unknowns().keepsFailing(pod)).count();
     if (UnfinishedRolloutRule.applies(state, workload)) {
       return Optional.empty();
     }

@@ -28,25 +28,26 @@ final class NotSpreadRule {
             .map(
                 loss ->
                     new Weakness(
-                        KubeAuditRule.NOT_SPREAD,
-                        Severity.MEDIUM,
-                        cluster.subject(workload),
-                        "All %s pods of %s run %s, %s."
-                            .formatted(
-                                pods,
-                                workload.label(),
-                                AuditedKube.at(loss),
-                                disk.map(
-                                        claim ->
-                                            "since they share the ReadWriteOnce claim " + claim)
-                                    .orElse("although they may run elsewhere")),
-                        KubeTrial.powerCut(loss, run -> run.gap(workload)),
-                        () -> disk.isPresent() ? List.of() : remedies(cluster, workload),
-                        disk.isPresent()
-                            ? StuckRolloutRule.OWN_CLAIMS
-                            : cluster.sample(workload).has("spec.affinity.podAffinity")
-                                ? "Its podAffinity may keep them together."
-                                : ""));
+                            KubeAuditRule.NOT_SPREAD,
+                            Severity.MEDIUM,
+                            cluster.subject(workload),
+                            "All %s pods of %s run %s, %s."
+                                .formatted(
+                                    pods,
+                                    workload.label(),
+                                    AuditedKube.at(loss),
+                                    disk.map(
+                                            claim ->
+                                                "since they share the ReadWriteOnce claim " + claim)
+                                        .orElse("although they may run elsewhere")),
+                            KubeTrial.powerCut(loss, run -> run.gap(workload)),
+                            () -> disk.isPresent() ? List.of() : remedies(cluster, workload),
+                            disk.isPresent()
+                                ? StuckRolloutRule.OWN_CLAIMS
+                                : cluster.sample(workload).has("spec.affinity.podAffinity")
+                                    ? "Its podAffinity may keep them together."
+                                    : "")
+                        .sharing(disk.isPresent() ? "" : loss.name()));
   }
 
   /** Pods that already have rules for their spread were placed when other nodes were missing. */

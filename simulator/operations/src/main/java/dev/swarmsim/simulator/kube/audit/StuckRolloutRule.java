@@ -62,6 +62,7 @@ final class StuckRolloutRule {
     return cluster.state().ready(workload).stream()
         .limit(workload.is(ApiKind.DAEMON_SET) ? Long.MAX_VALUE : 1)
         .flatMap(pod -> cluster.model().refusal(PodTraits.successor(pod)).stream())
+        .filter(refusal -> workload.is(ApiKind.DAEMON_SET) || !cluster.growsFor(refusal.pod()))
         .findFirst()
         .map(
             refusal -> {
@@ -80,6 +81,24 @@ final class StuckRolloutRule {
                       .noneMatch(reason -> reason.contains("ReadWriteOncePod"))) {
                 doubts.addAll(cluster.placementDoubts(refusal.pod(), List.of()));
                 doubts.addAll(cluster.nodeDoubts());
+              }
+              if (cluster.liveNodes().stream()
+                  .noneMatch(node -> Nodes.isSelected(refusal.pod().tree("spec"), node))) {
+                return weakness(
+                        cluster,
+                        workload,
+                        "no node has the labels that its pods select any more",
+                        "")
+                    .curedBy(
+                        () ->
+                            KubectlRemedies.morePlaces(
+                                    cluster,
+                                    cluster.state().object(workload),
+                                    refusal.pod(),
+                                    List.of())
+                                .toList(),
+                        "Or give a node these labels.")
+                    .dependingOn(doubts);
               }
               return weakness(
                       cluster,

@@ -26,7 +26,7 @@ final class TiedVolumeRule {
     return Stream.concat(
         cluster.eachRunning(TiedVolumeRule::find),
         KubeAuditRule.VOLUME_TIED.unexamined(
-            hasClaims ? cluster.unknowns().unread(ApiKind.CLAIM, ApiKind.VOLUME) : List.of()));
+            hasClaims ? cluster.unread(ApiKind.CLAIM, ApiKind.VOLUME) : List.of()));
   }
 
   private static Optional<Weakness> find(AuditedKube cluster, KubeWorkload workload) {

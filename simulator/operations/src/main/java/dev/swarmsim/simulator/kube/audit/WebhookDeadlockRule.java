@@ -45,7 +45,8 @@ final class WebhookDeadlockRule {
         configuration.text("kind").replace("WebhookConfiguration", "").toLowerCase(Locale.ROOT)
             + "/"
             + configuration.name();
-    var doubts = new ArrayList<>(cluster.unknowns().unread(ApiKind.NAMESPACE));
+    var doubts =
+        new ArrayList<>(cluster.unknowns().unread().in(first.namespace(), ApiKind.NAMESPACE));
     cluster.unknowns().ofController(state, first).ifPresent(doubts::add);
     if (hooks.stream().allMatch(one -> one.has("matchConditions"))) {
       doubts.add(

@@ -8,6 +8,7 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Observation;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
+import dev.swarmsim.simulator.kube.rehearsal.KubeUnknowns;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.kube.rehearsal.PodShortfalls;
 import dev.swarmsim.simulator.kube.rehearsal.UserWrite;
@@ -17,22 +18,20 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Observes what was deleted: on request, as a consequence, and not to the end. */
 final class KubeDeletions {
-  /** The finalizers that Kubernetes itself removes. */
-  private static final Pattern KNOWN_FINALIZER =
-      Pattern.compile("kubernetes\\.io/.*|batch\\.kubernetes\\.io/.*|orphan|foregroundDeletion");
 
   private final KubeState before;
   private final KubeState after;
+  private final KubeUnknowns unknowns;
   private final List<UserWrite> deletions;
   private final Set<String> requestedUids;
 
-  KubeDeletions(KubeState before, KubeState after, List<UserWrite> writes) {
+  KubeDeletions(KubeState before, KubeState after, List<UserWrite> writes, KubeUnknowns unknowns) {
+    this.unknowns = unknowns;
     this.before = before;
     this.after = after;
     this.deletions =
@@ -154,12 +153,8 @@ final class KubeDeletions {
                         Prose.list(
                             finalizers.isEmpty() ? object.texts("spec.finalizers") : finalizers)),
                 finalizers.stream()
-                    .filter(name -> !KNOWN_FINALIZER.matcher(name).matches())
+                    .filter(KubeUnknowns::isForeignFinalizer)
                     .findFirst()
-                    .map(
-                        name ->
-                            "the controller of the finalizer "
-                                + name
-                                + ", which does not run on the copy")));
+                    .map(unknowns::ofFinalizer)));
   }
 }

@@ -53,7 +53,7 @@ public final class KubeObservations {
     this.before = watch.before();
     this.after = run.state();
     this.unknowns = run.unknowns();
-    this.deletions = new KubeDeletions(before, after, watch.writes());
+    this.deletions = new KubeDeletions(before, after, watch.writes(), unknowns);
   }
 
   /**
@@ -111,7 +111,9 @@ public final class KubeObservations {
     var seen = new ArrayList<>(earlier);
     seen.add(
         new Observation.Control(CONTROL, before.hasQuorum(), withoutQuorum, after.hasQuorum()));
+    Set<String> changed = before.namespacesThatDiffer(after);
     Stream.concat(before.workloads().stream(), after.workloads().stream())
+        .filter(one -> changed.contains(one.namespace()))
         .distinct()
         .filter(this::isTouched)
         .map(this::replicas)
@@ -119,7 +121,8 @@ public final class KubeObservations {
     if (after.hasQuorum()) {
       seen.addAll(
           new KubeRoutes(before, unknowns)
-              .until(after, one -> deletions.isRemoved(one) || wasCrashing(one)));
+              .until(
+                  after, changed::contains, one -> deletions.isRemoved(one) || wasCrashing(one)));
       seen.addAll(deletions.observations());
       seen.addAll(earlier.isEmpty() ? evictions() : List.of());
     }
@@ -178,7 +181,9 @@ public final class KubeObservations {
     Observation.Level now = PodLevels.of(after, workload);
     // Without a template, nothing says how many pods there should be but how many there were.
     int desired =
-        after.object(workload).has("spec.template") || workload.isJob()
+        after.object(workload).has("spec.template")
+                || workload.isJob()
+                || workload.is(ApiKind.DAEMON_SET)
             ? now.desired()
             : Math.max(now.desired(), before.desired(workload));
     return new Observation.Level(
@@ -219,7 +224,7 @@ public final class KubeObservations {
             .doubt()
             .or(
                 () ->
-                    unknowns.unread(ApiKind.SECRET).stream()
+                    unknowns.unread().anywhere(ApiKind.SECRET).stream()
                         .filter(any -> lacksSecret)
                         .findFirst()));
   }

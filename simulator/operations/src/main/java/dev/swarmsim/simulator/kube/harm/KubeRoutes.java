@@ -13,6 +13,7 @@ import dev.swarmsim.simulator.kube.rehearsal.KubeUnknowns;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,9 @@ public final class KubeRoutes {
   private final KubeUnknowns unknowns;
   private final Optional<KubeRoutes> earlier;
   private final ServiceRoutes proxy = new ServiceRoutes("");
-  private final Map<String, List<Tree>> podsByAddress;
+
+  /** By namespace and address, as far as they were needed. */
+  private final Map<String, Map<String, List<Tree>>> podsByAddress = new HashMap<>();
 
   /** A pod that responds on a port. */
   private record End(Tree pod, String protocol, int port) {}
@@ -68,11 +71,7 @@ public final class KubeRoutes {
     this.state = state;
     this.unknowns = unknowns;
     this.earlier = earlier;
-    this.podsByAddress =
-        state.objects().unsorted(ApiKind.POD).stream()
-            .filter(pod -> state.serves(pod) || (KubeWorkload.isMirror(pod) && Pods.isReady(pod)))
-            .collect(
-                Collectors.groupingBy(pod -> pod.namespace() + " " + pod.text("status.podIP")));
+
     proxy
         .objects()
         .mirror(
@@ -82,7 +81,7 @@ public final class KubeRoutes {
   /** Returns each route as it is now, as if it were new. */
   public List<Observation> present() {
     var seen = new ArrayList<Observation>();
-    routes()
+    routes(any -> true)
         .forEach(
             (subject, paths) ->
                 seen.add(
@@ -98,13 +97,18 @@ public final class KubeRoutes {
   /**
    * Returns each route of a later time, beside what it is now.
    *
+   * @param changed whether anything in a namespace differs by then
    * @param removed whether a workload is not expected to serve, as when the user has removed it
    */
-  List<Observation> until(KubeState later, Predicate<KubeWorkload> removed) {
-    Map<Harm.Subject, List<Path>> before = routes();
+  List<Observation> until(
+      KubeState later, Predicate<String> changed, Predicate<KubeWorkload> removed) {
+    // Only a network policy makes a route depend on other namespaces.
+    Predicate<String> concerned =
+        changed.or(namespace -> !later.objects().in(ApiKind.NETWORK_POLICY, namespace).isEmpty());
+    Map<Harm.Subject, List<Path>> before = routes(concerned);
     var seen = new ArrayList<Observation>();
     new KubeRoutes(later, unknowns, Optional.of(this))
-        .routes()
+        .routes(concerned)
         .forEach(
             (subject, paths) -> {
               List<Path> old = before.getOrDefault(subject, List.of());
@@ -164,20 +168,18 @@ public final class KubeRoutes {
         .anyMatch(end -> end.pod().uid().equals(pod.uid()));
   }
 
-  private Map<Harm.Subject, List<Path>> routes() {
+  private Map<Harm.Subject, List<Path>> routes(Predicate<String> namespaces) {
     var routes = new LinkedHashMap<Harm.Subject, List<Path>>();
-    if (!unknowns.knows(ApiKind.SERVICE)) {
-      return routes;
-    }
+
     for (Tree service : state.objects().all(ApiKind.SERVICE)) {
-      if (!service.isDeleting()) {
+      if (namespaces.test(service.namespace()) && !service.isDeleting()) {
         routes.put(
             new Harm.Subject("service", service.key()),
             service.trees("spec.ports").stream().map(port -> path(service, port)).toList());
       }
     }
     for (Tree ingress : state.objects().all(ApiKind.INGRESS)) {
-      if (!ingress.isDeleting()) {
+      if (namespaces.test(ingress.namespace()) && !ingress.isDeleting()) {
         routes.put(
             new Harm.Subject("ingress", ingress.key()),
             backends(ingress)
@@ -224,7 +226,9 @@ public final class KubeRoutes {
             .filter(one -> !one.isDeleting())
             .orElse(Tree.EMPTY);
     if (service.isEmpty()) {
-      return Path.broken(named + ABSENT);
+      return unknowns.unread().knows(ApiKind.SERVICE, namespace)
+          ? Path.broken(named + ABSENT)
+          : Path.ELSEWHERE;
     } else if (service.text("spec.type").equals("ExternalName")) {
       return Path.ELSEWHERE;
     }
@@ -294,11 +298,18 @@ public final class KubeRoutes {
         .flatMap(
             backend ->
                 podsByAddress
-                    .getOrDefault(service.namespace() + " " + backend.address(), List.of())
+                    .computeIfAbsent(service.namespace(), this::responding)
+                    .getOrDefault(backend.address(), List.of())
                     .stream()
                     .filter(pod -> selector.matches(pod.labels()))
                     .map(pod -> new End(pod, port.text("protocol"), backend.port())))
         .toList();
+  }
+
+  private Map<String, List<Tree>> responding(String namespace) {
+    return state.objects().in(ApiKind.POD, namespace).stream()
+        .filter(pod -> state.serves(pod) || (KubeWorkload.isMirror(pod) && Pods.isReady(pod)))
+        .collect(Collectors.groupingBy(pod -> pod.text("status.podIP")));
   }
 
   private static Selector selector(Tree service) {

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.kube.harm;
 
 import dev.swarmsim.kubernetes.api.ObjectCache;
+import dev.swarmsim.kubernetes.control.VolumeMatching;
 import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
@@ -10,7 +11,6 @@ import dev.swarmsim.kubernetes.scheduling.PlacementModel;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Computes whether the next pod of a workload has a node, with the scheduler's filters. */
 public final class NextPlaces {
@@ -41,19 +41,23 @@ public final class NextPlaces {
 
   /** Any other pod leaves a place that its successor can take. */
   private boolean mayLoseItsPlace(Tree pod) {
-    Tree spec = pod.tree("spec");
     Tree node = objects.find(ApiKind.NODE, "", Pods.node(pod)).orElse(Tree.EMPTY);
-    return !Nodes.tolerates(spec, Nodes.taints(node))
-        || !Nodes.isSelected(spec, node)
-        || !Pods.claims(pod).isEmpty()
-        || Stream.of("podAffinity", "podAntiAffinity")
-            .anyMatch(
-                part ->
-                    spec.tree("affinity")
-                        .tree(part)
-                        .has("requiredDuringSchedulingIgnoredDuringExecution"))
-        || spec.trees("topologySpreadConstraints").stream()
-            .anyMatch(one -> one.text("whenUnsatisfiable").equals("DoNotSchedule"));
+    return PlacementModel.mayLoseItsPlace(pod, node)
+        || !Pods.claims(pod).stream()
+            .allMatch(claim -> isBoundAt(pod.namespace() + "/" + claim, node));
+  }
+
+  private boolean isBoundAt(String claim, Tree node) {
+    return objects
+        .find(ApiKind.CLAIM, claim)
+        .filter(one -> !one.isDeleting())
+        .flatMap(one -> objects.find(ApiKind.VOLUME, "", one.text("spec.volumeName")))
+        .filter(
+            volume ->
+                VolumeMatching.isAt(volume, node)
+                    && Nodes.topology(volume, "zone").isEmpty()
+                    && Nodes.topology(volume, "region").isEmpty())
+        .isPresent();
   }
 
   Optional<String> refusal(Tree old, Tree pod) {

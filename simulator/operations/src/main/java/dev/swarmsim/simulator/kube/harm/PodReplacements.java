@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -240,7 +241,7 @@ public final class PodReplacements {
         PodShortfalls.reason(state, workload),
         unknowns
             .ofShortfall(state, workload, lostZones)
-            .or(() -> KubeUnknowns.ofOwner(state.object(workload)).filter(any -> stranded))
+            .or(() -> stranded ? unknowns.ofStranded(state.object(workload)) : Optional.empty())
             .filter(any -> state.hasQuorum()));
   }
 }

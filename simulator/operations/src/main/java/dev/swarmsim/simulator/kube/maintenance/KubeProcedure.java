@@ -46,7 +46,7 @@ final class KubeProcedure {
     this.before = watch.before();
     this.state = before;
     this.unknowns = rehearsal.unknowns();
-    this.log = new ProcedureLog(rehearsal);
+    this.log = new ProcedureLog(rehearsal, rehearsal.assumptions());
   }
 
   /** Drains the node. If that does not finish, the node is not turned off afterwards. */
@@ -65,10 +65,14 @@ final class KubeProcedure {
         .ifPresent(error -> log.note(Tone.BAD, "the drain fails: " + error));
 
     if (!drain.unmanaged().isEmpty()) {
+      boolean owned =
+          drain.unmanaged().stream().allMatch(pod -> KubeUnknowns.operatorOf(pod).isPresent());
       log.note(
-          Tone.BAD,
-          "the drain is refused without --force, which deletes these pods for good, since they have"
-              + " no controller: "
+          owned ? Tone.WARNING : Tone.BAD,
+          "the drain is refused without --force, "
+              + (owned
+                  ? "since the operator of these pods is not marked as their controller: "
+                  : "which deletes these pods for good, since they have no controller: ")
               + Prose.list(drain.unmanaged().stream().map(Tree::key).toList()));
     }
     if (!drain.withLocalData().isEmpty()) {

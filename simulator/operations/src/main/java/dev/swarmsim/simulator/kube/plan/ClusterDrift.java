@@ -76,10 +76,18 @@ public final class ClusterDrift {
         continue;
       } else if (!old.knows(kind) || !now.knows(kind)) {
         unread.add(kind.plural());
-        continue;
       }
       Map<String, Tree> before = byName(old, kind);
       Map<String, Tree> after = byName(now, kind);
+      Stream.of(before, after)
+          .forEach(
+              objects ->
+                  objects
+                      .values()
+                      .removeIf(
+                          one ->
+                              !old.knows(kind, one.namespace())
+                                  || !now.knows(kind, one.namespace())));
       Stream.concat(before.keySet().stream(), after.keySet().stream())
           .distinct()
           .sorted(NaturalOrder.INSTANCE)
@@ -105,7 +113,8 @@ public final class ClusterDrift {
               + " --earlier FILE keeps that of FILE.");
     }
     if (!unread.isEmpty()) {
-      warnings.add("Not compared, since an import lacks them: " + String.join(", ", unread) + ".");
+      warnings.add(
+          "Not compared, as far as an import lacks them: " + String.join(", ", unread) + ".");
     }
     if (!knowsDrivers
         && now.all(ApiKind.VOLUME).stream().anyMatch(volume -> volume.has("spec.csi"))) {

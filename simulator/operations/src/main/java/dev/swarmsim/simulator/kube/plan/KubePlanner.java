@@ -8,6 +8,7 @@ import dev.swarmsim.kubernetes.rules.PodAdmission;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.Judge;
 import dev.swarmsim.simulator.kube.harm.KubeObservations;
 import dev.swarmsim.simulator.kube.imported.ImportedKinds;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
@@ -71,7 +72,8 @@ public final class KubePlanner {
     watch.close();
     KubeState after = rehearsal.state();
     var observations = new KubeObservations(rehearsal, watch);
-    KubectlErrors errors = KubectlErrors.of(words, end, writes, unknowns::knows, withValues);
+    KubectlErrors errors =
+        KubectlErrors.of(words, end, writes, kind -> unknowns.unread().anywhere(kind), withValues);
     var doubts = new TreeSet<>(watch.doubts());
     doubts.addAll(errors.doubts());
     var changes = new TreeMap<String, ObjectChange>(NaturalOrder.INSTANCE);
@@ -111,10 +113,11 @@ public final class KubePlanner {
         unchanged.add(kind.resource().qualified(noun(kind)) + "/" + write.name());
         continue;
       }
-      (ImportedKinds.ALL.contains(kind) ? doubts : unimported).addAll(unknowns.unread(kind));
-      KubeUnknowns.ofOwner(old).filter(any -> kind != ApiKind.POD).ifPresent(doubts::add);
+      (ImportedKinds.ALL.contains(kind) ? doubts : unimported)
+          .addAll(unknowns.unread().in(namespace, kind));
+      unknowns.ofChange(old).filter(any -> kind != ApiKind.POD).ifPresent(doubts::add);
       if (settings.stream().anyMatch(setting -> setting.name().equals("replicas"))) {
-        doubts.addAll(unknowns.unread(ApiKind.AUTOSCALER));
+        doubts.addAll(unknowns.unread().in(namespace, ApiKind.AUTOSCALER));
       }
       if (unknowns.lacksHashKey() && settings.stream().anyMatch(ObjectDiff::isHidden)) {
         doubts.add("hidden values, which the file has no key to compare");
@@ -134,8 +137,8 @@ public final class KubePlanner {
           new ObjectChange(
               noun(kind),
               name,
-              unknowns.knows(kind) ? operation : ObjectChange.Operation.UNKNOWN,
-              unknowns.knows(kind) ? settings : List.of(),
+              unknowns.unread().knows(kind, namespace) ? operation : ObjectChange.Operation.UNKNOWN,
+              unknowns.unread().knows(kind, namespace) ? settings : List.of(),
               hasPods ? Optional.of(observations.rollout(workload)) : Optional.empty(),
               ObjectDiff.images(now).stream()
                   .filter(image -> !removed && !tried.contains(image))
@@ -170,9 +173,14 @@ public final class KubePlanner {
       doubts.addAll(unimported);
     }
 
+    // kubectl has given up on evictions that the real cluster may allow.
+    boolean mayDrain =
+        writes.stream().filter(write -> !write.result().succeeded()).allMatch(UserWrite::isEviction)
+            && !observations.evictions().isEmpty()
+            && Judge.harms(observations.evictions()).stream().noneMatch(Harm::isCertain);
     return new Plan(
         List.copyOf(changes.values()),
-        errors.lines(),
+        mayDrain ? List.of() : errors.lines(),
         KubectlErrors.warnings(end, withValues),
         List.copyOf(unchanged),
         harms,

@@ -9,6 +9,8 @@ import dev.swarmsim.kubernetes.object.Selector;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.security.PodSecurity;
+import dev.swarmsim.simulator.assumption.AssumptionForm;
+import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.kube.imported.ClusterCapture;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -46,6 +48,8 @@ final class AdmissionDoubts {
           "spec.priority");
 
   private final Optional<ClusterCapture> capture;
+  private final UserAssumptions assumptions;
+  private final UnreadKinds unread;
 
   /** The newest imported pod of each template; filled when it is first used. */
   private final Map<List<String>, Tree> newest = new HashMap<>();
@@ -64,7 +68,10 @@ final class AdmissionDoubts {
     }
   }
 
-  AdmissionDoubts(Optional<ClusterCapture> capture) {
+  AdmissionDoubts(
+      Optional<ClusterCapture> capture, UserAssumptions assumptions, UnreadKinds unread) {
+    this.assumptions = assumptions;
+    this.unread = unread;
     this.capture = capture;
   }
 
@@ -94,10 +101,15 @@ final class AdmissionDoubts {
   }
 
   private List<String> unread() {
-    return KINDS.stream()
-        .filter(kind -> capture.filter(known -> !known.knows(kind)).isPresent())
-        .map(KubeUnknowns::notRead)
-        .toList();
+    return unread.anywhere(KINDS.toArray(ApiKind[]::new));
+  }
+
+  /** Returns the doubt about a gate, unless the user assumes that it admits everything as it is. */
+  private Optional<String> doubt(Gate gate, String clause) {
+    return assumptions.doubt(
+        gate.doubt(clause),
+        gate.kind() == ApiKind.ADMISSION_POLICY ? AssumptionForm.POLICY : AssumptionForm.WEBHOOK,
+        gate.name());
   }
 
   private boolean selects(
@@ -112,7 +124,10 @@ final class AdmissionDoubts {
         gate.rules()
             .withDefault("objectSelector", Tree.EMPTY)
             .withDefault("namespaceSelector", Tree.EMPTY);
-    boolean labelsKnown = capture.map(known -> known.knows(ApiKind.NAMESPACE)).orElse(true);
+    boolean labelsKnown =
+        capture
+            .map(known -> known.knows(ApiKind.NAMESPACE, versions.getFirst().namespace()))
+            .orElse(true);
     return new Webhooks(state.objects())
         .selects(
             labelsKnown ? rules : rules.put("namespaceSelector", Tree.EMPTY),
@@ -137,16 +152,17 @@ final class AdmissionDoubts {
         Stream.of(write.before(), written).filter(one -> !one.name().isEmpty()).toList();
     for (Gate gate : versions.isEmpty() ? List.<Gate>of() : gates(state)) {
       if (selects(state, gate, operation, request.kind(), request.subresource(), versions)) {
-        doubts.add(
-            gate.doubt(
+        doubt(
+                gate,
                 write.isEviction()
                     ? "may reject evictions"
                     : "may reject %sthe writes of %s"
                         .formatted(
                             gate.kind() == ApiKind.MUTATING_WEBHOOKS ? "or change " : "",
-                            request.kind().plural())));
+                            request.kind().plural()))
+            .ifPresent(doubts::add);
       } else if (write.isEviction() && selects(state, gate, "DELETE", ApiKind.POD, "", versions)) {
-        doubts.add(gate.doubt("may reject the deletion of pods"));
+        doubt(gate, "may reject the deletion of pods").ifPresent(doubts::add);
       }
     }
     return doubts;
@@ -160,7 +176,7 @@ final class AdmissionDoubts {
             gate ->
                 gate.kind() == ApiKind.MUTATING_WEBHOOKS
                     && selects(state, gate, "CREATE", ApiKind.POD, "", List.of(pod)))
-        .map(gate -> gate.doubt("may change where pods fit"))
+        .flatMap(gate -> doubt(gate, "may change where pods fit").stream())
         .toList();
   }
 
@@ -191,7 +207,26 @@ final class AdmissionDoubts {
                     one -> one.text("metadata.creationTimestamp").compareTo(gate.created()) >= 0);
         // A cluster that was not imported has its webhooks, and plays their failures itself.
         if (capture.isPresent() && cannotBeCalled(before, gate, interrupted)) {
-          doubts.add(gate.doubt("rejects new pods while it has no ready pod itself"));
+          String outage = gate.doubt("rejects new pods while it has no ready pod itself");
+          boolean ownPod =
+              before
+                  .objects()
+                  .find(
+                      ApiKind.SERVICE,
+                      gate.rules().text("clientConfig.service.namespace"),
+                      gate.rules().text("clientConfig.service.name"))
+                  .filter(
+                      service ->
+                          service.namespace().equals(pod.namespace())
+                              && Selector.ofLabels(service.tree("spec.selector"))
+                                  .matches(pod.labels()))
+                  .isPresent();
+          doubts.add(
+              ownPod
+                  ? assumptions.likelyHarm(
+                      outage,
+                      "The webhook " + gate.name() + " rejects its own new pod, and stays down.")
+                  : outage);
         } else if (old.isEmpty()
             && (capture.isPresent()
                 || before
@@ -199,11 +234,11 @@ final class AdmissionDoubts {
                     .ownedBy(ApiKind.POD, Owners.controller(pod).text("uid"))
                     .stream()
                     .noneMatch(one -> template(one).equals(template(pod))))) {
-          doubts.add(gate.doubt("has not seen pods like the new ones"));
+          doubt(gate, "has not seen pods like the new ones").ifPresent(doubts::add);
         } else if (gate.kind() == ApiKind.MUTATING_WEBHOOKS
             && old.isPresent()
             && (isPlacedOtherwise(old.get(), pod) || isOverfull(before, pod, podsOn))) {
-          doubts.add(gate.doubt("may change where pods fit"));
+          doubt(gate, "may change where pods fit").ifPresent(doubts::add);
         }
       }
     }

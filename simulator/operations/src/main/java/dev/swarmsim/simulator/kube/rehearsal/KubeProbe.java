@@ -7,6 +7,7 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.imported.ObservedPrograms;
+import dev.swarmsim.simulator.kube.node.PodHost;
 
 /** Reads the committed objects and the machines of a running cluster, with or without a quorum. */
 record KubeProbe(KubeSoftware software, PodRejections rejections, KubeUnknowns unknowns) {
@@ -29,7 +30,7 @@ record KubeProbe(KubeSoftware software, PodRejections rejections, KubeUnknowns u
   boolean runs(Tree pod) {
     KubeNode machine = software.node(Pods.node(pod));
     return machine != null
-        && machine.host().sandbox(pod.uid()).filter(one -> !one.running().isEmpty()).isPresent();
+        && machine.host().sandbox(pod.uid()).filter(PodHost.Sandbox::runs).isPresent();
   }
 
   KubeWorkload workload(Tree pod) {

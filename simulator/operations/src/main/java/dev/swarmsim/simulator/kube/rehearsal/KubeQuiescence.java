@@ -196,7 +196,9 @@ final class KubeQuiescence {
   }
 
   boolean isReached(long nowNanos) {
-    if (nowNanos < busyUntilNanos || probe.rejections().awaitsRetry(nowNanos)) {
+    if (nowNanos < busyUntilNanos
+        || probe.software().isGrowing()
+        || probe.rejections().awaitsRetry(nowNanos)) {
       return false;
     }
     KubeSoftware software = probe.software();

@@ -5,6 +5,7 @@ import dev.swarmsim.kubernetes.api.ApiResult;
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.plane.CommittedChange;
@@ -34,6 +35,7 @@ public final class KubeRehearsal extends SteppedRun<KubeRehearsal> {
           + ", when the copy was still changing";
 
   private final KubeProbe probe;
+  private final UserAssumptions assumptions;
   private final KubeQuiescence quiescence;
   private final List<WorkloadWatch> watches = new ArrayList<>();
 
@@ -42,10 +44,13 @@ public final class KubeRehearsal extends SteppedRun<KubeRehearsal> {
 
   private long stateNanos;
 
-  private KubeRehearsal(ScenarioSpec cluster, BooleanSupplier cancelled) {
+  private KubeRehearsal(
+      ScenarioSpec cluster, UserAssumptions assumptions, BooleanSupplier cancelled) {
     super(cluster, cancelled);
+    this.assumptions = assumptions;
     KubeSoftware software = KubeCluster.of(stage().cluster()).software();
-    this.probe = new KubeProbe(software, new PodRejections(), KubeUnknowns.of(cluster));
+    this.probe =
+        new KubeProbe(software, new PodRejections(), new KubeUnknowns(cluster, assumptions));
     this.quiescence = new KubeQuiescence(probe);
     software.events().listen(new PlaneObserver());
     software.onChange(() -> open().forEach(watch -> watch.machinesChanged(software.nowNanos())));
@@ -57,7 +62,13 @@ public final class KubeRehearsal extends SteppedRun<KubeRehearsal> {
    * @param cancelled once true, any method that advances time throws {@link CancellationException}
    */
   public static KubeRehearsal open(ScenarioSpec cluster, BooleanSupplier cancelled) {
-    var rehearsal = new KubeRehearsal(cluster, cancelled);
+    return open(cluster, UserAssumptions.none(), cancelled);
+  }
+
+  /** Opens a rehearsal whose results are judged with what the user has stated. */
+  public static KubeRehearsal open(
+      ScenarioSpec cluster, UserAssumptions assumptions, BooleanSupplier cancelled) {
+    var rehearsal = new KubeRehearsal(cluster, assumptions, cancelled);
     rehearsal.setUp();
     return rehearsal;
   }
@@ -69,7 +80,12 @@ public final class KubeRehearsal extends SteppedRun<KubeRehearsal> {
 
   @Override
   public KubeRehearsal reopen(ScenarioSpec other) {
-    return open(other, cancelled());
+    return open(other, assumptions, cancelled());
+  }
+
+  /** Returns what the user has stated. */
+  public UserAssumptions assumptions() {
+    return assumptions;
   }
 
   /** Returns the control plane with the leader of etcd, else any with an API server. */
@@ -178,6 +194,11 @@ public final class KubeRehearsal extends SteppedRun<KubeRehearsal> {
     @Override
     public void committed(CommittedChange change) {
       quiescence.committed(change);
+      if (change.before().isEmpty()
+          && (change.kind() == ApiKind.NODE
+              || (change.kind() == ApiKind.POD && !change.after().has("status.conditions")))) {
+        unknowns().noteStandIn(change.after());
+      }
       probe.rejections().committed(change);
       if (change.kind() == ApiKind.POD) {
         open().forEach(watch -> watch.podChanged(change));

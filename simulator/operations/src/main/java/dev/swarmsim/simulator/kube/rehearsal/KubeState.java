@@ -35,7 +35,7 @@ public final class KubeState implements NodeInventory<Tree> {
   private final ObjectCache objects = new ObjectCache();
   private final Map<String, Tree> nodes = new TreeMap<>(NaturalOrder.INSTANCE);
   private final Map<KubeWorkload, List<Tree>> pods = new HashMap<>();
-  private final Set<String> serving = new HashSet<>();
+  private final Map<String, Tree> serving = new HashMap<>();
   private final Set<String> up = new HashSet<>();
   private final List<String> controlPlanes;
   private final Optional<String> leader;
@@ -48,10 +48,7 @@ public final class KubeState implements NodeInventory<Tree> {
   KubeState(KubeProbe probe) {
     for (ApiKind kind : ApiKind.values()) {
       if (kind != ApiKind.EVENT && kind != ApiKind.LEASE) {
-        probe
-            .objects()
-            .unsorted(kind)
-            .forEach(object -> objects.put(kind, kind.key(object), object));
+        objects.copy(kind, probe.objects());
       }
     }
     objects.all(ApiKind.NODE).forEach(node -> nodes.put(node.name(), node));
@@ -66,7 +63,7 @@ public final class KubeState implements NodeInventory<Tree> {
       if (!Pods.isFinished(pod) && !KubeWorkload.isMirror(pod)) {
         pods.computeIfAbsent(workload(pod), unused -> new ArrayList<>()).add(pod);
         if (probe.serves(pod)) {
-          serving.add(pod.uid());
+          serving.put(pod.uid(), pod);
         }
       }
     }
@@ -218,7 +215,7 @@ public final class KubeState implements NodeInventory<Tree> {
 
   /** Returns whether a pod is ready, is not being deleted, and really runs. */
   public boolean serves(Tree pod) {
-    return serving.contains(pod.uid());
+    return serving.containsKey(pod.uid());
   }
 
   /** Returns a workload's pods that {@link #serves serve}. */
@@ -249,10 +246,39 @@ public final class KubeState implements NodeInventory<Tree> {
     return !workload.isJob();
   }
 
+  /**
+   * Returns the namespaces in which an object, or whether a pod serves, is not as at another time.
+   */
+  public Set<String> namespacesThatDiffer(KubeState other) {
+    var names = new HashSet<String>();
+    addDifferences(other, names);
+    other.addDifferences(this, names);
+    return names;
+  }
+
+  private void addDifferences(KubeState other, Set<String> names) {
+    for (ApiKind kind : ApiKind.values()) {
+      objects
+          .notIn(kind, other.objects)
+          .forEach(
+              object -> names.add(kind == ApiKind.NAMESPACE ? object.name() : object.namespace()));
+    }
+    serving.forEach(
+        (uid, pod) -> {
+          if (!other.serving.containsKey(uid)) {
+            names.add(pod.namespace());
+          }
+        });
+    up.stream()
+        .filter(node -> !other.isUp(node))
+        .flatMap(node -> objects.podsOn(node).stream())
+        .forEach(pod -> names.add(pod.namespace()));
+  }
+
   /** Returns whether the same pods are on the same nodes as at another time, and the same serve. */
   public boolean hasPodsAsIn(KubeState other) {
     return placement().equals(other.placement())
-        && serving.equals(other.serving)
+        && serving.keySet().equals(other.serving.keySet())
         && up.equals(other.up);
   }
 

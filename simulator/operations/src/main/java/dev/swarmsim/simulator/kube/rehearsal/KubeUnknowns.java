@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.kube.rehearsal;
 
+import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.control.VolumeMatching;
 import dev.swarmsim.kubernetes.object.Conditions;
 import dev.swarmsim.kubernetes.object.Nodes;
@@ -9,7 +10,13 @@ import dev.swarmsim.kubernetes.object.Selector;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.rules.AbsentPart;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.assumption.Assumption;
+import dev.swarmsim.simulator.assumption.AssumptionForm;
+import dev.swarmsim.simulator.assumption.UserAssumptions;
+import dev.swarmsim.simulator.kube.imported.ClusterCapture;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
+import dev.swarmsim.simulator.kube.imported.GrowingGroups;
+import dev.swarmsim.simulator.kube.imported.StandIns;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,32 +36,23 @@ import java.util.stream.Stream;
  */
 public final class KubeUnknowns {
   private final Optional<ClusterFile> file;
+  private final UserAssumptions assumptions;
+  private final UnreadKinds unread;
   private final AdmissionDoubts admission;
 
-  private KubeUnknowns(Optional<ClusterFile> file) {
-    this.file = file;
-    this.admission = new AdmissionDoubts(file.map(ClusterFile::capture));
-  }
-
   /**
-   * Returns the unknowns of a scenario's cluster. One that was not imported has only its webhooks.
+   * Finds the unknowns of a scenario's cluster. One that was not imported has only its webhooks.
    */
-  public static KubeUnknowns of(ScenarioSpec cluster) {
-    return new KubeUnknowns(ClusterFile.of(cluster));
+  KubeUnknowns(ScenarioSpec cluster, UserAssumptions assumptions) {
+    this.file = ClusterFile.of(cluster);
+    this.assumptions = assumptions;
+    this.unread = new UnreadKinds(file, assumptions);
+    this.admission = new AdmissionDoubts(file.map(ClusterFile::capture), assumptions, unread);
   }
 
-  /** Returns whether the copy has all objects of a kind. */
-  public boolean knows(ApiKind kind) {
-    return file.map(known -> known.capture().knows(kind)).orElse(true);
-  }
-
-  /** Returns a doubt for each of these kinds that was not read. */
-  public List<String> unread(ApiKind... kinds) {
-    return Stream.of(kinds).filter(kind -> !knows(kind)).map(KubeUnknowns::notRead).toList();
-  }
-
-  static String notRead(ApiKind kind) {
-    return "the " + kind.plural() + ", which were not read";
+  /** Returns the kinds that were not read. */
+  public UnreadKinds unread() {
+    return unread;
   }
 
   /**
@@ -83,19 +81,126 @@ public final class KubeUnknowns {
    */
   public Optional<String> ofController(KubeState state, KubeWorkload workload) {
     if (workload.builtIn().isEmpty()) {
-      return Optional.of(controller(workload.kind()));
+      return ofReplacing(workload.kind());
     }
-    // Without its replica sets, a deployment is left out of the copy.
-    return state.object(workload).isEmpty() && !workload.is(ApiKind.POD)
-        ? unread(workload.builtIn().orElseThrow()).stream().findFirst()
-        : Optional.empty();
+    if (!state.object(workload).isEmpty()
+        || file.filter(known -> known.unsavedOwners().includes(workload.builtIn().get())).isEmpty()
+        || workload.is(ApiKind.DAEMON_SET)) {
+      return Optional.empty();
+    }
+    return workload.isJob() || workload.is(ApiKind.DEPLOYMENT)
+        ? unread.in(workload.namespace(), workload.builtIn().get()).stream().findFirst()
+        : ofReplacing(workload.kind());
   }
 
-  /** Returns the controller of someone else that owns an object, and may change it. */
-  public static Optional<String> ofOwner(Tree object) {
-    return Optional.of(Owners.controller(object))
+  /** Returns the kind of someone else's that controls an object. */
+  public static Optional<String> operatorOf(Tree object) {
+    return Optional.of(StandIns.ownerOf(object))
         .filter(owner -> !owner.isEmpty() && ApiKind.of(owner).isEmpty())
-        .map(owner -> controller(ApiKind.qualifiedKind(owner)));
+        .map(ApiKind::qualifiedKind);
+  }
+
+  /** Selects the assumptions that name a kind, with or without its group. */
+  public static Predicate<Assumption> naming(String kind) {
+    return one -> one.names(kind) || one.names(kind.replaceFirst("\\..*", ""));
+  }
+
+  /**
+   * Returns the operator that owns a workload, and may delete its pods that are stuck on a lost
+   * node.
+   */
+  public Optional<String> ofStranded(Tree workload) {
+    return operatorOf(workload)
+        .filter(any -> workload.text("kind").equals(ApiKind.STATEFUL_SET.kind()))
+        .flatMap(this::ofReplacing);
+  }
+
+  /** Returns the operator that owns an object, and may undo a change of it. */
+  public Optional<String> ofChange(Tree object) {
+    return operatorOf(object)
+        .map(
+            kind ->
+                assumptions.likelyHarm(
+                    "the owner " + kind + ", which may undo the change",
+                    "The operator undoes the change; make it in the " + kind + "."));
+  }
+
+  /** Returns the operator that owns a budget, and may lift it for a drain. */
+  public Optional<String> ofBudget(Tree budget) {
+    return operatorOf(budget)
+        .map(
+            kind ->
+                withStandIn(
+                    "the controller of " + kind + ", which may lift its budget",
+                    AssumptionForm.LIFTS.of(kind)));
+  }
+
+  /** Returns the doubt about a webhook that is meant for evictions. */
+  public Optional<String> ofEvictions(Tree hook) {
+    return assumptions.doubt(
+        "the webhook " + hook.text("name") + ", which sees evictions and may move the pod itself",
+        AssumptionForm.WEBHOOK,
+        hook.text("name"));
+  }
+
+  /** Returns whether Kubernetes itself does not remove a finalizer. */
+  public static boolean isForeignFinalizer(String name) {
+    return !name.matches("(batch\\.)?kubernetes\\.io/.*|orphan|foregroundDeletion");
+  }
+
+  /** Returns the doubt about a finalizer of someone else. */
+  public String ofFinalizer(String name) {
+    String doubt = controller("the finalizer " + name);
+    // The stand-in removes it only from imported objects.
+    return assumptions.use(AssumptionForm.FINALIZER, one -> one.names(name))
+        ? doubt
+        : withStandIn(doubt, AssumptionForm.FINALIZER.of(name));
+  }
+
+  private Optional<String> ofReplacing(String kind) {
+    return file.isPresent() && assumptions.use(AssumptionForm.REPLACES, naming(kind))
+        ? Optional.empty()
+        : Optional.of(
+            withStandIn(
+                kind.contains(".")
+                    ? controller(kind)
+                    : "the " + kind + " of some pods, which was not saved",
+                AssumptionForm.REPLACES.of(kind)));
+  }
+
+  /** Only the copy of an imported cluster has stand-ins. */
+  private String withStandIn(String doubt, Assumption line) {
+    return file.isPresent() ? assumptions.settledBy(doubt, line) : doubt;
+  }
+
+  /** Returns whether an operator is assumed to replace a pod, even if its node is lost. */
+  public boolean isReplacedByOperator(ObjectCache objects, Tree pod) {
+    return file.flatMap(known -> known.operator().replacing(pod, objects))
+        .filter(kind -> assumptions.use(AssumptionForm.REPLACES, naming(kind)))
+        .isPresent();
+  }
+
+  /**
+   * Returns the nodes that an autoscaler is assumed to add for some pods, with the pods of their
+   * daemon sets.
+   */
+  public List<Tree> additions(ObjectCache objects, Collection<Tree> pods, Predicate<String> isUp) {
+    List<Tree> added =
+        file.map(known -> known.groups().additions(objects, pods, isUp)).orElse(List.of());
+    added.forEach(this::noteStandIn);
+    return added;
+  }
+
+  /** Counts an assumption as used if its stand-in has created a node or a pod. */
+  void noteStandIn(Tree object) {
+    file.flatMap(known -> known.groups().ofSpare(object.name()))
+        .ifPresent(
+            label -> assumptions.use(AssumptionForm.GROWS, one -> one.subjects().contains(label)));
+    file.filter(known -> known.unsavedOwners().own(object) || operatorOf(object).isPresent())
+        .ifPresent(
+            any ->
+                assumptions.use(
+                    AssumptionForm.REPLACES, naming(StandIns.kindOf(StandIns.ownerOf(object)))));
   }
 
   private static String controller(String kind) {
@@ -115,41 +220,73 @@ public final class KubeUnknowns {
     return Stream.of(
             Pods.claims(pod).isEmpty()
                 ? List.<String>of()
-                : unread(ApiKind.CLAIM, ApiKind.VOLUME, ApiKind.STORAGE_CLASS),
+                : unread.in(pod.namespace(), ApiKind.CLAIM, ApiKind.VOLUME, ApiKind.STORAGE_CLASS),
             admission.ofPending(state, pod),
             file.stream()
                 .flatMap(known -> known.foreignParts().nodeAutoscalers().stream())
-                .filter(name -> fitsNewNode(state, pod, lostZones))
-                .map(name -> "the node autoscaler " + name + ", which may add a node")
+                .flatMap(name -> ofAutoscaler(name, state, pod, lostZones).stream())
                 .toList())
         .flatMap(List::stream)
         .findFirst();
   }
 
   /**
-   * Returns whether a new node could meet a pod's selectors and reach its volumes. Node groups are
-   * not read, and may be empty now, so only a tie to a host or to a lost zone rules that out.
+   * Returns the doubt about a new node that could meet a pod's selectors and reach its volumes.
+   * Node groups are not read, and may be empty now, so only a tie to a host or to a lost zone rules
+   * that out, or the user's limit for each group.
    */
-  private static boolean fitsNewNode(KubeState state, Tree pod, Collection<String> lostZones) {
-    List<Predicate<Tree>> ties = new ArrayList<>();
-    ties.add(node -> Nodes.isSelected(pod.tree("spec"), node));
-    state.volumes(pod).forEach(volume -> ties.add(node -> VolumeMatching.isAt(volume, node)));
-    boolean missingClaim =
-        Pods.claims(pod).stream()
-            .anyMatch(
-                claim -> state.objects().find(ApiKind.CLAIM, pod.namespace(), claim).isEmpty());
-    List<Tree> matching =
-        state.nodes().stream()
-            .filter(node -> ties.stream().allMatch(tie -> tie.test(node)))
-            .toList();
-    return !missingClaim
-        && (matching.isEmpty()
-            ? state.volumes(pod).stream()
-                .noneMatch(volume -> volume.has("spec.local") || volume.has("spec.hostPath"))
-            : matching.stream()
-                .filter(node -> state.label(node, "zone").filter(lostZones::contains).isEmpty())
-                .map(node -> node.with("metadata.name", "new").withLabel(Nodes.HOSTNAME, "new"))
-                .anyMatch(twin -> ties.stream().allMatch(tie -> tie.test(twin))));
+  private Optional<String> ofAutoscaler(
+      String name, KubeState state, Tree pod, Collection<String> lostZones) {
+    String doubt = "the node autoscaler " + name + ", which may add a node";
+    List<Tree> volumes = state.volumes(pod);
+    Predicate<Tree> suits =
+        node ->
+            Nodes.isSelected(pod.tree("spec"), node)
+                && volumes.stream().allMatch(volume -> VolumeMatching.isAt(volume, node));
+    ClusterCapture capture = file.orElseThrow().capture();
+    List<Tree> matching = capture.all(ApiKind.NODE).stream().filter(suits).toList();
+    if (Pods.claims(pod).stream()
+        .anyMatch(claim -> state.objects().find(ApiKind.CLAIM, pod.namespace(), claim).isEmpty())) {
+      return Optional.empty();
+    } else if (matching.isEmpty()) {
+      return Optional.of(
+              assumptions.likelyHarm(
+                  doubt + " of another sort",
+                  "Some pods stay pending, since no present node has their labels."))
+          .filter(
+              any ->
+                  volumes.stream()
+                      .noneMatch(
+                          volume -> volume.has("spec.local") || volume.has("spec.hostPath")));
+    }
+    return matching.stream()
+        .filter(
+            node ->
+                GrowingGroups.isMember(node, "*")
+                    && state.label(node, "zone").filter(lostZones::contains).isEmpty())
+        .filter(
+            node -> suits.test(node.with("metadata.name", "new").withLabel(Nodes.HOSTNAME, "new")))
+        .filter(
+            node ->
+                Nodes.tolerates(
+                    pod.tree("spec"),
+                    Nodes.taints(node).stream()
+                        .filter(taint -> !taint.text("key").startsWith("node.kubernetes.io/"))
+                        .toList()))
+        .filter(
+            node ->
+                !assumptions.use(
+                    AssumptionForm.GROWS,
+                    one -> GrowingGroups.isMember(node, one.subjects().getFirst())))
+        .findFirst()
+        .map(GrowingGroups::labelOf)
+        .map(
+            label ->
+                assumptions.settledBy(
+                    doubt + (label.equals("*") ? "" : " to " + label),
+                    AssumptionForm.GROWS.of(
+                        label,
+                        Integer.toString(2 * GrowingGroups.members(capture, label).size()))));
   }
 
   /** Returns why a pod that blocks a drain on the copy may not do so in the real cluster. */
@@ -160,17 +297,14 @@ public final class KubeUnknowns {
       return pod.texts(Owners.FINALIZERS).stream()
           .filter(any -> state.isUp(Pods.node(pod)))
           .findFirst()
-          .map(
-              name ->
-                  "the controller of the finalizer " + name + ", which does not run on the copy");
+          .map(this::ofFinalizer);
     }
-    return blocker.budgets().size() != 1
-        ? Optional.empty()
-        : ofOwner(blocker.budgets().getFirst())
-            .or(
-                () ->
-                    ofShortfall(state, workload, List.of())
-                        .filter(any -> !neverAllows(state, blocker)));
+    if (blocker.budgets().size() != 1) {
+      return Optional.empty();
+    }
+    Optional<String> shortfall =
+        neverAllows(state, blocker) ? Optional.empty() : ofShortfall(state, workload, List.of());
+    return shortfall.or(() -> ofBudget(blocker.budgets().getFirst()));
   }
 
   /** Returns whether a budget counts its pods, all are healthy, and it still allows no eviction. */
@@ -191,7 +325,7 @@ public final class KubeUnknowns {
   List<String> ofWrite(KubeState before, UserWrite write) {
     var doubts = new ArrayList<>(admission.ofWrite(before, write));
     if (write.isEviction() && Pods.isActive(write.before())) {
-      doubts.addAll(unread(ApiKind.BUDGET));
+      doubts.addAll(unread.in(write.before().namespace(), ApiKind.BUDGET));
     } else if (write.request().kind() == ApiKind.CLAIM
         && !write.before().tree("spec").equals(write.result().body().tree("spec"))) {
       doubts.addAll(absent(ApiKind.CLAIM, write.result().body()));
@@ -234,16 +368,25 @@ public final class KubeUnknowns {
       Predicate<KubeWorkload> interrupted) {
     var doubts = new TreeSet<>(admission.ofNewPods(before, created, podsOn, interrupted));
     List<Tree> pods = created.values().stream().flatMap(List::stream).toList();
-    if (!pods.isEmpty()) {
-      doubts.addAll(unread(ApiKind.QUOTA, ApiKind.LIMIT_RANGE, ApiKind.NAMESPACE));
-    }
-    pods.forEach(pod -> doubts.addAll(absent(before, pod)));
+    // Unsaved pods may run on any node, and take its room.
+    doubts.addAll(unread.anywhere(ApiKind.POD));
     created.forEach((workload, own) -> doubts.addAll(ofEndpoints(before, workload)));
-    if (pods.stream().anyMatch(pod -> !Pods.claims(pod).isEmpty())) {
-      doubts.addAll(unread(ApiKind.CLAIM, ApiKind.VOLUME, ApiKind.STORAGE_CLASS, ApiKind.CSI_NODE));
-    }
-    if (pods.stream().anyMatch(pod -> pod.has("spec.runtimeClassName"))) {
-      doubts.addAll(unread(ApiKind.RUNTIME_CLASS));
+    for (Tree pod : pods) {
+      doubts.addAll(absent(before, pod));
+      doubts.addAll(
+          unread.in(pod.namespace(), ApiKind.QUOTA, ApiKind.LIMIT_RANGE, ApiKind.NAMESPACE));
+      if (!Pods.claims(pod).isEmpty()) {
+        doubts.addAll(
+            unread.in(
+                pod.namespace(),
+                ApiKind.CLAIM,
+                ApiKind.VOLUME,
+                ApiKind.STORAGE_CLASS,
+                ApiKind.CSI_NODE));
+      }
+      if (pod.has("spec.runtimeClassName")) {
+        doubts.addAll(unread.anywhere(ApiKind.RUNTIME_CLASS));
+      }
     }
     return List.copyOf(doubts);
   }
@@ -290,8 +433,7 @@ public final class KubeUnknowns {
 
   /** Returns whether the file has hidden values, and no key to recognize an unchanged one. */
   public boolean lacksHashKey() {
-    return file.filter(
-            known -> !known.capture().hidden().canCompare() && known.text().contains("\"hidden:"))
+    return file.filter(known -> !known.capture().hidden().canCompare() && known.hasHiddenValues())
         .isPresent();
   }
 

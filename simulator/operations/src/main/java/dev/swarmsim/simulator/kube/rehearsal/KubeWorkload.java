@@ -1,16 +1,15 @@
 package dev.swarmsim.simulator.kube.rehearsal;
 
 import dev.swarmsim.kubernetes.api.ObjectCache;
-import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.kube.imported.StandIns;
 import dev.swarmsim.simulator.text.NaturalOrder;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * What a pod belongs to: its topmost built-in controller, such as a deployment. A pod or replica
@@ -37,7 +36,7 @@ public record KubeWorkload(String kind, String namespace, String name)
 
   /** Returns the workload of a pod, or of an object of one of the {@link #KINDS}. */
   public static KubeWorkload of(ApiKind kind, Tree object, ObjectCache objects) {
-    Tree owner = Owners.controller(object);
+    Tree owner = StandIns.ownerOf(object);
     Optional<ApiKind> known = ApiKind.of(owner);
     if (owner.isEmpty()
         || (known.isEmpty() && kind != ApiKind.POD && kind != ApiKind.REPLICA_SET)
@@ -67,7 +66,12 @@ public record KubeWorkload(String kind, String namespace, String name)
 
   /** Returns its kind; empty if that is not built in. */
   public Optional<ApiKind> builtIn() {
-    return Stream.concat(KINDS.stream(), Stream.of(ApiKind.POD)).filter(this::is).findFirst();
+    for (ApiKind one : KINDS) {
+      if (is(one)) {
+        return Optional.of(one);
+      }
+    }
+    return Optional.of(ApiKind.POD).filter(this::is);
   }
 
   /** Returns whether it is of a kind. */

@@ -9,7 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -58,13 +58,13 @@ public record KubectlErrors(List<String> lines, List<String> doubts) {
    * Returns the errors of a command.
    *
    * @param words those after {@code kubectl}
-   * @param known whether the copy has all objects of a kind
+   * @param unknown returns the doubt about a kind of which the copy may lack objects
    */
   public static KubectlErrors of(
       List<String> words,
       CommandEnd end,
       List<UserWrite> writes,
-      Predicate<ApiKind> known,
+      Function<ApiKind, List<String>> unknown,
       boolean withValues) {
     var lines = new LinkedHashSet<String>();
     var doubts = new ArrayList<String>();
@@ -79,8 +79,10 @@ public record KubectlErrors(List<String> lines, List<String> doubts) {
                   other -> other.result().succeeded() && other.request().equals(write.request()))) {
         continue;
       }
-      if (!known.test(kind) && write.result().code() != 422 && write.result().code() != 400) {
-        doubts.add(KubeUnknowns.notRead(kind));
+      if (!unknown.apply(kind).isEmpty()
+          && write.result().code() != 422
+          && write.result().code() != 400) {
+        doubts.addAll(unknown.apply(kind));
       } else {
         lines.add(
             kind.resource().singular() + " " + write.label() + ": " + rejection(write, withValues));
@@ -88,21 +90,23 @@ public record KubectlErrors(List<String> lines, List<String> doubts) {
     }
     boolean explained = !lines.isEmpty() || !doubts.isEmpty();
     for (String line : end.output().lines().toList()) {
-      Matcher unknown = UNKNOWN_KIND.matcher(line);
+      Matcher custom = UNKNOWN_KIND.matcher(line);
       Optional<ApiKind> unread =
           ApiKind.BUILT_IN.stream()
               .filter(
                   kind ->
-                      !known.test(kind)
-                          && line.contains("(NotFound)")
-                          && line.matches(".*: " + kind.plural() + "[. ].*"))
+                      line.contains("(NotFound)")
+                          && line.matches(".*: " + kind.plural() + "[. ].*")
+                          && !unknown.apply(kind).isEmpty())
               .findFirst();
-      if (!known.test(ApiKind.DEFINITION) && unknown.find() && !isBuiltIn(unknown.group(2))) {
+      if (!unknown.apply(ApiKind.DEFINITION).isEmpty()
+          && custom.find()
+          && !isBuiltIn(custom.group(2))) {
         doubts.add(
             "the custom resource %s, whose definition and controller the copy lacks"
-                .formatted(Objects.requireNonNullElse(unknown.group(1), unknown.group(3))));
+                .formatted(Objects.requireNonNullElse(custom.group(1), custom.group(3))));
       } else if (unread.isPresent()) {
-        doubts.add(KubeUnknowns.notRead(unread.get()));
+        doubts.addAll(unknown.apply(unread.get()));
       } else if (line.matches(
               "(error: )?(resource mapping|error parsing|error validating|unable to decode).*")
           || (!explained && line.matches("(error|Error from|cannot delete).*"))) {

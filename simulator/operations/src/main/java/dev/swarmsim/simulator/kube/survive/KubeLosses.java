@@ -17,6 +17,7 @@ import dev.swarmsim.simulator.kube.harm.KubeObservations;
 import dev.swarmsim.simulator.kube.harm.NextPlaces;
 import dev.swarmsim.simulator.kube.harm.PodLevels;
 import dev.swarmsim.simulator.kube.harm.PodReplacements;
+import dev.swarmsim.simulator.kube.imported.GrowingGroups;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeUnknowns;
@@ -52,6 +53,8 @@ import java.util.stream.Stream;
  * replace them.
  */
 public final class KubeLosses implements LossStudy<Tree> {
+  private static final long FORCED_DETACH_NANOS = 6 * Times.MINUTE;
+
   private final KubeRehearsal opened;
   private final KubeState before;
   private final KubeUnknowns unknowns;
@@ -172,8 +175,10 @@ public final class KubeLosses implements LossStudy<Tree> {
                           + unknowns.startNanos(pod).orElse(0L),
                       Math::min));
     }
+    Predicate<String> isUp = node -> before.isUp(node) && !lost.contains(node);
     if (quorum) {
       model.run();
+      model.add(unknowns.additions(model.objects(), model.objects().podsOn(""), isUp));
     }
     Map<KubeWorkload, List<Tree>> created =
         model.replacements().stream()
@@ -236,7 +241,14 @@ public final class KubeLosses implements LossStudy<Tree> {
                 new Observation.Level(now, daemon ? now : old.desired(), true),
                 false,
                 kept.isEmpty()
-                    ? OptionalLong.of(now == 0 ? 0 : gaps.getOrDefault(workload, Times.SECOND))
+                    ? OptionalLong.of(
+                        now == 0
+                            ? 0
+                            : gaps.getOrDefault(workload, Times.SECOND)
+                                + placed.stream()
+                                    .mapToLong(pod -> delayNanos(pod, lost))
+                                    .min()
+                                    .orElse(0))
                     : OptionalLong.empty(),
                 reason));
       }
@@ -244,6 +256,8 @@ public final class KubeLosses implements LossStudy<Tree> {
         Tree object = before.object(workload);
         remaining
             .of(object, Stream.concat(kept.stream(), placed.stream()).toList())
+            .filter(
+                next -> unknowns.additions(model.objects(), List.of(next.pod()), isUp).isEmpty())
             .ifPresent(
                 next ->
                     seen.add(
@@ -262,6 +276,20 @@ public final class KubeLosses implements LossStudy<Tree> {
             model.objects(),
             lost,
             unknowns.ofNewPods(before, created, model.objects()::podsOn, interrupted::contains)));
+  }
+
+  /**
+   * Returns how long a replacement waits for a new node, or for the disk of a pod that was deleted
+   * by force.
+   */
+  private long delayNanos(Tree pod, Set<String> lost) {
+    return Math.max(
+        before.isUp(Pods.node(pod)) ? 0 : GrowingGroups.GROWTH_NANOS,
+        DiskUse.ofPod(before.objects(), pod).stream()
+                .anyMatch(
+                    disk -> disk.holderAgainst(Pods.node(pod)).filter(lost::contains).isPresent())
+            ? FORCED_DETACH_NANOS
+            : 0);
   }
 
   /** Returns why an evicted pod gets no replacement, whatever the quotas allow. */
@@ -314,24 +342,28 @@ public final class KubeLosses implements LossStudy<Tree> {
   private Optional<String> lostHolder(Tree pod, Set<String> lost) {
     return DiskUse.ofPod(before.objects(), pod).stream()
         .flatMap(disk -> disk.holderAgainst(Pods.node(pod)).stream())
-        .filter(lost::contains)
+        .filter(
+            node -> lost.contains(node) && !unknowns.isReplacedByOperator(before.objects(), pod))
         .findFirst();
   }
 
   /** Returns whether the controller of a pod that stays Terminating asks for another. */
   private boolean isReplaced(Tree pod) {
     return ApiKind.of(Owners.controller(pod))
-        .filter(
-            kind ->
-                kind != ApiKind.STATEFUL_SET && kind != ApiKind.DAEMON_SET && unknowns.knows(kind))
-        .isPresent();
+            .filter(
+                kind ->
+                    kind != ApiKind.STATEFUL_SET
+                        && kind != ApiKind.DAEMON_SET
+                        && !before.owner(pod).isEmpty())
+            .isPresent()
+        || unknowns.isReplacedByOperator(before.objects(), pod);
   }
 
   /** An operator that owns a stateful set may delete the pods that are stuck. */
   private Optional<String> ofReplacement(KubeWorkload workload) {
     return unknowns
         .ofController(before, workload)
-        .or(() -> KubeUnknowns.ofOwner(before.object(workload)))
+        .or(() -> unknowns.ofStranded(before.object(workload)))
         .or(() -> unknowns.ofRejection(before, workload));
   }
 

@@ -30,6 +30,7 @@ final class Rescheduling {
   private final PodScheduler scheduler = new PodScheduler();
   private final KubeState before;
   private final List<String> replacements = new ArrayList<>();
+  private long nowNanos;
 
   /** Starts with the lost nodes tainted, and with all pods where they are. */
   Rescheduling(KubeState before, Set<String> lost) {
@@ -79,10 +80,18 @@ final class Rescheduling {
     put(ApiKind.POD, next, next);
   }
 
+  /** Adds nodes with their pods, and schedules again. */
+  void add(List<Tree> added) {
+    added.forEach(object -> put(ApiKind.of(object).orElseThrow(), object, object));
+    if (!added.isEmpty()) {
+      run();
+    }
+  }
+
   /** Schedules until nothing changes. */
   void run() {
     RandomGenerator random = new RandomStreams(0).stream("rescheduling");
-    long nowNanos = 0;
+
     for (int idle = 0; idle < 2; nowNanos += ROUND_NANOS) {
       var plan = new SyncPlan(objects, 0, nowNanos, random);
       scheduler.sync("", plan);

@@ -2,6 +2,9 @@ package dev.swarmsim.simulator.swarm.advisor;
 
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.simulator.advisor.Advisor;
+import dev.swarmsim.simulator.assumption.Assumption;
+import dev.swarmsim.simulator.assumption.AssumptionForm;
+import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.audit.AuditRule;
 import dev.swarmsim.simulator.audit.AuditedCopy;
 import dev.swarmsim.simulator.audit.HarmRule;
@@ -10,6 +13,7 @@ import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.plan.Plan;
 import dev.swarmsim.simulator.plan.PlanRequest;
+import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.scenario.ImportedCluster;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -23,6 +27,7 @@ import dev.swarmsim.simulator.swarm.survive.SwarmLosses;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Answers questions about a swarm. */
@@ -52,8 +57,9 @@ public final class SwarmAdvisor implements Advisor<Rehearsal, Node> {
   }
 
   @Override
-  public Rehearsal open(ScenarioSpec cluster, BooleanSupplier cancelled) {
-    return Rehearsal.open(cluster, cancelled);
+  public Rehearsal open(
+      ScenarioSpec cluster, UserAssumptions assumptions, BooleanSupplier cancelled) {
+    return Rehearsal.open(cluster, assumptions, cancelled);
   }
 
   @Override
@@ -89,5 +95,14 @@ public final class SwarmAdvisor implements Advisor<Rehearsal, Node> {
   @Override
   public boolean hidesValues(ImportedCluster file) {
     return SwarmDrift.hides((SwarmFile) file);
+  }
+
+  @Override
+  public void validate(Assumption assumption, Optional<ScenarioSpec> cluster) {
+    if (assumption.form() != AssumptionForm.GAP && assumption.form() != AssumptionForm.GAP_IN) {
+      throw new RehearsalException(
+          "\"%s\" is about Kubernetes; a swarm takes only waivers and tolerated gaps"
+              .formatted(assumption.line()));
+    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.swarm.audit;
 
 import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.audit.AuditedCopy;
 import dev.swarmsim.simulator.audit.CapacityReport;
 import dev.swarmsim.simulator.audit.EverydayEvents;
@@ -54,6 +55,11 @@ public final class SwarmCopy implements AuditedCopy {
   @Override
   public Terms terms() {
     return TERMS;
+  }
+
+  @Override
+  public UserAssumptions assumptions() {
+    return run.assumptions();
   }
 
   @Override
@@ -164,7 +170,8 @@ public final class SwarmCopy implements AuditedCopy {
             before,
             after,
             watch.impacts(),
-            new SwarmObservations(before, after).harms(watch.impacts()));
+            assumptions()
+                .withoutToleratedGaps(new SwarmObservations(before, after).harms(watch.impacts())));
     return trial -> ((WeaknessTrial) trial).harm().apply(aftermath);
   }
 }

@@ -46,7 +46,7 @@ final class Procedure {
     this.state = before;
     this.unknowns = Unknowns.of(rehearsal.scenario());
     this.watch = rehearsal.watch();
-    this.log = new ProcedureLog(rehearsal);
+    this.log = new ProcedureLog(rehearsal, rehearsal.assumptions());
   }
 
   /** Returns the swarm after the last step. */

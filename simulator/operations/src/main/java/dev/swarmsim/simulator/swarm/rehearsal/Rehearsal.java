@@ -5,6 +5,7 @@ import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
+import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.check.SwarmObserver;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
@@ -26,12 +27,14 @@ import java.util.function.BooleanSupplier;
 /** A {@link SteppedRun} on a swarm. */
 public final class Rehearsal extends SteppedRun<Rehearsal> {
   private final SwarmProbe probe;
+  private final UserAssumptions assumptions;
   private final Quiescence quiescence;
   private final List<ImpactWatch> watches = new ArrayList<>();
   private boolean rootRotated;
 
-  private Rehearsal(ScenarioSpec swarm, BooleanSupplier cancelled) {
+  private Rehearsal(ScenarioSpec swarm, UserAssumptions assumptions, BooleanSupplier cancelled) {
     super(swarm, cancelled);
+    this.assumptions = assumptions;
     SwarmCluster cluster = SwarmCluster.of(stage().cluster());
     this.probe = new SwarmProbe(cluster.world());
     this.quiescence = new Quiescence(probe);
@@ -52,7 +55,13 @@ public final class Rehearsal extends SteppedRun<Rehearsal> {
    * @param cancelled once true, any method that advances time throws {@link CancellationException}
    */
   public static Rehearsal open(ScenarioSpec swarm, BooleanSupplier cancelled) {
-    var rehearsal = new Rehearsal(swarm, cancelled);
+    return open(swarm, UserAssumptions.none(), cancelled);
+  }
+
+  /** Opens a rehearsal whose results are judged with what the user has stated. */
+  public static Rehearsal open(
+      ScenarioSpec swarm, UserAssumptions assumptions, BooleanSupplier cancelled) {
+    var rehearsal = new Rehearsal(swarm, assumptions, cancelled);
     rehearsal.setUp();
     return rehearsal;
   }
@@ -64,7 +73,12 @@ public final class Rehearsal extends SteppedRun<Rehearsal> {
 
   @Override
   public Rehearsal reopen(ScenarioSpec other) {
-    return open(other, cancelled());
+    return open(other, assumptions, cancelled());
+  }
+
+  /** Returns what the user has stated. */
+  public UserAssumptions assumptions() {
+    return assumptions;
   }
 
   @Override

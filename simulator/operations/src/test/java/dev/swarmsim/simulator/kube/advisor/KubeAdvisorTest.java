@@ -439,7 +439,9 @@ class KubeAdvisorTest {
     LossOutcome node = study.outcomes(Losses.named(study.state(), List.of("w1"))).getFirst();
 
     assertFalse(node.isHarmful());
-    assertEquals(List.of("the node autoscaler karpenter, which may add a node"), node.undecided());
+    assertEquals(
+        List.of("the node autoscaler karpenter, which may add a node to karpenter.sh/nodepool=all"),
+        node.undecided());
   }
 
   /** After ten minutes the pods have left the node, so the drain needs another copy. */

@@ -22,7 +22,9 @@ import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.kube.imported.ClusterCapture;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
+import dev.swarmsim.simulator.kube.imported.DefaultCluster;
 import dev.swarmsim.simulator.kube.imported.ImportedKinds;
+import dev.swarmsim.simulator.kube.imported.ManifestSet;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.TestClusters;
@@ -147,7 +149,10 @@ final class KubeAuditTest {
   private static AuditedCopy imported(
       String manifests, String commands, UnaryOperator<SortedMap<ApiKind, List<Tree>>> change)
       throws ManifestCheck.RejectedManifests {
-    KubeRehearsal run = open(applied(manifests).scenario());
+    // Its nodes must not adapt to these manifests.
+    ScenarioSpec plain =
+        DefaultCluster.of(ManifestSet.read(Map.of(), "", HiddenValues.NONE)).spec("plain");
+    KubeRehearsal run = open(applied(manifests).scenario().but().cluster(plain.cluster()).build());
     for (String line : commands.isEmpty() ? new String[0] : commands.split("; ", -1)) {
       KubeTrial.type(run, List.of(line.split(" ", -1)));
       run.settle();
@@ -255,7 +260,13 @@ final class KubeAuditTest {
 
   @Test
   void podThatNoDefaultNodeSuitsIsUndecided() throws Exception {
-    AuditReport report = check(applied(manifests("", "nodeSelector: {disk: ssd}", "")));
+    AuditReport report =
+        check(
+            applied(
+                manifests(
+                    "",
+                    "containers: [{name: web, image: app, resources: {requests: {cpu: 5000}}}]",
+                    "")));
 
     assertEquals(List.of(), ids(report.findings()));
     assertEquals(List.of("not-running:default/web"), ids(report.undecided()));
@@ -386,7 +397,9 @@ final class KubeAuditTest {
         undecided
             ? List.of("the controller of " + kind + ", which does not run on the copy")
             : List.of(),
-        applied(manifests("", "", "") + "\n---\n" + custom).doubts());
+        applied(manifests("", "", "") + "\n---\n" + custom).suspects().stream()
+            .flatMap(one -> one.dependsOn().stream())
+            .toList());
   }
 
   @Test

@@ -15,6 +15,11 @@ public final class EmbeddedSwarm {
   /** The key of an embedded swarm file, and the value of {@code from:} that refers to it. */
   public static final String KEY = "imported";
 
+  /** Why a file that does not {@link #fits fit} is rejected. */
+  public static final String TOO_LARGE =
+      "this cluster is too large for a scenario, a recorded run or a session; check, plan, safe,"
+          + " survive and diff take it";
+
   private static final int MAX_PLAIN_LENGTH = 100_000;
   private static final int LINE_LENGTH = 116;
 
@@ -27,7 +32,8 @@ public final class EmbeddedSwarm {
    * Returns whether a swarm file is small enough to be opened, and to be embedded in a lock file.
    */
   public static boolean fits(String text) {
-    return text.getBytes(StandardCharsets.UTF_8).length <= FileLimit.SWARM.maxBytes()
+    return text.length() <= FileLimit.SWARM.maxBytes()
+        && text.getBytes(StandardCharsets.UTF_8).length <= FileLimit.SWARM.maxBytes()
         && (text.length() < MAX_LENGTH / 4 || pack(text).length() <= MAX_LENGTH);
   }
 

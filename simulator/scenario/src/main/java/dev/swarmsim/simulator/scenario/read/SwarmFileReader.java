@@ -78,6 +78,11 @@ record SwarmFileReader(
     Path base =
         directory.orElseThrow(
             () -> new IOException("only a scenario that is read from a file can name other files"));
-    return FileLimit.SWARM.readText(base.resolve(path));
+    Path file = base.resolve(path);
+    String text = FileLimit.ofImported(file).readText(file);
+    if (!EmbeddedSwarm.fits(text)) {
+      throw new IOException(EmbeddedSwarm.TOO_LARGE);
+    }
+    return text;
   }
 }

@@ -1,0 +1,308 @@
+package dev.swarmsim.cli.operate.source;
+
+import dev.swarmsim.cli.command.CliContext;
+import dev.swarmsim.cli.text.IoErrorText;
+import dev.swarmsim.simulator.archive.ArchiveFiles;
+import dev.swarmsim.simulator.imported.ImportException;
+import java.io.BufferedInputStream;
+import java.io.BufferedReader;
+import java.io.EOFException;
+import java.io.FileInputStream;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.io.Reader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CancellationException;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The files, directory trees, archives and standard input that {@code import} is given. It streams
+ * their texts, and holds none.
+ */
+public final class SavedInput implements AutoCloseable {
+  private static final long MAX_BYTES = 16L << 30;
+  private static final int MAX_FILES = 1_000_000;
+  private static final int HEAD_CHARACTERS = 1 << 16;
+
+  /** A log may quote objects, which are then older than the saved ones. */
+  private static final Pattern SKIPPED =
+      Pattern.compile(
+          "(?is).*(\\.log(\\.[\\d-]+)?|(^|/)logs?\\.txt|\\.cluster|\\.swarm)(\\.gz)?|(.*/)?(\\.git/|\\._|__MACOSX/).*");
+
+  /**
+   * One text.
+   *
+   * @param named whether the user has named it, and not just its directory or archive
+   * @param head its beginning, which {@code content} also returns
+   */
+  public record SavedText(
+      String name, boolean named, Instant modified, String head, Reader content) {}
+
+  private final List<Path> paths;
+  private final CliContext context;
+  private final long maxBytes;
+
+  /** The texts that cannot be opened twice: standard input and pipes. */
+  private final Map<Path, SavedText> piped = new HashMap<>();
+
+  private final Set<String> unopened = new TreeSet<>();
+  private boolean hasArchive;
+  private long bytes;
+  private int files;
+
+  public SavedInput(List<Path> paths, CliContext context) {
+    this(paths, context, MAX_BYTES);
+  }
+
+  SavedInput(List<Path> paths, CliContext context, long maxBytes) {
+    this.paths = paths;
+    this.context = context;
+    this.maxBytes = maxBytes;
+  }
+
+  /** Returns whether nothing was named, so that a live cluster is meant. */
+  public boolean isEmpty() {
+    return paths.isEmpty();
+  }
+
+  /** Returns whether a walk has met an archive that the user has named. */
+  public boolean hasArchive() {
+    return hasArchive;
+  }
+
+  /** Returns the inner archives and the unreadable files that a walk has passed over. */
+  public Set<String> unopened() {
+    return Collections.unmodifiableSet(unopened);
+  }
+
+  /** Reads the named files, and those directly in the named directories, as a whole. */
+  public List<SavedFile> topFiles() {
+    var saved = new ArrayList<SavedFile>();
+    for (Path path : paths) {
+      try {
+        if (isPiped(path)) {
+          saved.add(SavedFile.read(pipe(path).name(), pipe(path).content()));
+        } else {
+          saved.addAll(SavedFile.read(path));
+        }
+      } catch (IOException failed) {
+        throw unreadable(path, failed);
+      }
+    }
+    return saved;
+  }
+
+  /**
+   * Passes on each text except logs, until the predicate holds for one. The content of a pipe can
+   * be read only once.
+   *
+   * @throws ImportException if something is unreadable or exceeds a limit
+   */
+  public boolean anyMatch(Predicate<SavedText> selected) {
+    bytes = 0;
+    files = 0;
+    for (Path path : paths) {
+      try {
+        if (isPiped(path)
+            ? selected.test(pipe(path))
+            : Files.isDirectory(path) ? inDirectory(path, selected) : inNamedFile(path, selected)) {
+          return true;
+        }
+      } catch (IOException failed) {
+        throw unreadable(path, failed);
+      } catch (UncheckedIOException failed) {
+        throw unreadable(path, failed.getCause());
+      }
+    }
+    return false;
+  }
+
+  private static ImportException unreadable(Path path, IOException failed) {
+    boolean cutOff =
+        failed instanceof EOFException
+            || String.valueOf(failed.getMessage()).startsWith("Truncated");
+    return new ImportException(
+        "cannot read \"%s\": %s%s"
+            .formatted(
+                path,
+                cutOff ? "it is cut off; copy it again" : IoErrorText.of(failed),
+                path.toString().matches("(tcp|ssh|unix):.*") ? "; put -H before an address" : ""));
+  }
+
+  private static boolean isPiped(Path path) {
+    return path.toString().equals("-")
+        || (Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path));
+  }
+
+  private SavedText pipe(Path path) throws IOException {
+    if (!piped.containsKey(path)) {
+      piped.put(
+          path,
+          path.toString().equals("-")
+              ? text("standard input", true, Instant.now(), context.input())
+              : text(
+                  path.toString(),
+                  true,
+                  Instant.now(),
+                  decoded(new FileInputStream(path.toFile()))));
+    }
+    return piped.get(path);
+  }
+
+  private boolean inNamedFile(Path file, Predicate<SavedText> selected) throws IOException {
+    try (InputStream raw = Files.newInputStream(file);
+        InputStream in = ArchiveFiles.decompressed(raw)) {
+      if (!ArchiveFiles.isArchive(in)) {
+        return selected.test(
+            text(file.toString(), true, Files.getLastModifiedTime(file).toInstant(), decoded(in)));
+      }
+      hasArchive = true;
+      return !ArchiveFiles.read(
+          in,
+          (name, modified, content) -> {
+            countFile();
+            if (inFoundFile(file + "/" + name, modified, content, selected)) {
+              return false;
+            }
+            new Counted(content).transferTo(OutputStream.nullOutputStream());
+            return true;
+          });
+    }
+  }
+
+  private boolean inDirectory(Path directory, Predicate<SavedText> selected) throws IOException {
+    List<Path> content;
+    try (Stream<Path> listed = Files.list(directory)) {
+      content = listed.limit(MAX_FILES + 1L).sorted().toList();
+    }
+    for (Path path : content) {
+      countFile();
+      if (!Files.isReadable(path)) {
+        unopened.add(path.toString());
+      } else if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)
+          && inDirectory(path, selected)) {
+        return true;
+      } else if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
+          || (paths.contains(directory) && Files.isRegularFile(path))) {
+        try (InputStream in = Files.newInputStream(path)) {
+          if (inFoundFile(
+              path.toString(), Files.getLastModifiedTime(path).toInstant(), in, selected)) {
+            return true;
+          }
+        }
+      }
+    }
+    return false;
+  }
+
+  private boolean inFoundFile(
+      String path, Instant modified, InputStream raw, Predicate<SavedText> selected)
+      throws IOException {
+    String name = path.replace('\\', '/');
+    if (SKIPPED.matcher(name).matches()) {
+      return false;
+    }
+    Optional<InputStream> plain = plain(raw);
+    if (plain.isEmpty()) {
+      unopened.add(name);
+      return false;
+    }
+    SavedText text = text(name, false, modified, decoded(plain.get()));
+    return text.head().indexOf(0) < 0 && selected.test(text);
+  }
+
+  /**
+   * An inner archive may be a backup or an older dump. If the outer one is damaged, its next read
+   * fails too.
+   */
+  private static Optional<InputStream> plain(InputStream raw) {
+    try {
+      InputStream in = ArchiveFiles.decompressed(raw);
+      return ArchiveFiles.isArchive(in) ? Optional.empty() : Optional.of(in);
+    } catch (IOException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  private void countFile() throws IOException {
+    if (++files > MAX_FILES) {
+      throw new IOException(
+          "it has more than 1,000,000 files, swarmsim's limit; name only the directories with"
+              + " objects");
+    }
+  }
+
+  /** Decodes UTF-8, or UTF-16 as PowerShell writes it. */
+  private Reader decoded(InputStream raw) throws IOException {
+    var in = new BufferedInputStream(new Counted(raw));
+    in.mark(2);
+    int first = in.read() << 8 | in.read();
+    in.reset();
+    return new InputStreamReader(
+        in, first == 0xfeff || first == 0xfffe ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+  }
+
+  private static SavedText text(String name, boolean named, Instant modified, Reader raw)
+      throws IOException {
+    var content = new BufferedReader(raw);
+    content.mark(HEAD_CHARACTERS + 1);
+    char[] head = new char[HEAD_CHARACTERS];
+    int length = 0;
+    for (int count = 0; count >= 0 && length < head.length; length += Math.max(0, count)) {
+      count = content.read(head, length, head.length - length);
+    }
+    content.reset();
+    return new SavedText(name, named, modified, new String(head, 0, length), content);
+  }
+
+  @Override
+  public void close() {
+    piped.remove(Path.of("-"));
+    for (SavedText text : piped.values()) {
+      try {
+        text.content().close();
+      } catch (IOException failed) {
+        throw new UncheckedIOException(failed);
+      }
+    }
+  }
+
+  /** Counts unpacked bytes against the limit, and ends at Ctrl-C. */
+  private final class Counted extends FilterInputStream {
+    Counted(InputStream in) {
+      super(in);
+    }
+
+    @Override
+    public int read(byte[] buffer, int offset, int length) throws IOException {
+      int count = super.read(buffer, offset, length);
+      bytes += Math.max(0, count);
+      if (context.interrupted().getAsBoolean()) {
+        throw new CancellationException();
+      } else if (bytes > maxBytes) {
+        throw new IOException(
+            "it unpacks to more than 16 GiB, swarmsim's limit; unpack it without the logs, and name"
+                + " the directory");
+      }
+      return count;
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package dev.swarmsim.simulator.audit;
+
+import dev.swarmsim.simulator.text.json.JsonObject;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Where the user has written the subject of a finding.
+ *
+ * @param line from 1
+ * @param template the one from which that text was rendered
+ */
+public record SourcePlace(String file, long line, Optional<String> template) {
+  String text() {
+    return template.orElse(file + ":" + line);
+  }
+
+  Map<String, Object> json() {
+    return new JsonObject()
+        .put("file", file)
+        .put("line", line)
+        .put("template", template.orElse(null))
+        .build();
+  }
+}
