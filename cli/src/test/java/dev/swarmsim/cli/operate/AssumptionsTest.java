@@ -169,6 +169,21 @@ class AssumptionsTest {
   }
 
   @Test
+  void waivedLossOfTheQuorumIsStillShown() throws IOException {
+    cluster.objects.replaceAll(
+        node ->
+            node.name().equals("n1")
+                ? node.withLabel("node-role.kubernetes.io/control-plane", "")
+                : node);
+    save();
+    lines.add("quorum:cluster it is a lab");
+
+    assertTrue(
+        ask(0, "survive F --only n1 --verify 0").trees("failures").getFirst().isOff("quorum"));
+    ask(9, "safe F n1 --to remove --runs 1");
+  }
+
+  @Test
   void noWaiverMakesAHangingDrainSafe() throws IOException {
     cluster
         .deployment("shop/web", "1", "n1", "n2")

@@ -164,6 +164,11 @@ public final class SavedInput implements AutoCloseable {
                   Instant.now(),
                   decoded(new FileInputStream(path.toFile()))));
     }
+    String head = piped.get(path).head();
+    // The signatures of gzip, zip and tar.
+    if (head.startsWith("\037") || head.startsWith("PK\003") || head.contains("\0ustar")) {
+      throw new IOException("an archive cannot come through a pipe; name its file");
+    }
     return piped.get(path);
   }
 

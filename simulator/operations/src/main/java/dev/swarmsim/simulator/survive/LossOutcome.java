@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.harm.Threshold;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,8 +19,19 @@ import java.util.stream.Stream;
  * @param harms the worst kind first
  * @param fullest the fullest remaining node, if any remains
  * @param doubts what may make the real outcome worse
+ * @param accepted the further harms, which the user accepts
  */
-public record LossOutcome(List<Harm> harms, Optional<Fill> fullest, List<String> doubts) {
+public record LossOutcome(
+    List<Harm> harms, Optional<Fill> fullest, List<String> doubts, List<Harm> accepted) {
+  /** Creates an outcome of which nothing is accepted. */
+  public LossOutcome(List<Harm> harms, Optional<Fill> fullest, List<String> doubts) {
+    this(harms, fullest, doubts, List.of());
+  }
+
+  /** Like {@link #quorum}, but also false if the user accepts its loss. */
+  boolean keepsQuorum() {
+    return quorum() && accepted.stream().noneMatch(harm -> harm.is(Harm.Kind.QUORUM));
+  }
 
   /** Returns whether the cluster can still be changed. */
   public boolean quorum() {
@@ -140,10 +152,12 @@ public record LossOutcome(List<Harm> harms, Optional<Fill> fullest, List<String>
         .toList();
   }
 
-  /** Returns the harm that rescheduling ends or hides, in words. */
+  /** Returns the harm that rescheduling ends or hides, or that the user accepts, in words. */
   public List<String> warnings() {
     return Stream.concat(
-            withoutData().stream().map(name -> name + " moves without its volume"),
+            Stream.concat(
+                accepted.stream().map(harm -> harm.effect() + " (accepted)"),
+                withoutData().stream().map(name -> name + " moves without its volume")),
             gapNanos().entrySet().stream()
                 .map(
                     gap ->
@@ -164,9 +178,10 @@ public record LossOutcome(List<Harm> harms, Optional<Fill> fullest, List<String>
 
   /** Returns it without what the user accepts of a failure. */
   LossOutcome under(UserAssumptions assumptions, Loss<?> loss) {
-    return new LossOutcome(
-        assumptions.remaining(harms, Threshold.SURVIVE, List.of(loss.unit(), loss.name())),
-        fullest,
-        assumptions.open(doubts));
+    List<Harm> remaining =
+        assumptions.remaining(harms, Threshold.SURVIVE, List.of(loss.unit(), loss.name()));
+    var others = new LinkedHashSet<>(harms);
+    remaining.forEach(others::remove);
+    return new LossOutcome(remaining, fullest, assumptions.open(doubts), List.copyOf(others));
   }
 }

@@ -92,11 +92,13 @@ public final class SurvivalAdvice<N> {
     String examined = Prose.count(table.cases().size(), "failure");
     List<String> doubts =
         table.cases().stream().flatMap(one -> one.outcome().undecided().stream()).toList();
+    String harmless =
+        table.cases().stream().allMatch(one -> one.outcome().accepted().isEmpty())
+            ? "The quorum holds and every " + unit + " finds a new place"
+            : "No further lasting harm";
     String verdict =
         weak.isEmpty()
-            ? (doubts.isEmpty()
-                    ? "The quorum holds and every " + unit + " finds a new place"
-                    : "No lasting harm is certain")
+            ? (doubts.isEmpty() ? harmless : "No lasting harm is certain")
                 + " ("
                 + examined
                 + " examined)."
@@ -185,13 +187,13 @@ public final class SurvivalAdvice<N> {
                 + (loss.unit().equals(Loss.NODE)
                     ? ""
                     : " (" + Prose.count(loss.nodes().size(), "node") + ")"),
-            outcome.quorum() ? "kept" : "LOST",
+            outcome.keepsQuorum() ? "kept" : "LOST",
             fullest(List.of(outcome)),
             (services.isEmpty() ? unharmed : Prose.list(services)) + (one.varies() ? " *" : "")));
   }
 
   private Block.Row row(Fold fold, List<LossOutcome> outcomes) {
-    long lost = outcomes.stream().filter(outcome -> !outcome.quorum()).count();
+    long lost = outcomes.stream().filter(outcome -> !outcome.keepsQuorum()).count();
     return new Block.Row(
         outcomes.getFirst().tone(),
         List.of(
@@ -292,7 +294,7 @@ public final class SurvivalAdvice<N> {
         new JsonObject()
             .put("losing", one.loss().parts())
             .put("nodes", one.loss().nodes().stream().map(table.state()::name).toList())
-            .put("quorum", outcome.quorum())
+            .put("quorum", outcome.keepsQuorum())
             .put("short", outcome.shortages().stream().map(SurvivalAdvice::json).toList())
             .put("interrupted", outcome.interrupted())
             .put("withoutData", outcome.withoutData())

@@ -130,7 +130,7 @@ public final class ClusterCollector {
             "an old kubectl has written its internal types here, and not those of the API; save the"
                 + " cluster with kubectl get -o json");
       } else if (isList(document)) {
-        addList(source, named, document);
+        addList(source, named, document, documents.size() == 1);
       } else {
         addObject(source, named, document).ifPresent(single::add);
       }
@@ -145,14 +145,17 @@ public final class ClusterCollector {
         && (document.text("kind").endsWith("List") || document.has("items"));
   }
 
-  private void addList(String source, boolean named, Tree list) {
+  /** The name of a file can give the kind of a list only if that is alone in it. */
+  private void addList(String source, boolean named, Tree list, boolean alone) {
     // In a list of the API, such as a PodList, the items have no kind.
     String kind = list.text("kind").replaceFirst("List$", "");
     Tree type =
         kind.isEmpty() ? Tree.EMPTY : Tree.of("apiVersion", list.get("apiVersion"), "kind", kind);
     List<?> items = list.get("items") instanceof List<?> some ? some : List.of();
     if (items.isEmpty()) {
-      (kind.isEmpty() ? SavedKinds.ofPath(source, 2) : SavedKinds.ofEmptyList(type))
+      (kind.isEmpty()
+              ? SavedKinds.ofPath(source, 2).filter(any -> alone)
+              : SavedKinds.ofEmptyList(type))
           .ifPresent(
               known -> {
                 objects.putIfAbsent(known, new TreeMap<>());

@@ -306,7 +306,8 @@ public final class KubeState implements NodeInventory<Tree> {
   /** Returns a map of the pods that stay, stop and start on each node until a later state. */
   public Block.NodeMap picture(KubeState after) {
     var cards = new ArrayList<Block.Card>();
-    for (String name : nodes.keySet()) {
+    for (String name :
+        Stream.concat(nodes.keySet().stream(), after.nodes.keySet().stream()).distinct().toList()) {
       List<Tree> old = objects.podsOn(name).stream().filter(this::serves).toList();
       cards.add(
           new Block.Card(
