@@ -65,8 +65,8 @@ abstract class AdviceCommand extends CliCommand {
   /** Each thread holds a copy of the cluster. */
   private static final int MAX_THREADS = 4;
 
-  /** An imported file of about 300 pods, or of 1,000 with its repeated parts stored once. */
-  private static final int LARGE_CHARACTERS = 3 << 20;
+  /** An imported file of about 300 pods. */
+  private static final int LARGE_CHARACTERS = 4 << 20;
 
   @Mixin private AdviceOutput output;
 

@@ -246,6 +246,18 @@ class AssumptionsTest {
   }
 
   @Test
+  void manifestsOnAClusterWithUnreadWebhooksAreUndecided() throws IOException {
+    save(ApiKind.MUTATING_WEBHOOKS);
+    Path manifest =
+        Files.writeString(
+            home.resolve("map.yaml"), "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}");
+
+    lines.addAll(linesOf(ask(6, "check F --only webhook-deadlock -f " + manifest), "settle"));
+
+    ask(0, "check F --only webhook-deadlock -f " + manifest);
+  }
+
+  @Test
   void nodeIsNotSafeWhilePodsAreMissing() throws IOException {
     cluster
         .deployment("kube-system/dns", "1", "n1")

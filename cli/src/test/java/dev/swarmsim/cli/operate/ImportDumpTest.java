@@ -23,12 +23,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -218,16 +218,20 @@ class ImportDumpTest {
   @Test
   void largeFileStoresRepeatedPartsOnce() {
     var collector = new ClusterCollector();
-    collector.read(
-        "",
-        cluster
-            .deployment("shop/many", "1m", Collections.nCopies(1_000, "n1").toArray(String[]::new))
-            .saved());
+    collector.read("", cluster.saved());
     ClusterCapture capture = collector.capture(Instant.EPOCH);
+    Tree data = Tree.of("$", "x".repeat(1 << 20));
+    capture
+        .objects()
+        .put(
+            ApiKind.CONFIG_MAP,
+            IntStream.range(0, 65)
+                .mapToObj(i -> ApiKind.CONFIG_MAP.named("shop", "m" + i).put("data", data))
+                .toList());
 
     String text = ClusterFile.of(capture).text();
 
-    assertEquals(text.indexOf("example.org/many"), text.lastIndexOf("example.org/many"));
+    assertTrue(text.length() < 2 << 20);
     assertEquals(capture, ClusterFile.parse(text).capture());
   }
 }

@@ -219,7 +219,7 @@ public final class AuditReport {
             .toList());
   }
 
-  /** Of the findings that differ only in their subject, the first gets the details. */
+  /** Of the findings with one rule and severity, the first gets the details. */
   private void addReview(List<Block> blocks, UnaryOperator<String> showCommand) {
     var groups = new LinkedHashMap<List<Object>, List<ExaminedWeakness>>();
     findings.forEach(

@@ -23,8 +23,11 @@ import java.util.regex.Pattern;
 final class ClusterFileFormat {
   private static final String START = "{\"format\": \"swarmsim kubernetes ";
 
-  /** With more pods, repeated parts are stored once. A smaller file stays easy to search. */
-  private static final int MAX_PLAIN_PODS = 1_000;
+  /**
+   * The limit of format 1. Programs may read the objects of such a file, so only a larger one has
+   * references in them.
+   */
+  private static final long MAX_PLAIN_CHARACTERS = 64 << 20;
 
   private ClusterFileFormat() {}
 
@@ -32,7 +35,7 @@ final class ClusterFileFormat {
   static String write(ClusterCapture capture, StandIns standIns) {
     var unread = new TreeMap<String, String>();
     capture.unread().forEach((kind, reason) -> unread.put(kind.plural(), reason));
-    boolean large = capture.all(ApiKind.POD).size() > MAX_PLAIN_PODS;
+    boolean large = isLarge(capture);
     var text =
         new StringBuilder(
             START
@@ -67,6 +70,16 @@ final class ClusterFileFormat {
         .filter(lists::containsKey)
         .forEach(kind -> writeList(kind.plural(), lists.get(kind), text));
     return Checksum.seal(text.append("\n}").toString()) + "\n";
+  }
+
+  private static boolean isLarge(ClusterCapture capture) {
+    long length = 0;
+    for (List<Tree> objects : capture.objects().values()) {
+      for (int i = 0; i < objects.size() && length <= MAX_PLAIN_CHARACTERS; i++) {
+        length += objects.get(i).toString().length();
+      }
+    }
+    return length > MAX_PLAIN_CHARACTERS;
   }
 
   private static void writeList(String name, List<?> items, StringBuilder text) {

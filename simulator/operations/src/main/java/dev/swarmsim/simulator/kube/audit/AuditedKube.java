@@ -329,7 +329,8 @@ final class AuditedKube {
   Tree objectOf(Weakness weakness) {
     String subject = weakness.subject();
     if (weakness.rule() == KubeAuditRule.WEBHOOK_DEADLOCK) {
-      return webhooks.get(Prose.capitalized(subject).replace("/", "WebhookConfiguration/"));
+      return webhooks.getOrDefault(
+          Prose.capitalized(subject).replace("/", "WebhookConfiguration/"), Tree.EMPTY);
     } else if (weakness.rule() == KubeAuditRule.DRAIN_BLOCKED) {
       return state.objects().find(ApiKind.BUDGET, subject).orElse(Tree.EMPTY);
     }
