@@ -12,6 +12,8 @@ import java.util.List;
  * closed. A {@link RaftClient} then reconnects and repeats its calls.
  */
 final class ConnectionBudget {
+  private static final long SMALL_SHARE_BYTES = 64 << 10;
+
   private final long maxBytes;
   private final int maxConnections;
 
@@ -31,6 +33,14 @@ final class ConnectionBudget {
   /** Returns the bytes at which one connection executes no further request. */
   long shareBytes() {
     return Math.min(4L << 20, maxBytes / 8);
+  }
+
+  /**
+   * Returns the bytes of unsent responses at which one connection runs no further query. That is
+   * less in a busy port, because the full shares of six connections would fill it.
+   */
+  long responseShareBytes() {
+    return heldBytes < maxBytes / 4 ? shareBytes() : SMALL_SHARE_BYTES;
   }
 
   /** Returns the most that one message counts, so that a larger one can still pass. */

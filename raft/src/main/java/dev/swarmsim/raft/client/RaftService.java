@@ -14,6 +14,7 @@ import java.net.SocketAddress;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
@@ -37,7 +38,7 @@ public final class RaftService implements AutoCloseable {
   private static final int MAX_CONNECTIONS = 4096;
 
   private final ClientProtocol protocol;
-  private final Function<ClientRequest, CompletableFuture<ClientResponse>> executor;
+  private final CallExecutor<ClientRequest> executor;
   private final Wiring wiring;
   private final LongFunction<CompletableFuture<ClientResponse>> closer;
   private final ConnectionBudget budget;
@@ -47,7 +48,7 @@ public final class RaftService implements AutoCloseable {
       Wiring wiring,
       String address,
       ClientProtocol protocol,
-      Function<ClientRequest, CompletableFuture<ClientResponse>> executor,
+      CallExecutor<ClientRequest> executor,
       LongFunction<CompletableFuture<ClientResponse>> closer,
       ConnectionBudget budget) {
     this.closer = closer;
@@ -92,11 +93,11 @@ public final class RaftService implements AutoCloseable {
    */
   public static RaftService open(
       RaftServer server, String address, UnaryOperator<ByteString> queries) {
-    return openWith(
+    return serve(
         server,
         address,
         new BinaryProtocol(server.options().cluster()),
-        new RequestExecutor(server, queries)::execute,
+        new RequestExecutor(server, queries)::executeIfRoom,
         ByteString.EMPTY);
   }
 
@@ -120,6 +121,16 @@ public final class RaftService implements AutoCloseable {
       String address,
       ClientProtocol protocol,
       Function<ClientRequest, CompletableFuture<ClientResponse>> executor,
+      ByteString closed) {
+    return serve(server, address, protocol, (request, hasRoom) -> executor.apply(request), closed);
+  }
+
+  /** Like {@code openWith}, with queries that wait for room. Internal: not a supported API. */
+  public static RaftService serve(
+      RaftServer server,
+      String address,
+      ClientProtocol protocol,
+      CallExecutor<ClientRequest> executor,
       ByteString closed) {
     RaftServerOptions options = server.options();
     return new RaftService(
@@ -146,19 +157,19 @@ public final class RaftService implements AutoCloseable {
         wiring,
         address,
         protocol,
-        executor,
+        (request, hasRoom) -> executor.apply(request),
         session ->
             CompletableFuture.completedFuture(
                 new ClientResponse.Invalid("this port does not end sessions")),
         new ConnectionBudget(MAX_BYTES, MAX_CONNECTIONS));
   }
 
-  private CompletableFuture<ClientResponse> execute(byte[] frame) {
+  private CompletableFuture<ClientResponse> execute(byte[] frame, BooleanSupplier hasRoom) {
     try {
       OptionalLong closed = protocol.decodeClose(frame);
       return closed.isPresent()
           ? closer.apply(closed.getAsLong())
-          : executor.apply(protocol.decodeRequest(frame));
+          : executor.execute(protocol.decodeRequest(frame), hasRoom);
     } catch (IllegalArgumentException e) {
       return CompletableFuture.completedFuture(new ClientResponse.Invalid(e.getMessage()));
     }

@@ -12,10 +12,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /** Executes the requests of clients on a member. Errors become responses. */
 public final class RequestExecutor {
+  private static final ClientResponse NO_ROOM =
+      new ClientResponse.Unavailable("earlier responses are not read yet");
+
   private final RaftServer server;
   private final UnaryOperator<ByteString> queries;
 
@@ -35,13 +39,20 @@ public final class RequestExecutor {
 
   /** Returns the response to a request. */
   public CompletableFuture<ClientResponse> execute(ClientRequest request) {
+    return executeIfRoom(request, () -> true);
+  }
+
+  /** Like {@link #execute}, but asks just before a query runs whether its response has room. */
+  public CompletableFuture<ClientResponse> executeIfRoom(
+      ClientRequest request, BooleanSupplier hasRoom) {
     return switch (request) {
       case ClientRequest.Command(var command) ->
           respond(
               server
                   .propose(command.encode())
                   .thenApply(result -> new ClientResponse.Answered(SessionAnswer.decode(result))));
-      case ClientRequest.Query(var query) -> respond(server.read(() -> answer(query)));
+      case ClientRequest.Query(var query) ->
+          respond(server.read(() -> hasRoom.getAsBoolean() ? answer(query) : NO_ROOM));
     };
   }
 

@@ -9,16 +9,18 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.TooLongFrameException;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 /**
  * A client's connection to a {@link RaftService}. It executes requests while its share of the
  * {@link ConnectionBudget} lasts, and stops reading while any wait. Confined to the event loop.
  *
  * <p>The size of a response is unknown until it exists, so a request counts as much as the recent
- * responses. To learn that size, a connection begins with few requests at a time.
+ * responses. To learn that size, a connection begins with few requests at a time. If the estimate
+ * was too low, the queries that find the share used up are postponed.
  */
 final class ServedConnection {
   private static final int FIRST_WINDOW = 8;
@@ -34,22 +36,36 @@ final class ServedConnection {
 
   /** A request that is executed, or whose response waits for earlier ones. */
   private static final class Call {
+    private final long number;
     private byte[] response;
+
+    /** The request, only while the call is postponed. */
+    private Optional<byte[]> frame = Optional.empty();
+
+    Call(long number) {
+      this.number = number;
+    }
   }
 
   private final Channel channel;
   private final ClientProtocol protocol;
-  private final Function<byte[], CompletableFuture<ClientResponse>> executor;
+  private final CallExecutor<byte[]> executor;
   private final ConnectionBudget budget;
 
   /** Requests that wait; empty for one that was too long. */
   private final ArrayDeque<Optional<byte[]>> frames = new ArrayDeque<>(0);
 
   private final ArrayDeque<Call> calls = new ArrayDeque<>(0);
+  private final PriorityQueue<Call> postponed =
+      new PriorityQueue<>(1, Comparator.comparingLong(call -> call.number));
+  private long lastCall;
   private int window = FIRST_WINDOW;
   private long responseEstimate;
   private long executingBytes;
   private long responseBytes;
+
+  /** Responses that the channel has not written yet. */
+  private int writing;
 
   /** No less than the bytes of an incomplete request in the decoder. */
   private long partialBytes;
@@ -62,11 +78,11 @@ final class ServedConnection {
   private boolean advancing;
   private boolean closed;
 
-  /** Serves a channel that is not registered yet. The executor's futures complete on the loop. */
+  /** Serves a channel that is not registered yet. */
   ServedConnection(
       Channel channel,
       ClientProtocol protocol,
-      Function<byte[], CompletableFuture<ClientResponse>> executor,
+      CallExecutor<byte[]> executor,
       ConnectionBudget budget) {
     this.channel = channel;
     this.protocol = protocol;
@@ -92,6 +108,7 @@ final class ServedConnection {
     closed = true;
     frames.clear();
     calls.clear();
+    postponed.clear();
     budget.closed(this);
   }
 
@@ -117,8 +134,15 @@ final class ServedConnection {
     }
     advancing = true;
     try {
-      while (!frames.isEmpty() && hasRoom() && budget.mayExecute(this)) {
-        execute(frames.removeFirst());
+      while (!postponed.isEmpty()
+          && mayRespond(postponed.peek(), executingBytes)
+          && budget.mayExecute(this)) {
+        Call call = postponed.remove();
+        execute(call, call.frame);
+      }
+      while (postponed.isEmpty() && !frames.isEmpty() && hasRoom() && budget.mayExecute(this)) {
+        calls.add(new Call(++lastCall));
+        execute(calls.getLast(), frames.removeFirst());
       }
     } finally {
       advancing = false;
@@ -132,14 +156,30 @@ final class ServedConnection {
     return calls.size() < window && executingBytes + responseBytes < budget.shareBytes();
   }
 
-  private void execute(Optional<byte[]> frame) {
+  /**
+   * The responses to later calls cannot be sent before the first one, which must not wait for them.
+   */
+  private boolean mayRespond(Call call, long expectedBytes) {
+    return responseBytes + expectedBytes < budget.responseShareBytes()
+        || (writing == 0 && call.equals(calls.peekFirst()));
+  }
+
+  /** Returns whether a query may run now, and otherwise marks it as postponed. */
+  private boolean admitQuery(Call call, byte[] frame) {
+    boolean overtakes = !postponed.isEmpty() && postponed.peek().number < call.number;
+    if (closed || overtakes || !mayRespond(call, 0)) {
+      call.frame = Optional.of(frame);
+    }
+    return call.frame.isEmpty();
+  }
+
+  private void execute(Call call, Optional<byte[]> frame) {
     hold(-counted(frame));
     long bytes = CALL_BYTES + Math.max(counted(frame), responseEstimate);
-    var call = new Call();
-    calls.add(call);
+    call.frame = Optional.empty();
     CompletableFuture<ClientResponse> response =
         frame
-            .map(executor)
+            .map(request -> executor.execute(request, () -> admitQuery(call, request)))
             .orElseGet(
                 () ->
                     CompletableFuture.completedFuture(
@@ -152,6 +192,9 @@ final class ServedConnection {
               executingBytes -= bytes;
               if (failure != null) {
                 close();
+              } else if (!closed && call.frame.isPresent()) {
+                postponed.add(call);
+                hold(counted(call.frame));
               } else if (!closed) {
                 respond(call, protocol.encodeResponse(done));
               }
@@ -176,6 +219,7 @@ final class ServedConnection {
 
   private void write(byte[] response) {
     long bytes = counted((long) MESSAGE_BYTES + response.length);
+    writing++;
     channel
         .write(Unpooled.wrappedBuffer(response))
         .addListener(
@@ -183,6 +227,7 @@ final class ServedConnection {
               if (!written.isSuccess()) {
                 close();
               }
+              writing--;
               responseBytes -= bytes;
               hold(-bytes);
               budget.active(this);

@@ -66,9 +66,18 @@ final class EvictedEntrySender {
     transfer.advance();
   }
 
+  /** Makes the next request start again, because entries that were sent are missing. */
+  void lost(MemberId to) {
+    transfers.remove(to);
+  }
+
   /** Frees the entries of followers that have stopped asking. */
   void dropIdle() {
-    transfers.values().removeIf(transfer -> !transfer.reading && !transfer.isRecent());
+    transfers.values().removeIf(transfer -> !transfer.reading && timedOut(transfer.askedNanos));
+  }
+
+  private boolean timedOut(long sinceNanos) {
+    return clock.getAsLong() - sinceNanos >= options.electionTimeoutNanos();
   }
 
   private final class Transfer {
@@ -77,6 +86,7 @@ final class EvictedEntrySender {
     private Message.AppendRequest request;
     private LogPosition sent;
     private long progressNanos = clock.getAsLong();
+    private long askedNanos = progressNanos;
     private boolean matches;
     private boolean reading;
 
@@ -89,24 +99,24 @@ final class EvictedEntrySender {
       this.sent = request.previous();
     }
 
-    /** Without progress for an election timeout, the messages in flight count as lost. */
-    boolean isRecent() {
-      return clock.getAsLong() - progressNanos < options.electionTimeoutNanos();
-    }
-
     boolean isContinuedBy(Message.AppendRequest next) {
       long index = next.previous().index();
       long before = request.previous().index();
-      return next.term() == request.term()
-          && (index == before ? isRecent() : index > before && index <= sent.index());
+      return next.term() == request.term() && index >= before && index <= sent.index();
     }
 
     void acknowledge(Message.AppendRequest next) {
       request = next;
+      askedNanos = clock.getAsLong();
       while (!inFlight.isEmpty() && inFlight.getFirst().lastIndex() <= next.previous().index()) {
         inFlight.removeFirst();
         matches = true;
         progressNanos = clock.getAsLong();
+      }
+      if (!inFlight.isEmpty() && timedOut(progressNanos)) {
+        // The follower rejects this if it lacks an entry that was sent.
+        progressNanos = askedNanos;
+        network.accept(to, new Message.AppendRequest(next.term(), sent, List.of(), next.commit()));
       }
     }
 
@@ -149,7 +159,7 @@ final class EvictedEntrySender {
       if (inFlight.isEmpty()) {
         progressNanos = clock.getAsLong();
       }
-      if (!entries.isEmpty()) {
+      if (!entries.isEmpty() && equals(transfers.get(to))) {
         advance();
       }
     }

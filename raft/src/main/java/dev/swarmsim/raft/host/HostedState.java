@@ -55,6 +55,16 @@ public interface HostedState {
     return Optional.empty();
   }
 
+  /** Returns the command that makes a new group use the supported version, if there is one. */
+  default Optional<ByteString> firstCommand(long maxResultBytes) {
+    return Optional.empty();
+  }
+
+  /** Returns the estimated heap of the results that a wrapper caches. */
+  default long cachedBytes() {
+    return 0;
+  }
+
   /** Captures the state and writes it into memory. */
   default ByteString snapshot() {
     ByteString.Output out = ByteString.newOutput();

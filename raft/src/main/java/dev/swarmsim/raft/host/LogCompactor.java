@@ -5,11 +5,14 @@ import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.FollowerStatus;
 import dev.swarmsim.raft.Input;
 import dev.swarmsim.raft.LogPosition;
+import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.raft.storage.DiskException;
 import dev.swarmsim.raft.storage.SnapshotDraft;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
@@ -19,6 +22,8 @@ import java.util.function.IntConsumer;
  *
  * <p>A leader keeps its log while a responsive follower still needs it. A follower that receives a
  * large snapshot would otherwise need the next one as soon as it has the first, and never catch up.
+ * {@code entriesForSlowFollowers} does not shorten that wait: entries before a snapshot are only in
+ * the heap, and may be evicted at any time.
  */
 final class LogCompactor {
 
@@ -44,6 +49,9 @@ final class LogCompactor {
   private final Background thread;
   private final IntConsumer throttle;
   private final MemberEvents events;
+
+  /** The followers that were sent the snapshot in use. Never iterated. */
+  private final Set<MemberId> receivers = new HashSet<>();
 
   /** Null between snapshots. */
   private Attempt attempt;
@@ -90,6 +98,11 @@ final class LogCompactor {
   /** Makes a new snapshot due, because the file of the one in use is damaged. */
   void replaceDamaged() {
     damaged = true;
+  }
+
+  /** Notes that a follower is sent the snapshot in use, and will need the log after it. */
+  void sending(MemberId follower) {
+    receivers.add(follower);
   }
 
   /** Returns whether a snapshot must begin even if no further entry is applied. */
@@ -165,7 +178,7 @@ final class LogCompactor {
       return;
     }
     long index = attempt.last.index();
-    Optional<FollowerStatus> behind = followerBefore(index - entriesKept());
+    Optional<FollowerStatus> behind = followerBefore(index);
     if (behind.isPresent() && !damaged) {
       if (logBytes < options.effectiveCatchUpBytes()) {
         return;
@@ -175,13 +188,8 @@ final class LogCompactor {
     logBytes -= attempt.logBytes;
     damaged = false;
     attempt = null;
+    receivers.clear();
     pump.input(new Input.SnapshotTaken(index, ByteString.EMPTY));
-  }
-
-  /** The entries before a snapshot are only in the heap, and a full cache soon evicts them. */
-  private int entriesKept() {
-    boolean full = pump.raft().cachedBytes() > options.logCacheBytes() / 2;
-    return full ? 0 : options.raft().entriesForSlowFollowers();
   }
 
   private Optional<FollowerStatus> followerBefore(long index) {
@@ -202,7 +210,9 @@ final class LogCompactor {
     boolean needsEvicted =
         follower.match() >= raft.log().snapshotPosition().index()
             && follower.match() + 1 < raft.firstCachedIndex();
-    return needsEvicted || follower.sending() == FollowerStatus.Sending.SNAPSHOT;
+    return needsEvicted
+        || receivers.contains(follower.id())
+        || follower.sending() == FollowerStatus.Sending.SNAPSHOT;
   }
 
   /** Deletes the snapshots that a durable checkpoint has made unnecessary. */
@@ -220,5 +230,6 @@ final class LogCompactor {
     bytesSinceCapture = 0;
     logBytes = 0;
     damaged = false;
+    receivers.clear();
   }
 }

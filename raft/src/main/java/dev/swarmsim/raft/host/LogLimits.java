@@ -108,8 +108,10 @@ final class LogLimits {
    * that.
    */
   boolean admits(Message.AppendRequest append) {
+    // A rejection would only make the leader send the dropped entries again.
+    boolean beyond = append.previous().index() > raft.log().lastIndex();
     boolean full =
-        !append.entries().isEmpty()
+        (beyond || !append.entries().isEmpty())
             && application.logBytes() >= options.maxLogBytes()
             && raft.commitIndex() >= application.storedIndex();
     if (full) {

@@ -1,6 +1,8 @@
 package dev.swarmsim.raft.host;
 
 import com.google.protobuf.ByteString;
+import dev.swarmsim.raft.Effect;
+import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.Input;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
@@ -11,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Lets a group begin to use new replicated logic while it is upgraded one member at a time.
@@ -19,11 +23,15 @@ import java.util.concurrent.CompletableFuture;
  * a version only when every member has reported it. After such an entry, a member of an older
  * version would compute another state, so the others ignore it: it gets no log, no vote and no
  * read.
+ *
+ * <p>A new group logs such an entry before its first command, unless a member has reported an older
+ * version. Any other group must assume that a silent member is old.
  */
 final class LogicUpgrade {
   private final RaftServerOptions options;
   private final HostedState state;
   private final RaftNode raft;
+  private final StateMachineDriver application;
   private final MemberEvents events;
 
   /** From each member's latest message. Never iterated. */
@@ -31,10 +39,16 @@ final class LogicUpgrade {
 
   private boolean proposing;
 
-  LogicUpgrade(RaftServerOptions options, HostedState state, RaftNode raft, MemberEvents events) {
+  LogicUpgrade(
+      RaftServerOptions options,
+      HostedState state,
+      RaftNode raft,
+      StateMachineDriver application,
+      MemberEvents events) {
     this.options = options;
     this.state = state;
     this.raft = raft;
+    this.application = application;
     this.events = events;
   }
 
@@ -52,19 +66,41 @@ final class LogicUpgrade {
     return true;
   }
 
-  /**
-   * Completes the requests of new logic without effect if it is too early, and returns the rest.
-   */
+  /** Returns the requests that a leader may log, and ends the others. */
   List<Request> admit(List<Request> batch) {
-    if (state.requiredVersion() >= ownVersion()
-        || batch.stream().noneMatch(Request.Upgraded.class::isInstance)
-        || isComplete()) {
+    if (state.requiredVersion() >= ownVersion()) {
       return batch;
     }
+    if (isNewGroup() && batch.stream().anyMatch(LogicUpgrade::isCommand)) {
+      var withFirst = new ArrayList<>(batch);
+      state
+          .firstCommand(options.maxResultBytes())
+          .ifPresent(
+              command ->
+                  withFirst.addFirst(new Request.Propose(command, new CompletableFuture<>())));
+      return withFirst;
+    }
+    return awaitedMember().map(awaited -> admitWithOldLogic(batch, awaited)).orElse(batch);
+  }
+
+  private static boolean isCommand(Request request) {
+    return request instanceof Request.Propose || request instanceof Request.Upgraded;
+  }
+
+  /** The old logic drops no results, so only rejecting commands keeps them within their limit. */
+  private List<Request> admitWithOldLogic(List<Request> batch, MemberId awaited) {
+    boolean full = state.cachedBytes() >= options.maxResultBytes();
     var admitted = new ArrayList<Request>();
     for (Request request : batch) {
       if (request instanceof Request.Upgraded(var proposal)) {
+        events.upgradeWaits(advice(awaited));
         proposal.answer().complete(ByteString.EMPTY);
+      } else if (full && request instanceof Request.Propose) {
+        request.fail(
+            new RaftException.Refused(
+                Effect.Refusal.TOO_MANY_UNCOMMITTED,
+                "the cached results have reached maxResultBytes, and none can be dropped while "
+                    + advice(awaited)));
       } else {
         admitted.add(request);
       }
@@ -72,19 +108,45 @@ final class LogicUpgrade {
     return admitted;
   }
 
-  /** Returns whether entries of this member's version may be logged. */
-  private boolean isComplete() {
+  private String advice(MemberId awaited) {
+    return versions.containsKey(awaited)
+        ? "member %s runs an older release; upgrade or remove it".formatted(awaited)
+        : "the release of member %s is unknown; start or remove it".formatted(awaited);
+  }
+
+  /** Returns whether the log has never had a command, and no member is known to be old. */
+  private boolean isNewGroup() {
+    long next = application.appliedIndex() + 1;
+    return application.isInitial()
+        && next >= raft.firstCachedIndex()
+        && LongStream.rangeClosed(next, raft.log().lastIndex())
+            .noneMatch(index -> raft.log().entryAt(index).payload() instanceof Entry.Command)
+        && unconfirmedMembers().noneMatch(versions::containsKey);
+  }
+
+  /** Returns a member because of which no entry of this member's version may be logged. */
+  private Optional<MemberId> awaitedMember() {
     return state.requiredVersion() >= ownVersion()
-        || raft.configuration().members().stream()
-            .map(Member::id)
-            .allMatch(id -> id.equals(raft.id()) || versions.getOrDefault(id, 0) >= ownVersion());
+        ? Optional.empty()
+        : unconfirmedMembers().findFirst();
+  }
+
+  private Stream<MemberId> unconfirmedMembers() {
+    return raft.configuration().members().stream()
+        .map(Member::id)
+        .filter(id -> !id.equals(raft.id()) && versions.getOrDefault(id, 0) < ownVersion());
   }
 
   /** Returns the proposal that the state asks a leader for, if it may be made now. */
   Optional<Request> upkeep() {
     Optional<ByteString> command =
         proposing ? Optional.empty() : state.upkeep(options.maxResultBytes());
-    if (command.isEmpty() || !isComplete()) {
+    if (command.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<MemberId> awaited = awaitedMember();
+    if (awaited.isPresent()) {
+      events.upgradeWaits(advice(awaited.get()));
       return Optional.empty();
     }
     proposing = true;

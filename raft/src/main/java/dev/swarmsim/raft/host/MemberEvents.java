@@ -37,7 +37,8 @@ final class MemberEvents {
     CORRUPT_SNAPSHOT,
     DAMAGED_SNAPSHOT,
     LOG_FULL,
-    OUTDATED_PEER
+    OUTDATED_PEER,
+    UPGRADE_WAITS
   }
 
   private final RaftServerOptions options;
@@ -218,6 +219,13 @@ final class MemberEvents {
         Warning.OUTDATED_PEER,
         "ignores member %s, whose release cannot apply the group's log; upgrade it with an empty directory and a new id"
             .formatted(peer));
+  }
+
+  void upgradeWaits(String cause) {
+    warn(
+        Warning.UPGRADE_WAITS,
+        "ends no sessions, and rejects commands once their results reach maxResultBytes (%d), while %s"
+            .formatted(options.maxResultBytes(), cause));
   }
 
   void leftBehind(MemberId follower) {

@@ -55,6 +55,7 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
   private final LogLimits limits;
   private final LogicUpgrade upgrade;
   private final EvictedEntrySender evictedSender;
+  private final SentEntries sentEntries = new SentEntries();
   private final LogCompactor compactor;
   private final SnapshotSender sender;
   private final SnapshotReceiver receiver;
@@ -147,7 +148,7 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
             events,
             resumeLater);
     this.limits = new LogLimits(options, raft, store.durable(), application, events);
-    this.upgrade = new LogicUpgrade(options, state, raft, events);
+    this.upgrade = new LogicUpgrade(options, state, raft, application, events);
     this.transport =
         new NettyTransport<>(
             wiring,
@@ -223,7 +224,7 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
   }
 
   private List<Request> admit(List<Request> batch) {
-    return limits.admit(upgrade.admit(batch));
+    return upgrade.admit(limits.admit(batch));
   }
 
   /** Fails requests that arrive after the member has stopped. */
@@ -250,6 +251,9 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
   }
 
   private void dispatch(MemberId from, Message message) {
+    if (sentEntries.showsLoss(from, message)) {
+      entriesLost(from);
+    }
     if (message instanceof Message.SnapshotChunk chunk) {
       receiver.received(from, chunk);
     } else if (message instanceof Message.SnapshotReply reply) {
@@ -258,8 +262,15 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
       pump.input(new Input.Received(from, message));
       if (message instanceof Message.Heartbeat heartbeat) {
         checkLogComplete(from, heartbeat);
+      } else if (message instanceof Message.AppendAccepted && !stopped) {
+        compactor.compactIfDue();
       }
     }
+  }
+
+  private void entriesLost(MemberId follower) {
+    sentEntries.lost(follower);
+    evictedSender.lost(follower);
   }
 
   /**
@@ -294,6 +305,7 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
           events.unreachable(peer, transport.lastError(peer).orElse("the connection was closed"));
           for (Member member : pump.raft().configuration().members()) {
             if (member.address().equals(peer)) {
+              entriesLost(member.id());
               pump.input(new Input.Unreachable(member.id()));
             }
           }
@@ -373,7 +385,7 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
   private void transmit(MemberId to, Message message) {
     String address = addresses.get(to);
     if (address != null) {
-      var envelope = new RaftEnvelope(options.id(), to, message);
+      var envelope = new RaftEnvelope(options.id(), to, sentEntries.withoutRepeats(to, message));
       transport.send(address, new VersionedCodec.Versioned(envelope, upgrade.ownVersion()));
     }
   }

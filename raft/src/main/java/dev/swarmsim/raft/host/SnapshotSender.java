@@ -24,6 +24,9 @@ import java.util.function.IntConsumer;
  * safety does not depend on it. A follower that asks for the end of the data gets an empty last
  * chunk, which its core answers with the acknowledgement.
  *
+ * <p>A chunk without a reply may only wait for a slow link or disk. An empty chunk then asks for
+ * the follower's offset, and the data is repeated only if the reply shows that it is missing.
+ *
  * <p>A follower that asks for the start after it got the end has found a wrong checksum. The file
  * is then verified, and replaced if it is damaged.
  */
@@ -57,30 +60,31 @@ final class SnapshotSender {
     this.events = events;
   }
 
-  /** Starts to send the latest snapshot, or repeats a chunk that appears lost. */
+  /** Starts to send the latest snapshot, or asks for the reply to a chunk. */
   void requested(MemberId to) {
     endObsolete();
     Transfer transfer = transfers.get(to);
     if (transfer != null) {
       if (events.nowNanos() - transfer.sentNanos >= options.electionTimeoutNanos()) {
-        transfer.send();
+        transfer.probe();
       }
     } else if (needsSnapshot(to) && !compactor.damaged()) {
       transfer = new Transfer(to);
       transfers.put(to, transfer);
       events.sending(to, transfer.last.index());
+      compactor.sending(to);
       transfer.send();
     }
   }
 
   void replied(MemberId from, Message.SnapshotReply reply) {
     Transfer transfer = transfers.get(from);
-    // A reply that asks for the chunk in flight is one to a duplicate.
+    // Before a probe, a reply that asks for the chunk in flight is one to an earlier message.
     if (transfer != null
         && reply.term() == transfer.term
         && reply.last().equals(transfer.last)
         && reply.next() >= 0
-        && reply.next() != transfer.offset) {
+        && (reply.next() != transfer.offset || transfer.probed)) {
       transfer.offset = reply.next();
       transfer.send();
     }
@@ -112,6 +116,10 @@ final class SnapshotSender {
     private long sentNanos;
     private boolean reading;
     private boolean ended;
+    private boolean probed;
+
+    /** An empty chunk that follows the one in flight; null before the first. */
+    private Message.SnapshotChunk probe;
 
     /** Confined to the transfer thread; null before the first chunk. */
     private StoredSnapshot file;
@@ -128,7 +136,16 @@ final class SnapshotSender {
       return !ended && term == raft.term() && last.equals(raft.log().snapshotPosition());
     }
 
+    void probe() {
+      if (!reading) {
+        probed = true;
+        sentNanos = events.nowNanos();
+        network.accept(to, probe);
+      }
+    }
+
     void send() {
+      probed = false;
       if (reading) {
         return;
       }
@@ -180,6 +197,15 @@ final class SnapshotSender {
       reading = false;
       if (from == offset) {
         sentNanos = events.nowNanos();
+        probe =
+            new Message.SnapshotChunk(
+                term,
+                last,
+                chunk.configuration(),
+                chunk.offset() + chunk.data().size(),
+                ByteString.EMPTY,
+                false,
+                chunk.checksum());
         network.accept(to, chunk);
       } else {
         send();

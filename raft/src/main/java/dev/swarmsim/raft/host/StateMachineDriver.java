@@ -37,6 +37,7 @@ final class StateMachineDriver {
 
   private LogPosition applied = LogPosition.ORIGIN;
   private Configuration configuration = Configuration.EMPTY;
+  private boolean initial = true;
 
   /**
    * Creates a driver for a member that has not taken a step.
@@ -78,6 +79,11 @@ final class StateMachineDriver {
 
   long appliedIndex() {
     return applied.index();
+  }
+
+  /** Returns whether the applied entries are known to include no command. */
+  boolean isInitial() {
+    return initial;
   }
 
   /** Returns the size of the log after the snapshot that the core has handed over. */
@@ -145,6 +151,7 @@ final class StateMachineDriver {
       ByteString result = ByteString.EMPTY;
       if (entry.payload() instanceof Entry.Command(ByteString command)) {
         bytes += command.size();
+        initial = false;
         if (entry.index() > storedIndex) {
           result = state.apply(entry.index(), command);
         } else {
@@ -158,7 +165,8 @@ final class StateMachineDriver {
     applied = entries.getLast().position();
     events.applied(entries.size(), applied.index());
     compactor.applied(entries.size(), bytes);
-    if (compactor.snapshotDue()) {
+    // After a snapshot, LogicUpgrade could not tell that the group is new.
+    if (compactor.snapshotDue() && !(initial && state.supportedVersion() > 0)) {
       snapshot();
     }
   }
@@ -170,6 +178,7 @@ final class StateMachineDriver {
     LogPosition last = snapshot.last();
     backlog.restartAfter(last.index());
     restoring = last;
+    initial = false;
     compactor.restart();
     long startNanos = events.nowNanos();
     thread.run(

@@ -53,7 +53,7 @@ public final class KeyValueNode implements AutoCloseable {
         return new KeyValueNode(
             wiring,
             server,
-            RaftService.openWith(
+            RaftService.serve(
                 server,
                 clientAddress,
                 new LineProtocol(),

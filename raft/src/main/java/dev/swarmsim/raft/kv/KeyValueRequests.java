@@ -12,6 +12,7 @@ import dev.swarmsim.raft.session.SessionCommand;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /**
  * Executes the store's requests. Those about the group, and not the data, bypass the state machine.
@@ -27,7 +28,7 @@ final class KeyValueRequests {
     this.executor = new RequestExecutor(server, store::query);
   }
 
-  CompletableFuture<ClientResponse> execute(ClientRequest request) {
+  CompletableFuture<ClientResponse> execute(ClientRequest request, BooleanSupplier hasRoom) {
     if (request.equals(new ClientRequest.Query(STATUS))) {
       return CompletableFuture.completedFuture(line(words(server.status())));
     }
@@ -40,7 +41,7 @@ final class KeyValueRequests {
         return change(new MembershipChange.Remove(new MemberId(LineProtocol.number(words.get(1)))));
       }
     }
-    return executor.execute(request);
+    return executor.executeIfRoom(request, hasRoom);
   }
 
   private CompletableFuture<ClientResponse> change(MembershipChange change) {

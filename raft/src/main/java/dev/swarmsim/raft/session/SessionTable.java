@@ -94,14 +94,20 @@ final class SessionTable implements HostedState {
   public Optional<ByteString> upkeep(long limit) {
     boolean due =
         maxResultBytes == NO_LIMIT ? sessions.cachedBytes() > limit / 4 : maxResultBytes != limit;
-    return due ? Optional.of(new SessionUpkeep(limit, 0).encode()) : Optional.empty();
+    return due ? firstCommand(limit) : Optional.empty();
+  }
+
+  @Override
+  public Optional<ByteString> firstCommand(long limit) {
+    return Optional.of(new SessionUpkeep(limit, 0).encode());
   }
 
   int openSessions() {
     return sessions.size();
   }
 
-  long cachedBytes() {
+  @Override
+  public long cachedBytes() {
     return sessions.cachedBytes();
   }
 

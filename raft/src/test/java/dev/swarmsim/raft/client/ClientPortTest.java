@@ -13,10 +13,12 @@ import dev.swarmsim.raft.host.RaftServer;
 import dev.swarmsim.raft.host.RaftServerOptions;
 import dev.swarmsim.raft.host.Storage;
 import dev.swarmsim.raft.kv.KeyValueMachine;
+import dev.swarmsim.raft.session.SessionCommand;
 import dev.swarmsim.raft.session.SessionMachine;
 import dev.swarmsim.raft.transport.HostPort;
 import dev.swarmsim.raft.transport.Wiring;
 import io.netty.channel.ServerChannel;
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -42,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClientPortTest {
   private static final int MAX_BYTES = 8 << 20;
   private static final int MAX_CONNECTIONS = 50;
+  private static final ByteString SMALL = ByteString.copyFromUtf8("small");
   private static final ByteString LARGE = ByteString.copyFrom(new byte[256 << 10]);
 
   private final Member self =
@@ -65,6 +68,9 @@ class ClientPortTest {
             server,
             self.name(),
             query -> {
+              if (query.equals(SMALL)) {
+                return SMALL;
+              }
               answered.incrementAndGet();
               return LARGE;
             });
@@ -118,6 +124,51 @@ class ClientPortTest {
       }
     }
     assertEquals(500, answered.get());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 10})
+  void largeQueriesAfterSmallOnesCloseNoConnectionAndRunOnce(int connections) throws Exception {
+    var protocol = new BinaryProtocol("test");
+    byte[] small = protocol.encodeRequest(new ClientRequest.Query(SMALL));
+    byte[] large = protocol.encodeRequest(new ClientRequest.Query(ByteString.EMPTY));
+    byte[] command =
+        protocol.encodeRequest(
+            new ClientRequest.Command(
+                new SessionCommand.Alone(ByteString.copyFromUtf8("put a 2"))));
+    for (int i = 0; i < connections; i++) {
+      Socket socket = connect();
+      writeRepeated(socket, 200, small);
+      for (int j = 0; j < 200; j++) {
+        assertEquals(ClientResponse.of(SMALL), read(socket));
+      }
+    }
+
+    for (Socket socket : sockets) {
+      writeRepeated(socket, 100, large, command);
+    }
+
+    for (Socket socket : sockets) {
+      for (int i = 0; i < 100; i++) {
+        assertEquals(ClientResponse.of(LARGE), read(socket));
+        assertEquals(ClientResponse.of(ByteString.copyFromUtf8("ok")), read(socket));
+      }
+    }
+    assertEquals(100 * connections, answered.get());
+  }
+
+  private static void writeRepeated(Socket socket, int times, byte[]... requests)
+      throws IOException {
+    var all = new ByteArrayOutputStream();
+    for (int i = 0; i < times; i++) {
+      Stream.of(requests).forEach(all::writeBytes);
+    }
+    all.writeTo(socket.getOutputStream());
+  }
+
+  private static ClientResponse read(Socket socket) throws IOException {
+    var in = new DataInputStream(socket.getInputStream());
+    return new BinaryProtocol("test").decodeResponse(in.readNBytes(in.readInt()));
   }
 
   @Test

@@ -135,7 +135,8 @@ class BoundedLogTest {
   @ParameterizedTest
   @ValueSource(ints = {5, -1})
   void leaderReplacesItsDamagedSnapshot(int offset) throws Exception {
-    group.start(options(1).snapshotEveryEntries(SNAPSHOT_INDEX).catchUpBytes(0), first);
+    group.start(
+        options(1).logCacheBytes(1000).snapshotEveryEntries(SNAPSHOT_INDEX).catchUpBytes(0), first);
     group.start(options(2), new ListMachine());
     while (lastIndex() < SNAPSHOT_INDEX) {
       propose(1);

@@ -1,13 +1,21 @@
 package dev.swarmsim.raft.host;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.MembershipChange;
 import dev.swarmsim.raft.session.SessionAnswer;
 import dev.swarmsim.raft.session.SessionCommand;
 import dev.swarmsim.raft.session.SessionMachine;
 import dev.swarmsim.raft.session.SessionUpkeep;
 import java.nio.file.Path;
+import java.util.concurrent.CompletionException;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,10 +40,7 @@ class LogicUpgradeTest {
   @Test
   void sessionEndsOnlyWhenEveryMemberHasTheNewLogic() throws Exception {
     start(1, sessions);
-    start(2, new SessionMachine(new ListMachine()));
-    RaftServer old = start(3, new ListMachine());
-    long session = open();
-    OptionsGroup.await(() -> old.status().appliedIndex() == session);
+    long session = openWithAnOldMember();
 
     assertFalse(closes(session));
 
@@ -61,9 +66,76 @@ class LogicUpgradeTest {
     assertFalse(result.isDone());
   }
 
+  @Test
+  void newGroupEndsSessionsAlthoughAFounderNeverStarts() throws Exception {
+    start(1, new SessionMachine(new ListMachine()));
+    start(2, new SessionMachine(new ListMachine()));
+    long session = open();
+
+    restartLeader();
+
+    assertTrue(closes(session));
+  }
+
+  @Test
+  void silentMemberOfAnUpgradedGroupCanReturnWithItsOldRelease() throws Exception {
+    start(1, new SessionMachine(new ListMachine()));
+    long session = openWithAnOldMember();
+    group.stop(3);
+    restartLeader();
+
+    assertFalse(closes(session));
+    assertTrue(group.logged("the release of member 3 is unknown"), group.log.toString());
+
+    long later = open();
+    RaftServer old = start(3, new ListMachine());
+    OptionsGroup.await(() -> old.status().appliedIndex() >= later);
+  }
+
+  @Test
+  void resultsAtTheirLimitStopCommandsUntilTheOldMemberIsRemoved() throws Exception {
+    start(1, sessions);
+    long session = openWithAnOldMember();
+
+    var error =
+        assertThrows(
+            CompletionException.class,
+            () -> LongStream.rangeClosed(1, 100).forEach(number -> submit(session, number)));
+
+    assertInstanceOf(RaftException.Refused.class, error.getCause());
+    assertTrue(error.getMessage().contains("member 3 runs an older release"), error.getMessage());
+    leader.change(new MembershipChange.Remove(new MemberId(3))).get();
+    submit(session, 101);
+  }
+
+  private void submit(long session, long number) {
+    leader
+        .propose(new SessionCommand.InSession(session, number, 1, ByteString.EMPTY).encode())
+        .join();
+  }
+
+  /** Member 1 needs the old member's vote, and so knows its version before the first command. */
+  private long openWithAnOldMember() throws Exception {
+    start(3, new ListMachine());
+    long session = open();
+    RaftServer second = start(2, new SessionMachine(new ListMachine()));
+    OptionsGroup.await(() -> second.status().appliedIndex() == session);
+    return session;
+  }
+
+  private void restartLeader() throws Exception {
+    group.stop(1);
+    start(1, sessions);
+    leader = group.leader();
+    assertEquals(1, leader.read(sessions::openSessions).get());
+  }
+
   private RaftServer start(long id, StateMachine machine) {
     return group.start(
-        group.options(id, new Storage.Files(directory.resolve(Long.toString(id)))), machine);
+        group
+            .options(id, new Storage.Files(directory.resolve(Long.toString(id))))
+            .maxResultBytes(2000),
+        machine);
   }
 
   private long open() throws Exception {

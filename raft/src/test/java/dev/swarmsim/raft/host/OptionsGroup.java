@@ -32,13 +32,7 @@ final class OptionsGroup implements AutoCloseable {
    */
   RaftServerOptions.Builder options(long id, Storage storage) {
     return RaftServerOptions.founder(new MemberId(id), "test", founders, storage)
-        .raft(
-            RaftConfig.local()
-                .but()
-                .electionRank(id == 1 ? 0 : 1000)
-                .checkQuorum(false)
-                .entriesForSlowFollowers(0)
-                .build())
+        .raft(RaftConfig.local().but().electionRank(id == 1 ? 0 : 1000).checkQuorum(false).build())
         .logger(new Lines());
   }
 

@@ -1,6 +1,7 @@
 package dev.swarmsim.raft.kv;
 
 import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.RaftConfig;
 import dev.swarmsim.raft.host.RaftSettings;
 import dev.swarmsim.raft.host.Storage;
 import java.io.IOException;
@@ -19,7 +20,8 @@ final class KeyValueProcess {
     var self = members.member(new MemberId(Long.parseLong(arguments[0]))).orElseThrow();
     var settings =
         RaftSettings.founder(self.id(), "crash", members, new Storage.Files(Path.of(arguments[1])))
-            .withSnapshotEveryEntries(SNAPSHOT_EVERY);
+            .withSnapshotEveryEntries(SNAPSHOT_EVERY)
+            .withRaft(RaftConfig.local().but().entriesForSlowFollowers(SNAPSHOT_EVERY / 5).build());
     try (var node = KeyValueNode.start(settings.toOptions(), self.name())) {
       while (System.in.read() >= 0) {
         if (node.status().failure().isPresent()) {

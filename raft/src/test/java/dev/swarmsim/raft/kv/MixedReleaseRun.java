@@ -1,5 +1,6 @@
 package dev.swarmsim.raft.kv;
 
+import dev.swarmsim.raft.session.SessionUpkeep;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,15 +10,17 @@ import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.jar.JarFile;
 
 /**
- * Upgrades a group from the jar of release 0.2.0, one member at a time, with a late retry at each
- * stage. It is no test of the build, which does not have that jar; {@code
+ * Upgrades a group from the jar of an earlier release, one member at a time, with a late retry at
+ * each stage. It is no test of the build, which does not have that jar; {@code
  * scripts/test-raft-upgrade} runs it.
  */
 final class MixedReleaseRun {
   private static final int TIMEOUT_MILLIS = 3000;
   private static final int ATTEMPTS = 600;
+  private static final int MISSED_COMMANDS = 1100;
 
   private final NodeProcesses nodes;
   private String session;
@@ -30,11 +33,17 @@ final class MixedReleaseRun {
   public static void main(String[] arguments) throws Exception {
     String old = arguments[1] + File.pathSeparator;
     try (var nodes = new NodeProcesses(Path.of(arguments[0]), old)) {
-      new MixedReleaseRun(nodes).run(old);
+      new MixedReleaseRun(nodes).run(old, endsSessions(arguments[1]));
     }
   }
 
-  private void run(String old) throws Exception {
+  private static boolean endsSessions(String jar) throws IOException {
+    try (var classes = new JarFile(jar)) {
+      return classes.getEntry(SessionUpkeep.class.getName().replace('.', '/') + ".class") != null;
+    }
+  }
+
+  private void run(String old, boolean oldEndsSessions) throws Exception {
     session = ask("open").substring("session ".length());
     expect("ok", ask(retry()));
     // Enough for a snapshot with the session.
@@ -45,12 +54,16 @@ final class MixedReleaseRun {
       restart(upgraded - 1, "");
       for (int leader : List.of(0, NodeProcesses.SIZE - 1)) {
         elect(leader, upgraded, old);
-        String closed = ask("close " + session);
-        expect(leader == 0 ? "ok" : "error", closed.split(" ", 2)[0]);
+        if (!oldEndsSessions) {
+          String closed = ask("close " + session);
+          expect(leader == 0 ? "ok" : "error", closed.split(" ", 2)[0]);
+        }
+        catchUpBySnapshot(leader == 0 ? NodeProcesses.SIZE - 1 : 0, leader == 0 ? old : "");
         expect("ok", ask(retry()));
         expectAppliedOnce();
         System.out.printf(
-            "%d upgraded, %s leader: the session stays, and a late retry gets its result%n",
+            "%d upgraded, %s leader: a member of the other release catches up, and a late retry"
+                + " gets its result%n",
             upgraded, leader == 0 ? "new" : "old");
       }
     }
@@ -63,6 +76,11 @@ final class MixedReleaseRun {
     System.out.println("all upgraded: the session ends, and a late retry is rejected");
 
     restart(2, old);
+    if (oldEndsSessions) {
+      expectAppliedOnce();
+      System.out.println("one downgraded: it keeps working");
+      return;
+    }
     await(
         "the old member is ignored",
         () ->
@@ -70,6 +88,23 @@ final class MixedReleaseRun {
                 .contains("ignores member 3"));
     expect("ok", ask("put other last"));
     System.out.println("one downgraded: the others ignore it and keep working");
+  }
+
+  /** Lets a follower miss more commands than the leader keeps. */
+  private void catchUpBySnapshot(int follower, String library) throws Exception {
+    long before = snapshotsReceived(follower);
+    nodes.kill(follower);
+    for (int i = 0; i < MISSED_COMMANDS; i++) {
+      expect("ok", ask("put other " + i));
+    }
+    nodes.start(follower, library);
+    await("node " + follower + " receives a snapshot", () -> snapshotsReceived(follower) > before);
+  }
+
+  private long snapshotsReceived(int node) throws IOException {
+    return Files.readAllLines(nodes.log(node)).stream()
+        .filter(line -> line.contains("receives the snapshot"))
+        .count();
   }
 
   private String retry() {
