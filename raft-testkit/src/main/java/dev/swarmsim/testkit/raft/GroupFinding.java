@@ -15,6 +15,7 @@ final class GroupFinding extends RuntimeException {
   static final String NO_EXCEPTION = "no-exception";
   static final String RECOVERS = "recovers";
   static final String RETAINED_BYTES = "retained-bytes";
+  static final String CATCHES_UP = "catches-up";
   static final String SESSIONS_END = "sessions-end";
 
   private static final long serialVersionUID = 1L;

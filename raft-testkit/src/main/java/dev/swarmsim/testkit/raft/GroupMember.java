@@ -32,12 +32,8 @@ import java.util.function.Supplier;
 final class GroupMember<M extends StateMachine> implements ServerNode.Application {
   static final String CLUSTER = "simulated";
 
-  // Limits for slow snapshots and closing clients: about 6 entries, 40 entries and 6 results.
-  private static final long SMALL_CACHE_BYTES = 700;
-  private static final long SMALL_LOG_BYTES = 4500;
-  private static final long FEW_RESULT_BYTES = 800;
-
   private static final long SLOW_SNAPSHOT_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long SLOW_TRANSFER_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private final GroupSetup<M> setup;
   private final String name;
@@ -47,6 +43,8 @@ final class GroupMember<M extends StateMachine> implements ServerNode.Applicatio
   private final Consumer<GroupFinding> findings;
   private final Supplier<M> storage;
   private final SessionLog sessionLog;
+  private final CatchUpCheck catchUp;
+  private final CatchUpCheck.EntrySizes sizes;
   private long restores;
   private boolean installed;
 
@@ -64,6 +62,7 @@ final class GroupMember<M extends StateMachine> implements ServerNode.Applicatio
       Configuration members,
       AppliedCommands applied,
       SessionLog sessionLog,
+      CatchUpCheck.EntrySizes sizes,
       Consumer<GroupFinding> findings) {
     this.setup = setup;
     this.name = name;
@@ -73,6 +72,8 @@ final class GroupMember<M extends StateMachine> implements ServerNode.Applicatio
     this.findings = findings;
     this.storage = setup.disks().get();
     this.sessionLog = sessionLog;
+    this.sizes = sizes;
+    this.catchUp = new CatchUpCheck(name, setup.settings(), sizes, findings);
     this.installed = isFounder();
   }
 
@@ -104,15 +105,27 @@ final class GroupMember<M extends StateMachine> implements ServerNode.Applicatio
         : ServerNode.Application.super.maxSnapshotDelayNanos();
   }
 
+  /**
+   * A test's state fits into one chunk of the default size, and would arrive before the next
+   * command.
+   */
+  @Override
+  public long maxTransferDelayNanos() {
+    boolean oneChunk =
+        setup.raft().snapshotChunkBytes() >= GroupSettings.DEFAULTS.raft().snapshotChunkBytes();
+    return setup.drawn() && oneChunk ? SLOW_TRANSFER_NANOS : 0;
+  }
+
   @Override
   public void stepped(RaftNode stepped, Input input, List<Effect> effects) {
     raft = stepped;
     for (Effect effect : effects) {
-      if (effect instanceof Effect.Apply(List<Entry> entries)
-          && setup.operations().contains(GroupOperation.CLOSE_CLIENTS)) {
+      if (effect instanceof Effect.Apply(List<Entry> entries)) {
         sessionLog.add(entries);
+        sizes.add(entries);
       }
     }
+    catchUp.stepped(raft);
     if (retained != null) {
       retained.stepped(raft, input, effects);
     }
@@ -121,6 +134,9 @@ final class GroupMember<M extends StateMachine> implements ServerNode.Applicatio
   void checkHeap() {
     if (retained != null && raft != null) {
       retained.checkHeap(raft);
+      if (setup.drawn() || setup.absence().isPresent()) {
+        retained.checkResults(sessions, sessionLog.maxUnreleased());
+      }
     }
   }
 
@@ -134,23 +150,12 @@ final class GroupMember<M extends StateMachine> implements ServerNode.Applicatio
 
   @Override
   public RaftServerOptions.Builder options(Storage disk) {
-    // Some defaults depend on the heap, and a run must not.
-    RaftServerOptions.Builder options =
-        (isFounder()
+    return setup
+        .settings()
+        .applyTo(
+            isFounder()
                 ? RaftServerOptions.founder(self.id(), CLUSTER, members, disk)
-                : RaftServerOptions.joiner(self, CLUSTER, disk))
-            .raft(setup.raft())
-            .snapshotEveryEntries(setup.snapshotEveryEntries())
-            .catchUpBytes(64L << 20)
-            .logCacheBytes(256L << 20)
-            .maxClientBytes(256L << 20);
-    if (setup.operations().contains(GroupOperation.SLOW_SNAPSHOTS)) {
-      options.logCacheBytes(SMALL_CACHE_BYTES).maxLogBytes(SMALL_LOG_BYTES);
-    }
-    if (setup.operations().contains(GroupOperation.CLOSE_CLIENTS)) {
-      options.maxResultBytes(FEW_RESULT_BYTES);
-    }
-    return options;
+                : RaftServerOptions.joiner(self, CLUSTER, disk));
   }
 
   @Override
@@ -163,9 +168,7 @@ final class GroupMember<M extends StateMachine> implements ServerNode.Applicatio
   @Override
   public void started(RaftServer server) {
     M queried = machine;
-    if (setup.operations().contains(GroupOperation.SLOW_SNAPSHOTS)) {
-      retained = new RetainedBytes(name, server, findings);
-    }
+    retained = new RetainedBytes(name, server, findings);
     service = RaftService.open(server, self.name(), query -> answer(queried, query));
   }
 

@@ -86,10 +86,15 @@ final class GroupOperator {
       return;
     }
     Member lost = pick(members.get().members(), random);
-    if (members.get().votes(lost.id()) && members.get().voters().size() < 3) {
+    List<Member> voters = members.get().voters();
+    long remaining =
+        voters.stream()
+            .filter(voter -> !voter.equals(lost) && software.nodes().contains(machine(voter)))
+            .count();
+    if (remaining <= voters.size() / 2) {
       return;
     }
-    String machine = HostPort.parse(lost.address()).host();
+    String machine = machine(lost);
     var unused = injectors.power().crash(List.of(machine), NodeFault.Losing.UNSYNCED);
     Member joiner = software.replace(machine);
     pursue(
@@ -135,6 +140,10 @@ final class GroupOperator {
         .filter(
             status -> status.commitIndex() == status.lastIndex() && !status.configuration().joint())
         .map(RaftStatus::configuration);
+  }
+
+  private static String machine(Member member) {
+    return HostPort.parse(member.address()).host();
   }
 
   private static Member pick(List<Member> members, RandomGenerator random) {

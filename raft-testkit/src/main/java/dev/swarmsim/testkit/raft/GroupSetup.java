@@ -5,6 +5,7 @@ import dev.swarmsim.raft.RaftConfig;
 import dev.swarmsim.raft.history.Model;
 import dev.swarmsim.raft.host.StateMachine;
 import dev.swarmsim.simulator.scenario.DiskModel;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -12,11 +13,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The settings that all runs of a {@link SimulatedGroup} share.
+ * The members, clients and settings of one run of a {@link SimulatedGroup}.
  *
  * @param disks creates the storage of one member, and returns what opens a state machine on it
  * @param state returns what is compared between state machines
  * @param queries answers a query
+ * @param drawn whether the settings are random
+ * @param absence the time from the first election until the last member starts, if it is absent
  */
 record GroupSetup<M extends StateMachine>(
     int size,
@@ -25,11 +28,16 @@ record GroupSetup<M extends StateMachine>(
     BiFunction<? super M, ByteString, ByteString> queries,
     Optional<Model<?, ByteString, ByteString>> model,
     boolean sessions,
-    RaftConfig raft,
-    int snapshotEveryEntries,
+    GroupSettings settings,
+    boolean drawn,
+    Optional<Duration> absence,
     DiskModel disk,
     Set<GroupOperation> operations) {
   private static final int SPARES = 2;
+
+  RaftConfig raft() {
+    return settings.raft();
+  }
 
   /** Returns the number of machines for members, including those for replacements. */
   int machines() {

@@ -41,8 +41,14 @@ final class GroupSoftware<M extends StateMachine>
   private final Duration attemptTimeout;
   private final List<String> names;
 
-  /** The machines that have a member; the others wait to replace one, or have lost their disk. */
+  /**
+   * The machines that have a member; the others are absent, wait to replace one, or have lost their
+   * disk.
+   */
   private List<String> installed;
+
+  /** The founder that has not started yet. */
+  private Optional<String> absent;
 
   private int used;
   private final Map<String, ServerNode> nodes = new HashMap<>();
@@ -58,7 +64,9 @@ final class GroupSoftware<M extends StateMachine>
     this.infrastructure = infrastructure;
     this.names = infrastructure.names().subList(0, setup.machines());
     this.used = setup.size();
-    this.installed = names.subList(0, used);
+    this.absent = setup.absence().map(length -> names.get(setup.size() - 1));
+    this.installed = names.subList(0, absent.isPresent() ? used - 1 : used);
+    var sizes = new CatchUpCheck.EntrySizes();
     long longestTimeoutNanos = 2L * setup.raft().electionTicks() * setup.raft().tickNanos();
     this.attemptTimeout = Duration.ofNanos(longestTimeoutNanos);
     this.checks =
@@ -81,9 +89,11 @@ final class GroupSoftware<M extends StateMachine>
               Configuration.of(all.subList(0, used)),
               applied,
               sessionLog,
+              sizes,
               findings));
       nodes.put(name, new ServerNode(infrastructure, name, checks, members.get(name)));
     }
+    absent.ifPresent(name -> members.get(name).setInstalled(false));
   }
 
   GroupMember<M> member(String name) {
@@ -101,13 +111,23 @@ final class GroupSoftware<M extends StateMachine>
   /** Retires the member of a machine that is off, and starts one on a new machine. */
   Member replace(String lost) {
     String spare = names.get(used++);
-    installed =
-        Stream.concat(installed.stream().filter(name -> !name.equals(lost)), Stream.of(spare))
-            .toList();
+    installed = installed.stream().filter(name -> !name.equals(lost)).toList();
+    absent = absent.filter(name -> !name.equals(lost));
     members.get(lost).setInstalled(false);
-    members.get(spare).setInstalled(true);
-    nodes.get(spare).restartFailed();
+    install(spare);
     return members.get(spare).self();
+  }
+
+  /** Starts the absent member, if there is one. */
+  void startAbsent() {
+    absent.ifPresent(this::install);
+    absent = Optional.empty();
+  }
+
+  private void install(String name) {
+    installed = Stream.concat(installed.stream(), Stream.of(name)).toList();
+    members.get(name).setInstalled(true);
+    nodes.get(name).restartFailed();
   }
 
   /** Returns the machines that have or had a member. */

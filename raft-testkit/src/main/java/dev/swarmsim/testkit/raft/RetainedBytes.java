@@ -4,12 +4,16 @@ import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Input;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.raft.host.RaftServer;
+import dev.swarmsim.raft.session.SessionMachine;
 import dev.swarmsim.raft.session.SessionUpkeep;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Checks that one start of a member keeps its log within its limits. */
+/** Checks that one start of a member keeps its log and its results within their limits. */
 final class RetainedBytes {
+  /** What {@code maxResultBytes} counts for a command besides its result. */
+  private static final long COMMAND_BYTES = 128;
+
   private final String member;
   private final RaftServer server;
   private final Consumer<GroupFinding> findings;
@@ -55,6 +59,20 @@ final class RetainedBytes {
       found(
           "keeps %d bytes of entries in its heap, although logCacheBytes is %d"
               .formatted(raft.cachedBytes(), limit));
+    }
+  }
+
+  /**
+   * Checks the results between two events.
+   *
+   * @param commands how many commands a member may have to recognize, even without their results
+   */
+  void checkResults(SessionMachine sessions, long commands) {
+    long limit = server.options().maxResultBytes();
+    if (sessions.cachedResultBytes() > Math.max(limit, commands * COMMAND_BYTES)) {
+      found(
+          "keeps %d bytes of results, although maxResultBytes is %d"
+              .formatted(sessions.cachedResultBytes(), limit));
     }
   }
 

@@ -208,6 +208,11 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
     require(() -> leader().isPresent(), "no leader is elected");
     originNanos = infrastructure.nowNanos();
     log.clear();
+    setup
+        .absence()
+        .ifPresent(
+            length ->
+                infrastructure.queue().at(originNanos + length.toNanos(), software::startAbsent));
   }
 
   /** Boots, plays a plan and runs all checks. */
@@ -245,11 +250,16 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
     return changedState;
   }
 
+  /** Returns the lines that help to understand a failure. */
+  String context() {
+    return (setup.drawn() ? setup.settings().describe() : "") + logTail();
+  }
+
   /**
    * Returns the last lines of the log, if the run had faults or operations that they can explain.
    */
-  String logTail() {
-    return faults == 0 && setup.operations().isEmpty()
+  private String logTail() {
+    return faults == 0 && setup.operations().isEmpty() && setup.absence().isEmpty()
         ? ""
         : log.stream()
             .skip(Math.max(0, log.size() - LOG_LINES))
@@ -263,7 +273,7 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
     diagnosed(steps)
         .ifPresent(
             found -> {
-              throw new GroupFailure(found, seed, logTail() + "The seed is " + seed + ".");
+              throw new GroupFailure(found, seed, context() + "The seed is " + seed + ".");
             });
   }
 
@@ -372,6 +382,7 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
     verified = true;
     injectors.active().freeze();
     injectors.revive(infrastructure.names());
+    software.startAbsent();
     // Each call may use its whole timeout, so patience is needed only for the next result.
     while (plannedCalls > 0 || !history.isQuiet()) {
       int before = plannedCalls;
@@ -498,9 +509,7 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
 
   private void step() {
     infrastructure.queue().step();
-    if (setup.operations().contains(GroupOperation.SLOW_SNAPSHOTS)) {
-      software.nodes().forEach(name -> software.member(name).checkHeap());
-    }
+    software.nodes().forEach(name -> software.member(name).checkHeap());
     throwFinding();
   }
 

@@ -7,11 +7,13 @@ import dev.swarmsim.raft.host.StateMachine;
 import dev.swarmsim.raft.host.StreamingStateMachine;
 import dev.swarmsim.simulator.scenario.DiskModel;
 import dev.swarmsim.simulator.time.RandomStreams;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -37,6 +39,7 @@ import java.util.stream.Stream;
  */
 public final class SimulatedGroup<M extends StateMachine> {
   private static final int MAX_SIZE = 15;
+  private static final Duration LONGER_THAN_A_RUN = Duration.ofDays(3650);
 
   private final int size;
   private final Supplier<Supplier<M>> disks;
@@ -52,9 +55,10 @@ public final class SimulatedGroup<M extends StateMachine> {
       };
   private Optional<Model<?, ByteString, ByteString>> model = Optional.empty();
   private boolean sessions = true;
-  private RaftConfig raft =
-      RaftConfig.local().but().entriesForSlowFollowers(5).snapshotChunkBytes(1024).build();
-  private int snapshotEveryEntries = 10;
+  private Optional<RaftConfig> raft = Optional.empty();
+  private OptionalInt snapshotEveryEntries = OptionalInt.empty();
+  private boolean randomSettings;
+  private Optional<Duration> absence = Optional.empty();
   private DiskModel disk = DiskModel.standard();
   private Set<GroupOperation> operations = Set.of();
   private int clients = 3;
@@ -208,13 +212,50 @@ public final class SimulatedGroup<M extends StateMachine> {
    * last up to 1.6 s, which suits its election timeout.
    */
   public SimulatedGroup<M> raft(RaftConfig config) {
-    raft = Objects.requireNonNull(config, "config");
+    raft = Optional.of(Objects.requireNonNull(config, "config"));
     return this;
   }
 
   /** Sets the number of entries between snapshots; 10 by default. */
   public SimulatedGroup<M> snapshotEveryEntries(int entries) {
-    snapshotEveryEntries = positive(entries, "snapshotEveryEntries");
+    snapshotEveryEntries = OptionalInt.of(positive(entries, "snapshotEveryEntries"));
+    return this;
+  }
+
+  /**
+   * Draws the library's settings for each seed: each is its default or a value so small that a run
+   * reaches it. What {@link #raft}, {@link #snapshotEveryEntries} and {@link #operations} set is
+   * not drawn. The calls and faults of a seed stay the same.
+   */
+  public SimulatedGroup<M> randomSettings() {
+    randomSettings = true;
+    return this;
+  }
+
+  /**
+   * Leaves the last member absent from the start. It starts only for the final checks, and must
+   * catch up then.
+   *
+   * @throws IllegalStateException if the group has fewer than three members
+   */
+  public SimulatedGroup<M> absentMember() {
+    return absentMember(LONGER_THAN_A_RUN);
+  }
+
+  /**
+   * Like {@link #absentMember()}, but the member starts this long after the first election, or for
+   * the final checks if those come first. Random calls are spread over four seconds.
+   */
+  public SimulatedGroup<M> absentMember(Duration length) {
+    if (size < 3) {
+      throw new IllegalStateException(
+          "a group of %d has no quorum with an absent member; use at least 3".formatted(size));
+    }
+    if (length.isNegative()) {
+      throw new IllegalArgumentException(
+          "a member cannot be absent for a negative time: " + length);
+    }
+    absence = Optional.of(length.compareTo(LONGER_THAN_A_RUN) < 0 ? length : LONGER_THAN_A_RUN);
     return this;
   }
 
@@ -237,10 +278,10 @@ public final class SimulatedGroup<M extends StateMachine> {
     for (int run = 0; run < runs; run++) {
       long seed = firstSeed + run;
       GroupPlan plan = plan(seed);
-      try (var group = new RunningGroup<>(setup(), seed)) {
+      try (var group = new RunningGroup<>(setup(seed), seed)) {
         Optional<GroupFinding> finding = group.play(plan);
         if (finding.isPresent()) {
-          throw shrunk(seed, plan, new Failed(plan, finding.get(), group.logTail()));
+          throw shrunk(seed, plan, new Failed(plan, finding.get(), group.context()));
         }
         total = total.plus(group.report());
         changedState |= group.changedState();
@@ -266,14 +307,26 @@ public final class SimulatedGroup<M extends StateMachine> {
       throw new IllegalStateException(
           "start() plays no list of commands or faults; call check(), or submit and inject them");
     }
-    var group = new RunningGroup<>(setup(), firstSeed);
+    var group = new RunningGroup<>(setup(firstSeed), firstSeed);
     group.reporting(group::boot);
     return group;
   }
 
-  GroupSetup<M> setup() {
+  GroupSetup<M> setup(long seed) {
+    GroupSettings settings =
+        randomSettings ? GroupSettings.random(new RandomStreams(seed)) : GroupSettings.FIXED;
     return new GroupSetup<>(
-        size, disks, state, answers, model, sessions, raft, snapshotEveryEntries, disk, operations);
+        size,
+        disks,
+        state,
+        answers,
+        model,
+        sessions,
+        settings.with(raft, snapshotEveryEntries, operations),
+        randomSettings,
+        absence,
+        disk,
+        operations);
   }
 
   GroupPlan plan(long seed) {
@@ -317,12 +370,12 @@ public final class SimulatedGroup<M extends StateMachine> {
       PlanShrinker.shrink(
           plan,
           smaller -> {
-            try (var group = new RunningGroup<>(setup(), seed)) {
+            try (var group = new RunningGroup<>(setup(seed), seed)) {
               Optional<GroupFinding> same =
                   group
                       .play(smaller)
                       .filter(found -> found.check().equals(first.finding().check()));
-              same.ifPresent(found -> failures.add(new Failed(smaller, found, group.logTail())));
+              same.ifPresent(found -> failures.add(new Failed(smaller, found, group.context())));
               return same.isPresent();
             }
           });

@@ -7,7 +7,8 @@
  * {@code AppliedCommands} and {@code CallHistory} record and check what members and clients saw,
  * and {@code ReplayChecks} applies the same commands to single state machines. {@code PlanShrinker}
  * reduces a plan that fails. {@code GroupOperator} changes members and leaders, and {@code
- * RetainedBytes} and {@code SessionLog} check memory and sessions.
+ * RetainedBytes}, {@code SessionLog} and {@code CatchUpCheck} check memory, sessions and transfers.
+ * {@code GroupSettings} has the library's settings.
  *
  * <p>Supported API: all public types.
  */

@@ -43,7 +43,7 @@ class GroupOperationTest {
 
   /** With this seed, a disk error loses the truncation of a segment, and a power cut shows it. */
   @ParameterizedTest
-  @ValueSource(longs = 271)
+  @ValueSource(longs = 1202)
   void segmentThatGetsItsZerosBackStillOpens(long seed) {
     var group =
         SimulatedGroup.of(5, Sum::new)
@@ -82,7 +82,7 @@ class GroupOperationTest {
         LongStream.rangeClosed(1, 5)
             .anyMatch(
                 seed -> {
-                  try (var group = new RunningGroup<>(setup.setup(), seed)) {
+                  try (var group = new RunningGroup<>(setup.setup(seed), seed)) {
                     assertEquals(Optional.empty(), group.play(setup.plan(seed)));
                     return group.log().stream()
                         .anyMatch(logged -> logged.matches(".* of \"simulated\" " + line));

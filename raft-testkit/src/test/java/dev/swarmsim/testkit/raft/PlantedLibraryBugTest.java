@@ -8,6 +8,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import javax.tools.ToolProvider;
@@ -34,7 +35,9 @@ class PlantedLibraryBugTest {
             "span.lastIndex()",
             GroupOperation.SLOW_SNAPSHOTS);
 
-    assertTrue(found.startsWith("state-machine-safety: "), found);
+    // A leader that sends the wrong entry fails the first check, and a member that applies it from
+    // its own disk the second.
+    assertTrue(found.matches("(?s)(state-machine-safety|replicas-agree): .*"), found);
   }
 
   @Test
@@ -86,9 +89,38 @@ class PlantedLibraryBugTest {
     assertTrue(found.startsWith("retained-bytes: "), found);
   }
 
-  /** Returns the message of the failure. */
+  @Test
+  void leaderThatCountsOnEntriesBeforeItsSnapshotIsFound() throws Exception {
+    String found =
+        plant(
+            "host/LogCompactor.java",
+            "followerBefore(index)",
+            "followerBefore(index - (pump.raft().cachedBytes() > options.logCacheBytes() / 2 ? 0 :"
+                + " options.raft().entriesForSlowFollowers()))",
+            Search.LATE_MEMBER);
+
+    assertTrue(found.startsWith("catches-up: "), found);
+  }
+
+  @Test
+  void newGroupThatTakesAnAbsentFounderForOldIsFound() throws Exception {
+    String found =
+        plant(
+            "host/LogicUpgrade.java",
+            "noneMatch(versions::containsKey)",
+            "findAny().isEmpty()",
+            Search.LATE_MEMBER);
+
+    assertTrue(found.matches("(?s)retained-bytes: .*although maxResultBytes.*"), found);
+  }
+
   private String plant(String file, String correct, String wrong, GroupOperation operation)
       throws Exception {
+    return plant(file, correct, wrong, operation.name());
+  }
+
+  /** Returns the message of the failure. */
+  private String plant(String file, String correct, String wrong, String search) throws Exception {
     String source = Files.readString(SOURCES.resolve(file));
     assertTrue(source.contains(correct), file + " no longer has " + correct);
     Path changed =
@@ -118,21 +150,25 @@ class PlantedLibraryBugTest {
           loader
               .loadClass(Search.class.getName())
               .getMethod("failure", String.class)
-              .invoke(null, operation.name());
+              .invoke(null, search);
     }
   }
 
   /** Runs in the class loader that has the bug. */
   public static final class Search {
+    static final String LATE_MEMBER = "random settings and a late member";
+
     private Search() {}
 
-    public static String failure(String operation) {
+    public static String failure(String search) {
+      var group = SimulatedGroup.of(3, Sum::new).seeds(200);
+      if (search.equals(LATE_MEMBER)) {
+        group.randomSettings().absentMember(Duration.ofSeconds(2));
+      } else {
+        group.operations(GroupOperation.valueOf(search));
+      }
       try {
-        return "not found in "
-            + SimulatedGroup.of(3, Sum::new)
-                .operations(GroupOperation.valueOf(operation))
-                .seeds(200)
-                .check();
+        return "not found in " + group.check();
       } catch (GroupFailure failure) {
         return failure.getMessage();
       }

@@ -48,6 +48,11 @@ public final class ServerNode implements NodeSoftware {
       return SimulatedRuntime.MAX_SNAPSHOT_DELAY_NANOS;
     }
 
+    /** Returns the longest time that a job waits which sends or receives data from the disk. */
+    default long maxTransferDelayNanos() {
+      return 0;
+    }
+
     /** Called after each step of the member's core, before its effects are performed. */
     default void stepped(RaftNode raft, Input input, List<Effect> effects) {}
 

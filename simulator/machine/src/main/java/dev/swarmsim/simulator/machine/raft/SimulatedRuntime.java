@@ -112,9 +112,13 @@ final class SimulatedRuntime implements HostRuntime {
     }
 
     private void begin() {
-      process.afterVirtual(
-          task == Task.SNAPSHOT ? delays.nextLong(application.maxSnapshotDelayNanos()) : 0,
-          this::write);
+      long maxNanos =
+          switch (task) {
+            case LOG -> 0;
+            case SNAPSHOT -> application.maxSnapshotDelayNanos();
+            case TRANSFER -> application.maxTransferDelayNanos();
+          };
+      process.afterVirtual(maxNanos == 0 ? 0 : delays.nextLong(maxNanos), this::write);
     }
 
     private void write() {
