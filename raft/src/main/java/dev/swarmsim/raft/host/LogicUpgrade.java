@@ -89,10 +89,17 @@ final class LogicUpgrade {
 
   /** The old logic drops no results, so only rejecting commands keeps them within their limit. */
   private List<Request> admitWithOldLogic(List<Request> batch, MemberId awaited) {
+    boolean replaying = raft.log().termAt(application.appliedIndex()) != raft.term();
     boolean full = state.cachedBytes() >= options.maxResultBytes();
     var admitted = new ArrayList<Request>();
     for (Request request : batch) {
-      if (request instanceof Request.Upgraded(var proposal)) {
+      if (replaying && request instanceof Request.Upgraded) {
+        // The entry that switches the new logic on may still wait to be applied.
+        request.fail(
+            new RaftException.Refused(
+                Effect.Refusal.TOO_MANY_UNCOMMITTED,
+                "the leader is still applying its log; retry later"));
+      } else if (request instanceof Request.Upgraded(var proposal)) {
         events.upgradeWaits(advice(awaited));
         proposal.answer().complete(ByteString.EMPTY);
       } else if (full && request instanceof Request.Propose) {

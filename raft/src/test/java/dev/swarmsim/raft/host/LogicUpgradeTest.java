@@ -13,7 +13,9 @@ import dev.swarmsim.raft.session.SessionAnswer;
 import dev.swarmsim.raft.session.SessionCommand;
 import dev.swarmsim.raft.session.SessionMachine;
 import dev.swarmsim.raft.session.SessionUpkeep;
+import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -75,6 +77,28 @@ class LogicUpgradeTest {
     restartLeader();
 
     assertTrue(closes(session));
+  }
+
+  @Test
+  void closeIsRejectedWhileARestartedLeaderStillRestoresItsState() throws Exception {
+    var options =
+        group.options(1, new Storage.Files(directory.resolve("1"))).snapshotEveryEntries(1);
+    group.start(
+        options, new SessionMachine(new SlowRestore(CompletableFuture.completedFuture(null))));
+    start(2, new SessionMachine(new ListMachine()));
+    ByteString close = new SessionUpkeep(1 << 20, open()).encode();
+    OptionsGroup.await(() -> group.logged("wrote the snapshot"));
+    // A later write makes the snapshot's checkpoint durable.
+    var unused = open();
+    group.stop(1);
+    var released = new CompletableFuture<Void>();
+    group.start(options, new SessionMachine(new SlowRestore(released)));
+
+    Throwable failure =
+        group.leader().proposeIfSupported(close).handle((done, error) -> error).get();
+    released.complete(null);
+
+    assertInstanceOf(RaftException.Refused.class, failure);
   }
 
   @Test
@@ -147,5 +171,22 @@ class LogicUpgradeTest {
   private boolean closes(long session) {
     leader.proposeIfSupported(new SessionUpkeep(1 << 20, session).encode()).join();
     return leader.read(sessions::openSessions).join() == 0;
+  }
+
+  private record SlowRestore(CompletableFuture<Void> released) implements StreamingStateMachine {
+    @Override
+    public ByteString apply(long index, ByteString command) {
+      return command;
+    }
+
+    @Override
+    public SnapshotWriter captureSnapshot() {
+      return out -> {};
+    }
+
+    @Override
+    public void restoreSnapshot(InputStream in) {
+      released.join();
+    }
   }
 }
