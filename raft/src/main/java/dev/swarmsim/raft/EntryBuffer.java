@@ -8,6 +8,12 @@ final class EntryBuffer {
   private static final int INITIAL_SLOTS = 64;
 
   private Entry[] slots = new Entry[INITIAL_SLOTS];
+
+  /**
+   * A running total of the commands' bytes before each slot, so that no range has to be added up.
+   */
+  private long[] bytesBefore = new long[INITIAL_SLOTS + 1];
+
   private int head;
   private int size;
   private long firstIndex;
@@ -47,6 +53,7 @@ final class EntryBuffer {
       makeRoom();
     }
     slots[head + size] = entry;
+    bytesBefore[head + size + 1] = bytesBefore[head + size] + RaftLog.bytes(entry);
     size++;
   }
 
@@ -85,6 +92,11 @@ final class EntryBuffer {
     return List.of(Arrays.copyOfRange(slots, slot(from), slot(to) + 1));
   }
 
+  /** Returns the size of the commands in an inclusive index range. */
+  long commandBytes(long from, long to) {
+    return from > to ? 0 : bytesBefore[slot(to) + 1] - bytesBefore[slot(from)];
+  }
+
   private int slot(long index) {
     return head + (int) (index - firstIndex);
   }
@@ -94,6 +106,7 @@ final class EntryBuffer {
     System.arraycopy(slots, head, target, 0, size);
     Arrays.fill(target, size, target.length, null);
     slots = target;
+    bytesBefore = Arrays.copyOfRange(bytesBefore, head, head + target.length + 1);
     head = 0;
   }
 }

@@ -13,7 +13,8 @@ final class ProposalAppender {
   /** Starts with the bytes that earlier leaders left uncommitted. */
   ProposalAppender(MemberState state) {
     this.state = state;
-    this.uncommittedBytes = bytes(state.log.commitIndex(), state.log.lastIndex());
+    this.uncommittedBytes =
+        state.log.commandBytes(state.log.commitIndex() + 1, state.log.lastIndex());
   }
 
   /** Appends an entry in the leader's term. */
@@ -54,7 +55,7 @@ final class ProposalAppender {
 
   /** Subtracts the newly committed entries, those after the given index. */
   void committedSince(long index) {
-    uncommittedBytes -= bytes(index, state.log.commitIndex());
+    uncommittedBytes -= state.log.commandBytes(index + 1, state.log.commitIndex());
   }
 
   private Optional<Refusal> rejection(int bytes, boolean transferring) {
@@ -69,13 +70,5 @@ final class ProposalAppender {
       return Optional.of(Refusal.TOO_MANY_UNCOMMITTED);
     }
     return Optional.empty();
-  }
-
-  private long bytes(long after, long through) {
-    long bytes = 0;
-    for (long i = after + 1; i <= through; i++) {
-      bytes += RaftLog.bytes(state.log.entryAt(i));
-    }
-    return bytes;
   }
 }

@@ -36,8 +36,6 @@ final class RaftLog implements LogView {
   private Optional<Snapshot> toRestore;
   private long commitIndex;
   private long appliedIndex;
-  private long cachedBytes;
-  private long unappliedBytes;
 
   RaftLog(DurableState found) {
     this(found, List.of());
@@ -73,11 +71,11 @@ final class RaftLog implements LogView {
   }
 
   long cachedBytes() {
-    return cachedBytes;
+    return heapBytes(entries.firstIndex(), lastIndex());
   }
 
   long unappliedBytes() {
-    return unappliedBytes;
+    return heapBytes(Math.max(appliedIndex + 1, entries.firstIndex()), lastIndex());
   }
 
   @Override
@@ -195,9 +193,6 @@ final class RaftLog implements LogView {
 
   void append(Entry entry) {
     entries.append(entry);
-    long bytes = heapBytes(entry);
-    cachedBytes += bytes;
-    unappliedBytes += bytes;
     trackMembership(entry);
   }
 
@@ -218,9 +213,6 @@ final class RaftLog implements LogView {
       throw new IllegalStateException(
           "would truncate from " + index + " though " + commitIndex + " is committed");
     }
-    long bytes = heapBytes(index, lastIndex());
-    cachedBytes -= bytes;
-    unappliedBytes -= bytes;
     entries.truncateFrom(index);
     memberships.truncatedFrom(membershipsFrom);
     durable.truncatedFrom(index);
@@ -249,8 +241,6 @@ final class RaftLog implements LogView {
     base = received.last();
     entries.restartAt(base.index() + 1);
     evicted.clear();
-    cachedBytes = 0;
-    unappliedBytes = 0;
     memberships.restartAt(base.index(), received.configuration());
     durable.truncatedFrom(1);
     commitIndex = base.index();
@@ -275,7 +265,6 @@ final class RaftLog implements LogView {
       evicted.dropBefore(index + 1);
     } else {
       evicted.clear();
-      cachedBytes -= heapBytes(entries.firstIndex(), index);
       entries.dropThrough(index);
     }
   }
@@ -283,13 +272,12 @@ final class RaftLog implements LogView {
   /** Removes the oldest applied entries from the heap, up to an index, until the rest fit. */
   void evict(long maxBytes, long through) {
     long last = Math.min(through, appliedIndex);
-    while (cachedBytes > maxBytes && entries.firstIndex() <= last) {
+    while (cachedBytes() > maxBytes && entries.firstIndex() <= last) {
       Entry oldest = entries.get(entries.firstIndex());
       if (oldest.index() <= snapshotPosition().index()) {
         dropThrough(oldest.index());
       } else {
         evicted.add(oldest);
-        cachedBytes -= heapBytes(oldest);
         entries.dropThrough(oldest.index());
       }
     }
@@ -322,7 +310,6 @@ final class RaftLog implements LogView {
     }
     long from = Math.max(appliedIndex + 1, entries.firstIndex());
     List<Entry> applicable = entries.slice(from, upTo);
-    unappliedBytes -= heapBytes(from, upTo);
     appliedIndex = upTo;
     return applicable;
   }
@@ -336,17 +323,11 @@ final class RaftLog implements LogView {
    * Returns entries starting at {@code from}, up to {@code maxBytes}; at least one if any exists.
    */
   List<Entry> batch(long from, int maxBytes) {
-    long last = lastIndex();
-    long bytes = 0;
-    long to = from;
-    while (to <= last) {
-      bytes += ENTRY_BYTES + bytes(entries.get(to));
-      if (bytes > maxBytes && to > from) {
-        break;
-      }
+    long to = Math.min(from, lastIndex());
+    while (to < lastIndex() && messageBytes(from, to + 1) <= maxBytes) {
       to++;
     }
-    return entries.slice(from, to - 1);
+    return entries.slice(from, to);
   }
 
   /**
@@ -354,22 +335,20 @@ final class RaftLog implements LogView {
    * and evicted entries, which the host sends.
    */
   boolean hasBytes(long from, long minBytes) {
-    if (from < entries.firstIndex()) {
-      return true;
-    }
-    long bytes = 0;
-    for (long i = from; i <= lastIndex() && bytes < minBytes; i++) {
-      bytes += ENTRY_BYTES + bytes(entries.get(i));
-    }
-    return bytes >= minBytes;
+    return from < entries.firstIndex() || messageBytes(from, lastIndex()) >= minBytes;
+  }
+
+  /** Returns the size of the commands in an inclusive range of entries that are in the heap. */
+  long commandBytes(long from, long through) {
+    return entries.commandBytes(from, through);
+  }
+
+  private long messageBytes(long from, long through) {
+    return commandBytes(from, through) + (through + 1 - from) * ENTRY_BYTES;
   }
 
   private long heapBytes(long from, long through) {
-    long bytes = 0;
-    for (long i = from; i <= through; i++) {
-      bytes += heapBytes(entries.get(i));
-    }
-    return bytes;
+    return commandBytes(from, through) + (through + 1 - from) * ENTRY_HEAP_BYTES;
   }
 
   static long heapBytes(Entry entry) {

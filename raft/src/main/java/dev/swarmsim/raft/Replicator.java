@@ -190,16 +190,9 @@ final class Replicator {
     // A leader may send entries that it is still writing, because it does not count its own copy
     // yet (dissertation §10.2.1).
     state.outbox.send(follower.id(), append);
-    follower.sent(previousIndex + entries.size(), bytes(entries), log.commitIndex());
+    long last = previousIndex + entries.size();
+    follower.sent(last, log.commandBytes(previousIndex + 1, last), log.commitIndex());
     return true;
-  }
-
-  private static long bytes(List<Entry> entries) {
-    long bytes = 0;
-    for (int i = 0; i < entries.size(); i++) {
-      bytes += RaftLog.bytes(entries.get(i));
-    }
-    return bytes;
   }
 
   private void sendEmpty(Progress follower) {

@@ -17,8 +17,12 @@ final class ApplyBacklog {
   /** Work that waits. */
   sealed interface Item {}
 
-  /** Entries in the heap; at least one. */
-  record Held(List<Entry> entries) implements Item {}
+  /** Entries in the heap, at least one, and their estimated size there. */
+  record Held(List<Entry> entries, long bytes) implements Item {
+    Held(List<Entry> entries) {
+      this(entries, ApplyBacklog.bytes(entries));
+    }
+  }
 
   /** A read that comes after all entries before it. */
   record Read(Effect.ReadReady ready) implements Item {}
@@ -82,12 +86,13 @@ final class ApplyBacklog {
       addStored(lastIndex + 1, recoveredIndex);
     }
     lastIndex = entries.getLast().index();
+    var held = new Held(entries);
     if (bytes > maxHeldBytes) {
       addStored(first, lastIndex);
     } else {
-      items.add(new Held(entries));
+      items.add(held);
     }
-    bytes += bytes(entries);
+    bytes += held.bytes();
   }
 
   private void addStored(long from, long through) {
@@ -107,14 +112,12 @@ final class ApplyBacklog {
       return Optional.empty();
     }
     Item item = items.pollFirst();
-    if (item instanceof Held(List<Entry> entries)) {
-      int count = Math.min(maxEntries, entries.size());
-      if (count < entries.size()) {
-        items.addFirst(new Held(entries.subList(count, entries.size())));
-        item = new Held(entries.subList(0, count));
-      }
-      bytes -= bytes(entries.subList(0, count));
+    if (item instanceof Held(List<Entry> entries, long all) && entries.size() > maxEntries) {
+      var first = new Held(entries.subList(0, maxEntries));
+      items.addFirst(new Held(entries.subList(maxEntries, entries.size()), all - first.bytes()));
+      item = first;
     }
+    bytes -= item instanceof Held held ? held.bytes() : 0;
     return Optional.ofNullable(item);
   }
 

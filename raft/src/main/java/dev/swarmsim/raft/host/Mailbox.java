@@ -1,12 +1,10 @@
 package dev.swarmsim.raft.host;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
@@ -16,8 +14,12 @@ import java.util.function.Consumer;
  * @param <T> message type
  */
 final class Mailbox<T> {
-  private final Queue<T> messages = new ConcurrentLinkedQueue<>();
-  private final AtomicBoolean scheduled = new AtomicBoolean();
+  /**
+   * Guarded by this object. The reader takes its lock once for a batch, and not for each message.
+   * One delivery is scheduled unless this is empty.
+   */
+  private final ArrayDeque<List<T>> batches = new ArrayDeque<>();
+
   private final Executor reader;
   private final Consumer<List<T>> delivery;
   private final Consumer<List<T>> rejected;
@@ -38,39 +40,43 @@ final class Mailbox<T> {
   }
 
   void post(T message) {
-    messages.add(message);
-    schedule();
+    boolean wakes;
+    synchronized (this) {
+      wakes = batches.isEmpty();
+      if (wakes || batches.getLast().size() == maxBatch) {
+        batches.add(new ArrayList<>());
+      }
+      batches.getLast().add(message);
+    }
+    if (wakes) {
+      schedule();
+    }
   }
 
   private void schedule() {
-    if (!scheduled.get() && scheduled.compareAndSet(false, true)) {
-      try {
-        reader.execute(this::deliver);
-      } catch (RejectedExecutionException gone) {
-        scheduled.set(false);
-        rejected.accept(collect(Integer.MAX_VALUE));
-      }
+    try {
+      reader.execute(this::deliver);
+    } catch (RejectedExecutionException gone) {
+      rejected.accept(takeAll());
     }
   }
 
   private void deliver() {
-    scheduled.set(false);
-    List<T> batch = collect(maxBatch);
-    if (!messages.isEmpty()) {
+    List<T> batch;
+    boolean more;
+    synchronized (this) {
+      batch = batches.removeFirst();
+      more = !batches.isEmpty();
+    }
+    if (more) {
       schedule();
     }
-    if (!batch.isEmpty()) {
-      delivery.accept(batch);
-    }
+    delivery.accept(batch);
   }
 
-  private List<T> collect(int limit) {
-    List<T> batch = new ArrayList<>();
-    T next = messages.poll();
-    while (next != null) {
-      batch.add(next);
-      next = batch.size() < limit ? messages.poll() : null;
-    }
-    return batch;
+  private synchronized List<T> takeAll() {
+    List<T> all = batches.stream().flatMap(List::stream).toList();
+    batches.clear();
+    return all;
   }
 }

@@ -118,9 +118,9 @@ final class StateMachineDriver {
         return;
       }
       ApplyBacklog.Item next = backlog.take(left).orElse(null);
-      if (next instanceof ApplyBacklog.Held(List<Entry> entries)) {
-        left -= entries.size();
-        apply(entries);
+      if (next instanceof ApplyBacklog.Held held) {
+        left -= held.entries().size();
+        apply(held.entries());
       } else if (next instanceof ApplyBacklog.Read(Effect.ReadReady ready)) {
         requests.readReady(ready);
       } else {
