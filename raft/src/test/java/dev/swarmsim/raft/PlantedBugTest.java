@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Each planted bug is detected by its check, under a seed that {@code scripts/planted-bugs} found.
- * docs/generated/planted-bugs.md has the detection rates over many seeds.
+ * docs/internals/generated/planted-bugs.md has the detection rates over many seeds.
  */
 class PlantedBugTest {
   private static final Map<String, Long> SEEDS = KnownSeeds.read();

@@ -91,7 +91,7 @@ class ManualTest {
     String measured =
         readme.substring(readme.indexOf("[Measured]"), readme.indexOf("## Documentation"));
 
-    assertAllIn("docs/benchmarks.md", matches("(\\d[\\d,.]*\\d)", measured));
+    assertAllIn("docs/internals/benchmarks.md", matches("(\\d[\\d,.]*\\d)", measured));
   }
 
   @Test

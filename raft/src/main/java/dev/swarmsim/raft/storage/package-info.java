@@ -9,7 +9,7 @@
  *
  * <p>A log consists of segments ({@code log-SEQUENCE.wal}) and at most one current snapshot ({@code
  * snapshot-INDEX-TERM.snap}). See {@link dev.swarmsim.raft.storage.SegmentFormat} and
- * docs/reference/raft-storage.md for the formats. {@link dev.swarmsim.raft.storage.SnapshotStore}
+ * docs/internals/raft-storage.md for the formats. {@link dev.swarmsim.raft.storage.SnapshotStore}
  * streams snapshots to and from their files. {@link dev.swarmsim.raft.storage.StoredEntries} reads
  * entries that are no longer in memory.
  *

@@ -13,7 +13,7 @@ import java.util.stream.LongStream;
 
 /**
  * Takes the first failing run of the default campaign for each planted bug, makes it small, and
- * writes a row of {@code docs/generated/shrunk-bugs.md} about it.
+ * writes a row of {@code docs/internals/generated/shrunk-bugs.md} about it.
  *
  * <p>Arguments: the page, to which rows are added; how many seconds of two processors each may
  * take; the ids of the bugs, all of them if none is named. An id with a seed, as in {@code

@@ -17,13 +17,14 @@ import org.junit.jupiter.api.Test;
  * The times recorded from a real swarm (dockerd 20.10.24) lie within the simulated ones. The build
  * runs few seeds, and therefore only requires that the ranges overlap. {@code
  * -Dswarmsim.timing-seeds=30} runs more and checks every recorded time; with {@code
- * -Dgolden.rewrite=true} it rewrites the table in {@code docs/generated/timings.md}.
+ * -Dgolden.rewrite=true} it rewrites the table in {@code docs/internals/generated/timings.md}.
  */
 class RecordedTimingsTest {
   private static final int FEW = 6;
   private static final int MANY = 30;
   private static final int SEEDS = Integer.getInteger("swarmsim.timing-seeds", FEW);
-  private static final Path TABLE = Path.of("..", "..", "docs", "generated", "timings.md");
+  private static final Path TABLE =
+      Path.of("..", "..", "docs", "internals", "generated", "timings.md");
 
   /**
    * The recorded times.

@@ -32,7 +32,8 @@ class ElectionTimesTest {
   private static final int MODEL_SEEDS = 20 * SEEDS;
   private static final double POLL_SECONDS = 0.1;
   private static final double LIMIT_SECONDS = 300;
-  private static final Path PAGE = Path.of("..", "..", "docs", "generated", "election-times.md");
+  private static final Path PAGE =
+      Path.of("..", "..", "docs", "internals", "generated", "election-times.md");
 
   /**
    * A failure; {@code slack} is the time in seconds for what the model omits, such as redialing.
