@@ -27,6 +27,7 @@ final class CapabilityPageTest {
           Map.entry(
               Capability.SWARM_API,
               "`docker service`, `node` and `stack`; the limits on a student's objects"),
+          Map.entry(Capability.NAMESPACES, "`NAMESPACE/NAME` in conditions and targets"),
           Map.entry(Capability.PUBLISHED_PORTS, "`serve --publish`"),
           Map.entry(Capability.KUBERNETES_API, "your own kubectl, helm and controllers"),
           Map.entry(Capability.LOAD_BALANCERS, "`serve --no-cloud`"),

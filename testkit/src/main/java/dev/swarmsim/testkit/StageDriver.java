@@ -12,7 +12,8 @@ import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.ExpressionException;
 import dev.swarmsim.simulator.scenario.expression.ExpressionParser;
-import dev.swarmsim.simulator.scenario.expression.Vocabulary;
+import dev.swarmsim.simulator.scenario.expression.WorkloadName;
+import dev.swarmsim.simulator.scenario.read.Vocabularies;
 import dev.swarmsim.simulator.text.Durations;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -45,8 +46,11 @@ final class StageDriver {
     return seed;
   }
 
-  /** Keeps a line for the message of a failure. */
+  /** Keeps a line for the message of a failure, and prints a warning immediately. */
   void append(RunLogLine line) {
+    if (line.text().startsWith(WorkloadName.AMBIGUOUS)) {
+      System.err.println(line.text());
+    }
     log.addLast(line);
     if (log.size() > LAST_LINES) {
       log.removeFirst();
@@ -121,7 +125,7 @@ final class StageDriver {
 
   private Condition read(String condition) {
     try {
-      return ExpressionParser.parse(condition, new Vocabulary(cluster.names(), Optional.empty()));
+      return ExpressionParser.parse(condition, Vocabularies.of(cluster));
     } catch (ExpressionException invalid) {
       throw new IllegalArgumentException(
           "\"%s\" is not a condition: %s%s"

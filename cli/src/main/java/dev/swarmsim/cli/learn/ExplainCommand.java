@@ -42,7 +42,7 @@ public final class ExplainCommand extends CliCommand {
       paramLabel = "SUBJECT",
       description =
           "elections, nodes, a service (web), a task (web.3) or a task ID. On Kubernetes:"
-              + " elections, a workload, a pod, a node or kubectl.")
+              + " elections, a workload, a pod, a node or kubectl; prod/web names a namespace too.")
   private List<String> subjects;
 
   @Option(

@@ -136,6 +136,7 @@ public final class LessonCommand extends CliCommand {
     LessonRehearsal rehearsal = rehearsal(lesson);
     try {
       List<LessonProblem> problems = rehearsal.check();
+      rehearsal.warnings().forEach(warning -> printError(file + ": " + warning));
       problems.forEach(
           problem -> printError(file + ":" + problem.line() + ": " + problem.message()));
       if (!problems.isEmpty()) {

@@ -5,6 +5,7 @@ import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Problem;
+import dev.swarmsim.simulator.scenario.expression.WorkloadName;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.List;
@@ -44,11 +45,11 @@ public final class TextReport {
     RunResult result = ran.result();
     List<CheckResult> listed =
         result.checks().stream().filter(check -> all || needsAttention(check)).toList();
-    List<String> unchecked = unchecked(result);
-    if (!listed.isEmpty() || !unchecked.isEmpty()) {
+    List<String> warnings = warnings(result);
+    if (!listed.isEmpty() || !warnings.isEmpty()) {
       lines.accept("");
       listed.forEach(this::check);
-      unchecked.forEach(lines);
+      warnings.forEach(lines);
     }
     lines.accept("");
     lines.accept(word(ran.verdict()) + result.scenario() + ": " + counts(ran));
@@ -71,9 +72,12 @@ public final class TextReport {
         || check.detail().endsWith("no progress is expected");
   }
 
-  private static List<String> unchecked(RunResult result) {
+  private static List<String> warnings(RunResult result) {
     return result.findings().stream()
-        .filter(finding -> finding.startsWith(RunResult.NOT_CHECKED))
+        .filter(
+            finding ->
+                finding.startsWith(RunResult.NOT_CHECKED)
+                    || finding.startsWith(WorkloadName.AMBIGUOUS))
         .map(finding -> "  " + finding)
         .toList();
   }
@@ -93,7 +97,7 @@ public final class TextReport {
                         + ", "
                         + VirtualTimes.clock(ran.result().virtualNanos())
                         + " virtual"));
-        unchecked(ran.result()).forEach(lines);
+        warnings(ran.result()).forEach(lines);
         if (!ran.result().held()) {
           ran.result().checks().stream()
               .filter(check -> check.outcome() != CheckResult.Outcome.HELD)

@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.scenario.ClusterFacts;
 import dev.swarmsim.simulator.scenario.expression.Facts;
+import dev.swarmsim.simulator.scenario.expression.WorkloadName;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -89,6 +90,7 @@ record KubeFacts(KubeSoftware cluster, Infrastructure infrastructure) implements
   }
 
   private Stream<Tree> pods(String workload) {
+    cluster.ambiguousNames().checkCondition(workload);
     return cluster.objects().all(ApiKind.POD).stream()
         .filter(pod -> Pods.isActive(pod) && PodHost.belongs(pod, workload));
   }
@@ -161,6 +163,7 @@ record KubeFacts(KubeSoftware cluster, Infrastructure infrastructure) implements
 
   @Override
   public int running(Optional<String> service, Optional<String> node) {
+    service.ifPresent(cluster.ambiguousNames()::checkCondition);
     return (int)
         names(node)
             .flatMap(name -> host(name).sandboxes().stream())
@@ -170,6 +173,8 @@ record KubeFacts(KubeSoftware cluster, Infrastructure infrastructure) implements
 
   @Override
   public int replicas(String service) {
+    cluster.ambiguousNames().checkCondition(service);
+    WorkloadName given = WorkloadName.of(service);
     return Stream.of(
             ApiKind.DEPLOYMENT,
             ApiKind.REPLICA_SET,
@@ -177,7 +182,7 @@ record KubeFacts(KubeSoftware cluster, Infrastructure infrastructure) implements
             ApiKind.STATEFUL_SET,
             ApiKind.DAEMON_SET)
         .flatMap(kind -> cluster.objects().all(kind).stream())
-        .filter(one -> one.name().equals(service))
+        .filter(one -> one.name().equals(given.name()) && given.appliesTo(one.namespace()))
         .mapToInt(one -> one.count("spec.replicas") + one.count("status.desiredNumberScheduled"))
         .sum();
   }

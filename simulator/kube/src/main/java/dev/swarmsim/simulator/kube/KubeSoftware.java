@@ -65,6 +65,7 @@ public final class KubeSoftware implements MachineSoftware, GroupLinks {
   private static final long POLL_NANOS = Times.SECOND / 10;
 
   private final Infrastructure infrastructure;
+  private final AmbiguousNames ambiguousNames = new AmbiguousNames(this);
   private final List<String> controlPlanes;
   private final PlaneEvents events;
   private final List<String> checks;
@@ -119,6 +120,7 @@ public final class KubeSoftware implements MachineSoftware, GroupLinks {
     Stream.of(KubeRule.values())
         .filter(rule -> checks.contains(rule.checkName()))
         .forEach(rule -> rule.enable(infrastructure, events, network));
+    events.listen(ambiguousNames);
     var loads = new MemoryLoads(objects());
     events.listen(
         new PlaneListener() {
@@ -206,14 +208,17 @@ public final class KubeSoftware implements MachineSoftware, GroupLinks {
 
   /**
    * Returns the pods on the machines that a name means: a pod, a workload, or as {@code web.2} the
-   * second oldest pod of a workload, or as {@code agent.w1} its pod on a node.
+   * second oldest pod of a workload, or as {@code agent.w1} its pod on a node. Each may begin with
+   * a namespace, as in {@code prod/web.2}. An ambiguous name adds a finding.
    */
   public List<PodHost.Sandbox> pods(String name) {
     int dot = name.lastIndexOf('.');
     List<PodHost.Sandbox> named = sandboxes(name).toList();
     if (dot < 0 || !named.isEmpty()) {
+      ambiguousNames.checkTarget(name);
       return named;
     }
+    ambiguousNames.checkTarget(name.substring(0, dot));
     String slot = name.substring(dot + 1);
     Stream<PodHost.Sandbox> all = sandboxes(name.substring(0, dot));
     return slot.matches("[1-9][0-9]{0,8}")
@@ -225,6 +230,10 @@ public final class KubeSoftware implements MachineSoftware, GroupLinks {
             .limit(1)
             .toList()
         : all.filter(one -> one.host().name().equals(machineName(slot))).toList();
+  }
+
+  AmbiguousNames ambiguousNames() {
+    return ambiguousNames;
   }
 
   private Stream<PodHost.Sandbox> sandboxes(String workload) {

@@ -32,7 +32,8 @@ public enum Capability {
   REBALANCING("forced updates that spread containers", "plan a kubectl rollout restart instead"),
   QUORUM_RECOVERY(
       "a command that rebuilds a lost quorum",
-      "restore etcd from a snapshot; survive shows which failures cost the quorum");
+      "restore etcd from a snapshot; survive shows which failures cost the quorum"),
+  NAMESPACES("namespaces", "write the name alone");
 
   private final String description;
   private final String remedy;

@@ -72,7 +72,8 @@ public final class OrchestratorProfile {
               Capability.FIREWALLS,
               Capability.PLATFORMS,
               Capability.QUIET_TIME,
-              Capability.STORE_QUOTA)
+              Capability.STORE_QUOTA,
+              Capability.NAMESPACES)
           .firewallForm(RandomTemplates.KUBERNETES_FIREWALL)
           // Each node takes a /24 from 10.244.0.0 to the end of 10.0.0.0/8.
           .maxNodes(3000)

@@ -34,22 +34,7 @@ import java.util.stream.Stream;
 public record KubeReasons(KubeSoftware cluster) implements Reasons {
 
   private static final List<String> PLANE = List.of("kubectl", "control-plane", "etcd");
-  private static final List<ApiKind> KINDS =
-      List.of(
-          ApiKind.DEPLOYMENT,
-          ApiKind.STATEFUL_SET,
-          ApiKind.DAEMON_SET,
-          ApiKind.JOB,
-          ApiKind.REPLICA_SET,
-          ApiKind.REPLICATION_CONTROLLER,
-          ApiKind.POD,
-          ApiKind.NODE,
-          ApiKind.SERVICE,
-          ApiKind.AUTOSCALER,
-          ApiKind.BUDGET,
-          ApiKind.SERVICE_ACCOUNT,
-          ApiKind.MUTATING_WEBHOOKS,
-          ApiKind.VALIDATING_WEBHOOKS);
+
   private static final int MAX_PODS = 50;
 
   /**
@@ -61,7 +46,7 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
   /** Explains a workload, a pod, a node or {@code kubectl}, in the state that it has now. */
   @Override
   public void explain(String subject, ExplanationText text) {
-    Explanation found = explain(subject, text.originNanos());
+    Explanation found = explanation(subject, text);
     text.title(found.title());
     // Dates have whole seconds, and the cluster has formed before the origin.
     found
@@ -77,9 +62,11 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
     found.conclusions().forEach(text::conclude);
   }
 
-  private Explanation explain(String subject, long originNanos) {
-    var diagnosis = new PodDiagnosis(cluster, originNanos);
-    return find(subject)
+  private Explanation explanation(String subject, ExplanationText text) {
+    var diagnosis = new PodDiagnosis(cluster, text.originNanos());
+    var subjects = new KubeSubjects(cluster);
+    return subjects
+        .find(subject, text::title)
         .map(
             object ->
                 switch (object.text("kind")) {
@@ -130,7 +117,7 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
                             subject,
                             Suggestions.nearest(
                                     subject,
-                                    Stream.concat(PLANE.stream(), all().map(Tree::name)).toList())
+                                    Stream.concat(PLANE.stream(), subjects.names(subject)).toList())
                                 .map(word -> "; did you mean \"" + word + "\"? Name")
                                 .orElse("; name"))));
   }
@@ -141,57 +128,6 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
             new TrafficReasons(cluster.objects()).ofNames(pod),
             new DrainReasons(cluster.objects()).ofPod(pod))
         .flatMap(Optional::stream);
-  }
-
-  private Stream<Tree> all() {
-    return KINDS.stream().flatMap(kind -> cluster.objects().all(kind).stream());
-  }
-
-  /**
-   * Finds {@code web}, {@code deploy/web}, {@code NAMESPACE/web}, or as {@code web.2} its second
-   * oldest pod.
-   */
-  private Optional<Tree> find(String subject) {
-    String name = subject.substring(subject.indexOf('/') + 1);
-    String prefix =
-        subject.substring(0, Math.max(0, subject.indexOf('/'))).toLowerCase(Locale.ROOT);
-    Optional<Tree> named =
-        KINDS.stream()
-            .flatMap(
-                kind ->
-                    cluster.objects().all(kind).stream()
-                        .filter(
-                            one ->
-                                one.name()
-                                        .equals(
-                                            kind == ApiKind.NODE ? cluster.machineName(name) : name)
-                                    && (prefix.isEmpty()
-                                        || prefix.equals(one.namespace())
-                                        || isCalled(kind, prefix))))
-            .min(Comparator.comparing(one -> !one.namespace().equals("default")));
-    int dot = subject.lastIndexOf('.');
-    return named.isPresent() || !subject.matches(".+\\.[1-9][0-9]{0,8}")
-        ? named
-        : find(subject.substring(0, dot)).stream()
-            .flatMap(owner -> pods(owner).stream())
-            .skip(Long.parseLong(subject.substring(dot + 1)) - 1)
-            .findFirst();
-  }
-
-  private static boolean isCalled(ApiKind kind, String word) {
-    return kind.kind().equalsIgnoreCase(word)
-        || kind.plural().equals(word)
-        || kind.resource().shortNames().contains(word);
-  }
-
-  private List<Tree> pods(Tree owner) {
-    return Stream.concat(
-            Stream.of(owner), cluster.objects().ownedBy(ApiKind.REPLICA_SET, owner.uid()).stream())
-        .flatMap(one -> cluster.objects().ownedBy(ApiKind.POD, one.uid()).stream())
-        .sorted(
-            Comparator.comparing((Tree pod) -> pod.text("metadata.creationTimestamp"))
-                .thenComparing(Tree::name))
-        .toList();
   }
 
   private static String status(Tree pod) {
@@ -258,7 +194,7 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
   }
 
   private Explanation workload(Tree workload, PodDiagnosis diagnosis) {
-    List<Tree> pods = pods(workload);
+    List<Tree> pods = new KubeSubjects(cluster).pods(workload);
     var causes = new LinkedHashMap<Conclusion, List<String>>();
     for (Tree pod : pods) {
       causes(pod, diagnosis)

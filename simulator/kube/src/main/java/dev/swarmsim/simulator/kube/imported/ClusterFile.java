@@ -170,7 +170,7 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
     return capture.objects().values().stream()
         .flatMap(List::stream)
         .filter(object -> object.has("spec.template") || object.has("spec.containers"))
-        .map(Tree::name)
+        .flatMap(object -> Stream.of(object.name(), object.namespace() + "/" + object.name()))
         .distinct()
         .sorted()
         .toList();

@@ -16,6 +16,7 @@ import dev.swarmsim.simulator.host.TaskBehaviours;
 import dev.swarmsim.simulator.kube.wire.ProcessTimers;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.SimMachine;
+import dev.swarmsim.simulator.scenario.expression.WorkloadName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -228,14 +229,17 @@ public final class PodHost {
   }
 
   /**
-   * Returns whether a pod has a name, or belongs to the workload of that name; the empty name
-   * matches all.
+   * Returns whether a pod has a name, or belongs to the workload of that name. The name may begin
+   * with a namespace and a slash; the empty name matches all.
    */
   public static boolean belongs(Tree pod, String workload) {
+    WorkloadName given = WorkloadName.of(workload);
     return workload.isEmpty()
-        || pod.name().equals(workload)
-        || workload(pod).equals(workload)
-        || Owners.controller(pod).text("name").equals(workload);
+        || (given.appliesTo(pod.namespace())
+            && !given.name().isEmpty()
+            && (pod.name().equals(given.name())
+                || workload(pod).equals(given.name())
+                || Owners.controller(pod).text("name").equals(given.name())));
   }
 
   /** Returns the name of a pod's deployment, or else of its controller, or else its own. */

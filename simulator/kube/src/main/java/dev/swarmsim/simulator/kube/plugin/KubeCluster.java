@@ -194,11 +194,13 @@ public final class KubeCluster implements SimCluster {
   @Override
   public Predicate<String> trackWorkloads() {
     var existed = new TreeSet<String>();
+    setup.scenario().cluster().imported().ifPresent(file -> existed.addAll(file.serviceNames()));
     onCommit(
         change -> {
           if (change.before().isEmpty()
               && (change.kind() == ApiKind.POD || change.after().has("spec.template"))) {
             existed.add(change.after().name());
+            existed.add(change.after().namespace() + "/" + change.after().name());
           }
         });
     return existed::contains;

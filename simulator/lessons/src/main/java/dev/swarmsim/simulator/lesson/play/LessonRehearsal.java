@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.lesson.play;
 
+import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.WorkloadNames;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
@@ -8,6 +9,8 @@ import dev.swarmsim.simulator.lesson.ScriptStep;
 import dev.swarmsim.simulator.lesson.experiment.ExperimentCache;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.scenario.expression.WorkloadName;
 import dev.swarmsim.simulator.text.Durations;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -15,6 +18,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -45,6 +49,8 @@ public final class LessonRehearsal {
 
   /** The options that have come true in any play. */
   private final Set<ScriptStep.Option> cameTrue = new HashSet<>();
+
+  private final Set<String> warnings = new TreeSet<>();
 
   /**
    * @param interrupted polled before each step; true ends the work with a {@link
@@ -91,6 +97,15 @@ public final class LessonRehearsal {
           @Override
           public void opened(SimStage stage) {
             stage.watchedBy(services);
+            stage.watchedBy(
+                new ClusterObserver() {
+                  @Override
+                  public void logged(RunLogLine line) {
+                    if (line.text().startsWith(WorkloadName.AMBIGUOUS)) {
+                      warnings.add(line.text());
+                    }
+                  }
+                });
           }
         };
     for (long readingNanos : new long[] {0, TimeUnit.SECONDS.toNanos(30)}) {
@@ -107,6 +122,11 @@ public final class LessonRehearsal {
                   problems.putIfAbsent(step.line(), new LessonProblem(step.line(), missing)));
     }
     return List.copyOf(problems.values());
+  }
+
+  /** Returns the warnings about ambiguous names that {@link #check} has found. */
+  public List<String> warnings() {
+    return List.copyOf(warnings);
   }
 
   /** Returns the texts that no play so far has shown. Another seed may show them. */

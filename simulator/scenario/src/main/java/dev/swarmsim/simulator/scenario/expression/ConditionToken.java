@@ -17,6 +17,9 @@ record ConditionToken(Kind kind, String text, int offset) {
           "\\s*(?:(?<word>[A-Za-z_][A-Za-z0-9_.-]*)|(?<quantity>[0-9][0-9A-Za-zµ.]*)"
               + "|(?<sign>==|!=|<=|>=|&&|\\|\\||[<>()+\\-=!]))");
 
+  /** A name with slashes, even a malformed one, so that its error can show all of it. */
+  private static final Pattern QUALIFIED = Pattern.compile("\\s*([\\w.-]*/[\\w./-]*)");
+
   enum Kind {
     WORD,
     QUANTITY,
@@ -30,6 +33,12 @@ record ConditionToken(Kind kind, String text, int offset) {
     Matcher matcher = TOKEN.matcher(trimmed);
     int position = 0;
     while (position < trimmed.length()) {
+      Matcher qualified = QUALIFIED.matcher(trimmed).region(position, trimmed.length());
+      if (expectsWorkload(tokens) && qualified.lookingAt()) {
+        tokens.add(new ConditionToken(Kind.WORD, qualified.group(1), qualified.start(1)));
+        position = qualified.end();
+        continue;
+      }
       matcher.region(position, trimmed.length());
       if (!matcher.lookingAt()) {
         int bad = position;
@@ -50,6 +59,12 @@ record ConditionToken(Kind kind, String text, int offset) {
     }
     tokens.add(new ConditionToken(Kind.END, "", trimmed.length()));
     return tokens;
+  }
+
+  private static boolean expectsWorkload(List<ConditionToken> before) {
+    return before.size() >= 2
+        && before.getLast().is("(")
+        && FactParser.WORKLOAD_FUNCTIONS.contains(before.get(before.size() - 2).text());
   }
 
   boolean is(String expected) {

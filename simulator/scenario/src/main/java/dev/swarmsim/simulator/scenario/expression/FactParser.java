@@ -11,6 +11,8 @@ final class FactParser {
   /** Another name for {@code managers}. */
   static final String CONTROL_PLANES = "control-planes";
 
+  static final List<String> WORKLOAD_FUNCTIONS = List.of("running", "replicas", "pending", "new");
+
   private static final List<String> PLAIN =
       List.of(
           "time",

@@ -12,19 +12,33 @@ import java.util.Optional;
  * @param nodes the cluster's nodes
  * @param services the services that its commands mention; empty if unknown, in which case any name
  *     is accepted
+ * @param namespaceRefusal the error for {@code NAMESPACE/NAME}; empty if the cluster has namespaces
  */
-public record Vocabulary(List<String> nodes, Optional<List<String>> services) {
+public record Vocabulary(
+    List<String> nodes, Optional<List<String>> services, Optional<String> namespaceRefusal) {
   public Vocabulary {
     nodes = List.copyOf(nodes);
     services = services.map(List::copyOf);
   }
 
+  /** Creates a vocabulary that accepts namespaces. */
+  public Vocabulary(List<String> nodes, Optional<List<String>> services) {
+    this(nodes, services, Optional.empty());
+  }
+
   /**
    * Validates and returns a service name.
    *
-   * @throws TextException if no command can have created it
+   * @throws TextException if it is malformed, or no command can have created it
    */
   public String service(String name) throws TextException {
+    if (name.contains("/") && namespaceRefusal.isPresent()) {
+      throw new TextException(namespaceRefusal.get(), "");
+    }
+    if (!name.matches("[^/]+(/[^/]+)?")) {
+      throw new TextException(
+          "expected NAME or NAMESPACE/NAME, as in prod/web, not \"" + name + "\"", "");
+    }
     List<String> known = services.orElse(List.of(name));
     if (!known.contains(name)) {
       throw new TextException(

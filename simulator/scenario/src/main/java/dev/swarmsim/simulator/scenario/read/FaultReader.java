@@ -29,6 +29,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /** Reads the faults of one file by their rows, and checks their references to the rest of it. */
 final class FaultReader {
@@ -186,7 +187,10 @@ final class FaultReader {
       var tasks = new ArrayList<String>();
       for (Node item : items) {
         Optional<String> task =
-            scalars.text(item, name, TASK, "a service, as in web, or a slot of one, as in web.1");
+            item instanceof ScalarNode scalar && targets.isQualified(scalar.getValue())
+                ? targets.qualified(item, scalar.getValue())
+                : scalars.text(
+                    item, name, TASK, "a service, as in web, or a slot of one, as in web.1");
         task.ifPresent(tasks::add);
         task.filter(text -> !step.has("may-fail"))
             .ifPresent(text -> services.put(item, text.replaceFirst("\\..*", "")));

@@ -238,8 +238,7 @@ public final class ScenarioParser {
     boolean anyService = choicesMade || !problems.none() || top.has("swarm") || top.has("random");
     Optional<List<String>> services =
         anyService ? Optional.empty() : mentionedServices(cluster.plan(), steps);
-    Optional<Vocabulary> vocabulary =
-        cluster.plan().map(plan -> new Vocabulary(plan.names(), services));
+    Optional<Vocabulary> vocabulary = cluster.plan().map(plan -> Vocabularies.of(plan, services));
     vocabulary.ifPresent(actions.faults()::checkServices);
     ClusterLayout plan = cluster.plan().orElse(ClusterLayout.of(group(1), group(0), group(0)));
     var expectReader =

@@ -36,7 +36,7 @@ final class StepActionReader {
 
   /** Returns the names that {@code when:} may use: the cluster's nodes and any service. */
   Optional<Vocabulary> vocabulary() {
-    return targets.cluster().map(plan -> new Vocabulary(plan.names(), Optional.empty()));
+    return targets.cluster().map(Vocabularies::of);
   }
 
   /** Returns the reader for faults. */

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.scenario.read;
 
+import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.expression.Vocabulary;
@@ -16,6 +17,7 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 /** Reads targets: names, words like {@code leader}, {@code worker-of web.1}, and lists of them. */
 final class TargetReader {
   private static final int MAX_LISTED = 12;
+  private static final Pattern QUALIFIED = Pattern.compile("[\\w-]+/\\w[\\w.-]*");
   private static final Pattern TASK = Pattern.compile("[A-Za-z0-9_-]+\\.[A-Za-z0-9_-]+");
 
   private final Problems problems;
@@ -98,11 +100,29 @@ final class TargetReader {
   }
 
   private Optional<Target> workerOf(Node node, String task) {
+    if (isQualified(task)) {
+      return qualified(node, task).map(Target.WorkerOf::new);
+    }
     if (!TASK.matcher(task).matches()) {
       problems.add(node, "expected a service and a slot, as in \"worker-of web.1\"");
       return Optional.empty();
     }
     return Optional.of(new Target.WorkerOf(task));
+  }
+
+  /** Returns whether a name has a slash, and the cluster may have namespaces. */
+  boolean isQualified(String name) {
+    return name.contains("/")
+        && cluster.map(plan -> plan.orchestrator().has(Capability.NAMESPACES)).orElse(true);
+  }
+
+  /** Reads a workload or a pod with its namespace, and optionally with a slot. */
+  Optional<String> qualified(Node node, String name) {
+    if (!QUALIFIED.matcher(name).matches()) {
+      problems.add(node, "expected NAMESPACE/NAME, as in prod/web.1, not \"" + name + "\"");
+      return Optional.empty();
+    }
+    return Optional.of(name);
   }
 
   private Optional<Target> labelled(Node node, String label) {
