@@ -30,6 +30,8 @@ public final class Branches {
   /** The id of the served world. */
   public static final int MAIN = 1;
 
+  private static final int DEFAULT_LIMIT = 4;
+
   /**
    * A world and its origin.
    *
@@ -49,7 +51,7 @@ public final class Branches {
   /** The ids of the branches whose worlds are being replaced. */
   private final Set<Integer> rewinding = new TreeSet<>();
 
-  private int limit = 4;
+  private int limit = DEFAULT_LIMIT;
   private int lastId = MAIN;
   private int building;
   private boolean closed;
