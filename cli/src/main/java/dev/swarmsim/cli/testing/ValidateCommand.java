@@ -7,6 +7,8 @@ import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.cli.input.ScenarioLoader;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.read.WorkloadTypos;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Parameters;
@@ -38,8 +40,12 @@ public final class ValidateCommand extends CliCommand {
     int invalid = 0;
     for (Path file : files) {
       try {
-        loader.read(file);
+        ScenarioSpec scenario = loader.read(file);
         print(paint.good("valid") + "    " + file);
+        WorkloadTypos.in(scenario)
+            .forEach(
+                typo ->
+                    printError("%s:%s: warning: %s".formatted(file, typo.line(), typo.message())));
       } catch (ScenarioException errors) {
         invalid++;
         print(paint.bad("invalid") + "  " + file);
