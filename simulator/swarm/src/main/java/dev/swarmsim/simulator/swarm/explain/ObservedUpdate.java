@@ -36,6 +36,12 @@ final class ObservedUpdate {
   private final Service service;
   private final boolean rollback;
   private final Map<String, NewTask> tasks = new TreeMap<>();
+
+  /**
+   * The leader term in which each of its tasks was created, including those that were shut down.
+   */
+  private final Map<String, Long> creationTerms = new TreeMap<>();
+
   private final List<TaskFailure> failures = new ArrayList<>();
   private Optional<UpdateStatus> end = Optional.empty();
 
@@ -60,11 +66,15 @@ final class ObservedUpdate {
     return failures;
   }
 
-  /** Returns the names of the new tasks that are not running yet. */
-  List<String> starting() {
-    return tasks.values().stream()
-        .filter(task -> task.runningNanos().isEmpty())
-        .map(NewTask::name)
+  /**
+   * Returns the tasks for whose start the leader waits. It also waits for one that is already
+   * marked for shutdown (moby/moby#35207), unless an earlier leader created it.
+   */
+  List<Task> awaited(StoreCommit latest) {
+    return creationTerms.keySet().stream()
+        .filter(id -> tasks.containsKey(id) || creationTerms.get(id) == latest.term())
+        .flatMap(id -> latest.store().get(ObjectKind.TASK, id).stream())
+        .filter(task -> task.getStatus().getStateValue() < TaskState.RUNNING_VALUE)
         .toList();
   }
 
@@ -120,6 +130,7 @@ final class ObservedUpdate {
         && task.getDesiredState() == TaskState.PREPARED
         && !isRestart(commit, reasons, task)) {
       tasks.put(task.getId(), new NewTask(reasons.name(task), commit.term(), OptionalLong.empty()));
+      creationTerms.put(task.getId(), commit.term());
     }
   }
 

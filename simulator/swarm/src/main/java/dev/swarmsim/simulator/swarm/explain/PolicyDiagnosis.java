@@ -19,6 +19,7 @@ import java.util.function.Function;
 
 /** Collects the conclusions of all policies for one query, and merges those that tasks share. */
 final class PolicyDiagnosis {
+  private final StoreCommit latest;
   private final StoreView store;
   private final long nowNanos;
   private final UpdateHistories updates;
@@ -32,6 +33,7 @@ final class PolicyDiagnosis {
   PolicyDiagnosis(
       StoreCommit latest, UpdateHistories updates, Function<Task, Optional<Trouble>> troubles) {
     this.troubles = troubles;
+    this.latest = latest;
     this.store = latest.store();
     this.nowNanos = latest.timeNanos();
     this.updates = updates;
@@ -48,7 +50,7 @@ final class PolicyDiagnosis {
         conclusions.addAll(ofSlots(tasks));
         updates
             .of(service.getId())
-            .forEach(run -> conclusions.addAll(new UpdateDiagnosis(run).conclusions()));
+            .forEach(run -> conclusions.addAll(new UpdateDiagnosis(run, latest).conclusions()));
       }
     }
     return conclusions;

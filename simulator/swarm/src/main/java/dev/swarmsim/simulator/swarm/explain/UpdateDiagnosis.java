@@ -1,7 +1,12 @@
 package dev.swarmsim.simulator.swarm.explain;
 
 import dev.swarmsim.scheduler.Defaults;
+import dev.swarmsim.scheduler.model.NodeStatus;
+import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.model.UpdateConfig;
+import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.explain.Conclusion;
 import dev.swarmsim.simulator.explain.Quantities;
 import dev.swarmsim.simulator.swarm.explain.ObservedUpdate.TaskFailure;
@@ -17,11 +22,13 @@ import java.util.Optional;
 final class UpdateDiagnosis {
   private final ObservedUpdate update;
   private final UpdateConfig config;
+  private final StoreCommit latest;
 
   /** "update" or "rollback", which is also the prefix of the options. */
   private final String kind;
 
-  UpdateDiagnosis(ObservedUpdate update) {
+  UpdateDiagnosis(ObservedUpdate update, StoreCommit latest) {
+    this.latest = latest;
     this.update = update;
     this.config = update.config();
     this.kind = update.isRollback() ? "rollback" : "update";
@@ -129,7 +136,24 @@ final class UpdateDiagnosis {
 
   private Conclusion progress() {
     String parallelism = option("parallelism", Long.toUnsignedString(config.getParallelism()));
-    List<String> starting = update.starting();
+    List<Task> awaited = update.awaited(latest);
+    List<Task> lost = awaited.stream().filter(this::isOnDownNode).toList();
+    if (!lost.isEmpty()) {
+      return new Conclusion(
+          "the %s is waiting for %s, and has no timeout: %s"
+              .formatted(
+                  kind,
+                  Quantities.names(
+                      lost.stream().map(new TaskReasons(latest.store())::name).toList()),
+                  nodes(lost, "is down", "are down")),
+          parallelism + " " + action(),
+          "run docker service update --force %s, which starts again on the other nodes; if the node returns or is removed instead, its task counts as a failure"
+              .formatted(lost.getFirst().getServiceAnnotations().getName()));
+    }
+    // Until its heartbeats time out, this is the only sign of a dead node.
+    List<Task> unconfirmed =
+        awaited.stream().filter(task -> task.getStatus().getState() == TaskState.ASSIGNED).toList();
+    List<String> starting = awaited.stream().map(new TaskReasons(latest.store())::name).toList();
     if (starting.isEmpty()) {
       return new Conclusion(
           "the %s is in progress: it pauses after each batch, and monitors the last one"
@@ -139,9 +163,33 @@ final class UpdateDiagnosis {
     }
     return new Conclusion(
         "the %s is waiting for %s to run, and has no timeout"
-            .formatted(kind, Quantities.names(starting)),
+                .formatted(kind, Quantities.names(starting))
+            + (unconfirmed.isEmpty()
+                ? ""
+                : ": " + nodes(unconfirmed, "has not responded", "have not responded")),
         parallelism + " " + option("order", word(config.getOrder())),
         "if a task cannot start, remove the obstacle or update the service again");
+  }
+
+  private boolean isOnDownNode(Task task) {
+    return latest
+        .store()
+        .get(ObjectKind.NODE, task.getNodeId())
+        .filter(node -> node.getStatus().getState() == NodeStatus.State.DOWN)
+        .isPresent();
+  }
+
+  /** Returns a clause about the nodes of some tasks, such as "node w2 is down". */
+  private String nodes(List<Task> tasks, String singular, String plural) {
+    List<String> names =
+        tasks.stream()
+            .map(Task::getNodeId)
+            .distinct()
+            .map(new TaskReasons(latest.store())::nodeName)
+            .toList();
+    return names.size() == 1
+        ? "node " + names.getFirst() + " " + singular
+        : "nodes " + Quantities.names(names) + " " + plural;
   }
 
   private String ignored(List<TaskFailure> failures) {

@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Policies decide as in Docker, and explanations end with the setting that decided. */
 class ConclusionsTest {
@@ -165,6 +166,44 @@ class ConclusionsTest {
     assertTrue(last.get(2).startsWith("conclusion: ") && last.get(2).contains(effect), text);
     assertTrue(last.get(1).contains(setting), text);
     assertTrue(last.get(0).startsWith(" to change: "), text);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"--mode global", "--replicas 4", "--mode global --update-order start-first"})
+  void updateThatWaitsForADeadNodeNamesIt(String options) throws ScenarioException {
+    updateAfterCrash(options, "service ls");
+
+    assertConcludes("api", "node w1 is down", "--update-parallelism 0");
+    assertTrue(explain("api").contains("service update --force api"), explain("api"));
+    assertFalse(explain("api").contains("shorten"), explain("api"));
+  }
+
+  @Test
+  void forcedUpdateEndsTheWaitForADeadNode() throws ScenarioException {
+    updateAfterCrash("--mode global", "service update -d --force api");
+
+    assertTrue(explain("api").contains("update completed"), explain("api"));
+  }
+
+  @Test
+  void deadNodeIsNamedBeforeItsHeartbeatsTimeOut() throws ScenarioException {
+    run(
+        PAIR,
+        docker(5, CREATE + "--mode global --update-parallelism 0 api:1"),
+        "{at: 125s, crash: w1}",
+        docker(126, "service update -d --force api"));
+
+    assertConcludes("api", "node w1 has not responded", "--update-parallelism 0");
+  }
+
+  private void updateAfterCrash(String options, String laterCommand) throws ScenarioException {
+    run(
+        PAIR,
+        docker(5, CREATE + options + " --update-parallelism 0 api:1"),
+        "{at: 30s, crash: w1}",
+        docker(31, "service update -d --image api:2 api"),
+        docker(90, laterCommand));
   }
 
   private String explain(String subject) {
