@@ -125,6 +125,10 @@ final class NamespacedNamesTest {
 
     String pod = explainer.of("prod/backup.1").getFirst();
 
+    assertContains(
+        assertThrows(NoSuchSubjectException.class, () -> explainer.of("elsewhere/backup"))
+            .getMessage(),
+        "did you mean \"prod/backup\"");
     assertEquals("cronjob backup", explainer.of("prod/backup").getFirst());
     assertEquals(pod, explainer.of(pod.replace("pod ", "prod/")).getFirst());
     assertContains(

@@ -16,7 +16,6 @@ import dev.swarmsim.simulator.explain.Quantities;
 import dev.swarmsim.simulator.explain.Reasons;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
-import dev.swarmsim.simulator.text.Suggestions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -115,9 +114,8 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
                     "\"%s\" does not exist now%s a workload, a pod, a node, kubectl or elections"
                         .formatted(
                             subject,
-                            Suggestions.nearest(
-                                    subject,
-                                    Stream.concat(PLANE.stream(), subjects.names(subject)).toList())
+                            subjects
+                                .nearest(subject, PLANE)
                                 .map(word -> "; did you mean \"" + word + "\"? Name")
                                 .orElse("; name"))));
   }

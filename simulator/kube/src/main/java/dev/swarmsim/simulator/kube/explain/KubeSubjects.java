@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.explain.NoSuchSubjectException;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.scenario.expression.WorkloadName;
+import dev.swarmsim.simulator.text.Suggestions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -146,11 +147,21 @@ record KubeSubjects(KubeSoftware cluster) {
     return object.namespace().isEmpty() ? object.name() : object.namespace() + "/" + object.name();
   }
 
-  /** Returns the names to suggest for a subject without a match. */
-  Stream<String> names(String subject) {
-    return KINDS.stream()
-        .flatMap(kind -> cluster.objects().all(kind).stream())
-        .map(subject.contains("/") ? KubeSubjects::qualified : Tree::name);
+  /**
+   * Returns the closest name to a subject without a match, among the objects and some other words.
+   */
+  Optional<String> nearest(String subject, List<String> words) {
+    List<Tree> all = KINDS.stream().flatMap(kind -> cluster.objects().all(kind).stream()).toList();
+    if (!subject.contains("/")) {
+      return Suggestions.nearest(
+          subject, Stream.concat(words.stream(), all.stream().map(Tree::name)).toList());
+    }
+    return Suggestions.nearest(subject, all.stream().map(KubeSubjects::qualified).toList())
+        .or(
+            () ->
+                nearest(subject.substring(subject.lastIndexOf('/') + 1), List.of())
+                    .flatMap(name -> candidates(name).stream().findFirst())
+                    .map(this::uniqueName));
   }
 
   /** Returns the pods of a workload, oldest first. */

@@ -186,6 +186,8 @@ public final class ScenarioCatalogue {
             "control-planes, a-live-control-plane",
             "on Kubernetes, other names for managers and a-live-manager"));
     entries.add(new Entry("worker-of web.1", "the node on which a task runs"));
+    entries.add(
+        new Entry("worker-of prod/web.1", "the node of a pod in a namespace, on Kubernetes"));
     entries.add(new Entry("label zone=a", "all nodes with a label"));
     entries.add(
         new Entry("[leader, w1]", "several of these; random choices never pick a node twice"));

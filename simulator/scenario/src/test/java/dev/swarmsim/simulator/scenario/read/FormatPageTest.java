@@ -45,7 +45,7 @@ final class FormatPageTest {
 
   @Test
   void everyTargetAndFactOfTheCatalogueHasItsLine() {
-    assertEquals(Target.Group.values().length + 5, ScenarioCatalogue.targets().size());
+    assertEquals(Target.Group.values().length + 6, ScenarioCatalogue.targets().size());
     ScenarioCatalogue.facts().forEach(fact -> assertTrue(fact.description().length() > 8));
   }
 
