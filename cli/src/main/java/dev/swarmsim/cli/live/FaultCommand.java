@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue.ActionEntry;
 import dev.swarmsim.simulator.scenario.write.TypedStep;
 import dev.swarmsim.simulator.text.Suggestions;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -38,7 +39,8 @@ import picocli.CommandLine.Spec;
       "  swarmsim fault heal  end all link faults and slowdowns",
       "  swarmsim list faults  describe every fault",
       "",
-      "Targets are as in scenarios: m1, cp1, leader, workers, worker-of web.1."
+      "Targets are as in scenarios: m1, cp1, leader, workers, worker-of web.1,",
+      "label zone=a; on Kubernetes also worker-of prod/web.1."
     })
 public final class FaultCommand extends CliCommand {
   @Parameters(
@@ -84,6 +86,7 @@ public final class FaultCommand extends CliCommand {
                 OptionSpec.builder("--" + key)
                     .type(String.class)
                     .paramLabel("VALUE")
+                    .preprocessor((rest, spec, option, info) -> joinValue(rest))
                     .description(lines.toArray(String[]::new))
                     .build()));
     keys.values().forEach(command::addOption);
@@ -118,6 +121,22 @@ public final class FaultCommand extends CliCommand {
     } catch (IllegalArgumentException invalid) {
       throw error(invalid.getMessage());
     }
+  }
+
+  /**
+   * Joins the words of an option's value, as in {@code --to worker-of web.1}.
+   *
+   * @param rest picocli's stack of arguments, with the next one last
+   * @return false, so that picocli reads the value
+   */
+  private static boolean joinValue(List<String> rest) {
+    if (!rest.isEmpty()) {
+      var words = new ArrayDeque<>(rest.reversed());
+      words.push(TypedStep.takeValue(words));
+      rest.clear();
+      rest.addAll(words.reversed());
+    }
+    return false;
   }
 
   private static UserErrorException error(String message) {

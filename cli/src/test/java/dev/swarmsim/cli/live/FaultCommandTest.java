@@ -19,6 +19,11 @@ final class FaultCommandTest {
         "clock m1 --jump -3s | {clock: m1, jump: -3s}",
         "registry --on m1,w1 --for 3s | {registry: down, for: 3s, on: [m1, w1]}",
         "partition m1,w1 m2 | {partition: [[m1, w1], m2]}",
+        "crash worker-of web.1 | {crash: worker-of web.1}",
+        "partition label zone=a m1,worker-of web.1 | {partition: [label zone=a, [m1, worker-of"
+            + " web.1]]}",
+        "refuse --to worker-of web.1 m1 | {refuse: m1, to: worker-of web.1}",
+        "refuse m1 --to=label zone=a | {refuse: m1, to: label zone=a}",
         "heal | {heal: all}"
       })
   void argumentsAreSentAsAStep(String arguments, String step) throws IOException {

@@ -6,15 +6,18 @@ import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.Target;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import dev.swarmsim.simulator.text.Suggestions;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,7 +37,12 @@ public final class TypedStep {
   /** One line whose first word, unlike a YAML key, has no colon. */
   private static final Pattern WORDS = Pattern.compile("[a-zA-Z][\\w.-]*(?:[ \\t]+[^:\\s].*)?");
 
-  private static final Pattern TARGET = Pattern.compile("(?:worker-of|label)\\s+[^\\s,]+|[^\\s,]+");
+  /** Ends with a comma, with the first word of a target, or inside YAML's brackets. */
+  private static final Pattern UNFINISHED =
+      Pattern.compile("(?:.*[,|] ?)?(?:worker-of|label)|.*,|\\{.*(?<!\\})|\\[.*(?<!\\])");
+
+  private static final Pattern SIZE = Pattern.compile("(?i)[0-9.]+ (?:b|[kmgt]i?b?)");
+  private static final Pattern OPTION_LIST = Pattern.compile(" --[a-z-]+ \\[[^\\]]*");
   private static final String EXAMPLES =
       "type a command, or a fault such as: crash w1, restart w1, isolate leader, heal";
 
@@ -67,18 +75,26 @@ public final class TypedStep {
               docker.group(2),
               docker.group(3).replace("'", "''"));
     }
-    String[] parts = line.split("\\s+--", -1);
-    String[] words = parts[0].split("\\s+", 2);
-    String name = words[0].toLowerCase(Locale.ROOT);
-    List<String> targets = targets(name, words.length == 1 ? "" : words[1]);
+    var words = new ArrayDeque<>(DockerCommandLine.parse(line));
+    String name = words.remove().toLowerCase(Locale.ROOT);
+    var operands = new ArrayList<String>();
     var options = new LinkedHashMap<String, String>();
-    for (String option : List.of(parts).subList(1, parts.length)) {
-      String[] pair = option.split("[\\s=]+", 2);
-      if (pair.length == 1) {
-        throw new IllegalArgumentException("--" + option + " needs a value");
+    while (!words.isEmpty()) {
+      String word = words.remove();
+      if (!word.startsWith("--")) {
+        operands.add(word);
+        continue;
       }
-      options.put(pair[0], pair[1]);
+      String[] pair = word.substring(2).split("=", 2);
+      if (pair.length == 2) {
+        words.push(pair[1]);
+      }
+      if (words.isEmpty() || words.element().startsWith("--")) {
+        throw new IllegalArgumentException(word + " needs a value");
+      }
+      options.put(pair[0], takeValue(words));
     }
+    List<String> targets = targets(name, operands);
     if (name.equals("kill") && !targets.isEmpty() && areContainers(targets, machines)) {
       options.putIfAbsent("code", "137");
       return yaml("die", targets, options);
@@ -89,11 +105,12 @@ public final class TypedStep {
   /**
    * Returns a fault in scenario syntax.
    *
-   * @param targets for a partition the groups, each with commas between its nodes
+   * @param operands the words of the targets; for a partition the groups, each with commas between
+   *     its nodes
    * @param options further keys with their values, in the order in which they are written
    * @throws IllegalArgumentException if the fault is unknown or lacks its target
    */
-  public static String yaml(String fault, List<String> targets, Map<String, String> options) {
+  public static String yaml(String fault, List<String> operands, Map<String, String> options) {
     List<String> known = ScenarioCatalogue.actionNames();
     if (!known.contains(fault)) {
       throw new IllegalArgumentException(
@@ -104,7 +121,11 @@ public final class TypedStep {
                       .map(meant -> "did you mean: " + meant)
                       .orElse(EXAMPLES)));
     }
-    var step = new StringBuilder("{").append(fault).append(": ").append(subject(fault, targets));
+    var step =
+        new StringBuilder("{")
+            .append(fault)
+            .append(": ")
+            .append(subject(fault, targets(fault, operands)));
     options.forEach((key, value) -> step.append(", ").append(key).append(": ").append(list(value)));
     return step.append('}').toString();
   }
@@ -121,6 +142,11 @@ public final class TypedStep {
     }
     return yaml.replaceAll(", ([a-z-]+): ", " --$1 ")
         .replaceFirst(": ", " ")
+        .transform(
+            text ->
+                OPTION_LIST
+                    .matcher(text)
+                    .replaceAll(list -> Matcher.quoteReplacement(list.group().replace(", ", ","))))
         .replace("], [", " ")
         .replace(", ", yaml.contains("[[") ? "," : " ")
         .replaceAll("[\\[\\]{}]", "")
@@ -128,18 +154,45 @@ public final class TypedStep {
         .replaceFirst("^heal all$", "heal");
   }
 
-  /** Splits at spaces and commas, except that the groups of a partition keep their commas. */
-  private static List<String> targets(String fault, String text) {
-    if (text.isEmpty() || !splits(fault)) {
-      return names(text);
+  /** Removes and returns the first value, which may have several words: {@code worker-of web.1}. */
+  public static String takeValue(Deque<String> words) {
+    var value = new StringBuilder(words.remove());
+    while (!words.isEmpty() && continues(value.toString(), words.element())) {
+      value.append(' ').append(words.remove());
     }
-    return Stream.of(text.contains("|") ? text.split("\\|", -1) : text.split("(?<!,)\\s+(?!,)", -1))
-        .map(group -> String.join(",", names(group)))
+    return value.toString();
+  }
+
+  private static boolean continues(String value, String next) {
+    return !next.startsWith("--")
+        && (next.startsWith(",")
+            || UNFINISHED.matcher(value).matches()
+            || SIZE.matcher(value + " " + next).matches());
+  }
+
+  /** Joins the words of each target. The groups of a partition keep their commas. */
+  private static List<String> targets(String fault, List<String> operands) {
+    var targets = new ArrayList<String>();
+    for (var words = new ArrayDeque<>(operands); !words.isEmpty(); ) {
+      targets.add(takeValue(words));
+    }
+    if (!splits(fault)) {
+      return targets.stream().flatMap(TypedStep::names).toList();
+    }
+    String all = String.join(",", targets);
+    return (all.contains("|") ? Stream.of(all.split("\\|", -1)) : targets.stream())
+        .map(group -> String.join(",", names(group).toList()))
         .toList();
   }
 
-  private static List<String> names(String text) {
-    return TARGET.matcher(text).results().map(MatchResult::group).toList();
+  private static Stream<String> names(String text) {
+    return isYaml(text)
+        ? Stream.of(text)
+        : Stream.of(text.split(",", -1)).map(String::strip).filter(name -> !name.isEmpty());
+  }
+
+  private static boolean isYaml(String value) {
+    return value.startsWith("{") || value.startsWith("[");
   }
 
   /** A mistyped machine, such as m9, stays a machine, so that the error lists the machines. */
@@ -150,7 +203,11 @@ public final class TypedStep {
                 machines.contains(target)
                     || target.matches("(cp|[mwn])[0-9]+|.* .*")
                     || Stream.of(Target.Group.values())
-                        .anyMatch(group -> group.toString().equals(target)));
+                        .anyMatch(
+                            group ->
+                                group
+                                    .toString()
+                                    .equals(target.replace("control-plane", "manager"))));
   }
 
   private static boolean splits(String fault) {
@@ -166,6 +223,9 @@ public final class TypedStep {
                   new IllegalArgumentException(
                       fault + ": missing target, such as w1, leader, workers or worker-of web.1"));
     }
+    if (targets.contains("worker-of")) {
+      throw new IllegalArgumentException("worker-of needs a task or a pod, as in worker-of web.1");
+    }
     if (splits(fault)) {
       return targets.stream().map(TypedStep::list).toList().toString();
     }
@@ -174,7 +234,6 @@ public final class TypedStep {
 
   /** Converts {@code m1,m2} to a YAML list; returns any other value unchanged. */
   private static String list(String names) {
-    boolean yaml = names.startsWith("{") || names.startsWith("[");
-    return names.contains(",") && !yaml ? "[" + names.replace(",", ", ") + "]" : names;
+    return names.contains(",") && !isYaml(names) ? names(names).toList().toString() : names;
   }
 }

@@ -27,6 +27,14 @@ class TypedStepTest {
           Crash m2, m3 => {crash: [m2, m3]}
           crash label zone=a => {crash: label zone=a}
           kill m1 => {kill: m1}
+          crash "worker-of web.1" w1 => {crash: [worker-of web.1, w1]}
+          crash 'label site=New York' => {crash: label site=New York}
+          partition worker-of web.1 m1,label a=b => {partition: [worker-of web.1, [m1, label a=b]]}
+          delay --to worker-of web.1 m1 => {delay: m1, to: worker-of web.1}
+          delay m1 --by {min: 1s, exp: 2s} => {delay: m1, by: {min: 1s, exp: 2s}}
+          shrink w1 --memory 2 GiB => {shrink: w1, memory: 2 GiB}
+          kill control-planes => {kill: control-planes}
+          kill prod/web.1 => {die: prod/web.1, code: 137}
           kill leader => {kill: leader}
           kill web.1 => {die: web.1, code: 137}
           docker kill web.1 => {die: web.1, code: 137}
@@ -53,6 +61,8 @@ class TypedStepTest {
           crahs m2 => did you mean: crash
           xyzzy => a fault such as: crash w1
           crash => crash: missing target
+          crash worker-of => as in worker-of web.1
+          crash "w1 => is never closed
           pause m1 --for => --for needs a value
           """)
   void mistakesGetOneShortLine(String typed, String message) {
@@ -64,7 +74,14 @@ class TypedStepTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"crash m2 m3", "partition m1,w1 m2,m3", "heal", "pause m1 --for 20s", "docker ps"})
+      strings = {
+        "crash m2 m3",
+        "partition m1,w1 m2,m3",
+        "heal",
+        "refuse m1 --to m2,m3",
+        "pause m1 --for 20s",
+        "docker ps"
+      })
   void stepIsWrittenAsItIsTyped(String typed) throws ScenarioException {
     var reader = new ScenarioReader(List.of(), line -> Optional.empty()).parser();
     ClusterLayout cluster =
