@@ -70,9 +70,10 @@ public final class ComparisonTable {
     comparison
         .untranslated()
         .forEach(note -> lines.add(paint.warning("Differs on Kubernetes: ") + note));
-    if (comparison.hasFigures()) {
-      lines.add(KubernetesComparison.BASIS);
-    }
+    lines.add(
+        comparison.hasFigures()
+            ? KubernetesComparison.BASIS
+            : KubernetesComparison.CONTROL_PLANE_NOTE);
     return lines;
   }
 

@@ -1,6 +1,7 @@
 package dev.swarmsim.cli.learn;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.cli.TestTerminal;
@@ -70,5 +71,20 @@ class CompareCommandTest {
 
     assertEquals(2, compared.exitCode());
     assertTrue(compared.err().contains("compare needs a translation"), compared.err());
+  }
+
+  @Test
+  void everyFormatSaysThatControlPlanesRunPods(@TempDir Path directory) throws IOException {
+    Path page = directory.resolve("both.html");
+
+    for (String output :
+        List.of(
+            shell.type("compare", WORKER_LOST, "--at", "65s", "-o", page.toString()).out(),
+            Files.readString(page),
+            shell.type("compare", WORKER_LOST, "--at", "15s", "--format", "json").out(),
+            shell.type("help", "compare").out())) {
+      assertTrue(output.replaceAll("\\s+", "").contains("podsoncontrol-planenodes"));
+      assertFalse(output.contains("default settings"));
+    }
   }
 }

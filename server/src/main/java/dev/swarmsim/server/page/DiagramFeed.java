@@ -6,6 +6,7 @@ import dev.swarmsim.server.live.LiveTwin;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.Branches;
 import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.compare.KubernetesComparison;
 import dev.swarmsim.simulator.compare.Twin;
 import dev.swarmsim.simulator.report.DiagramRecorder;
 import dev.swarmsim.simulator.text.json.Json;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * {@code GET /stage?world=ID&after=N&wait=MILLIS}: the rows of the diagram recording that a page
@@ -100,7 +102,12 @@ public final class DiagramFeed {
       if (twin.nowNanos() >= live.nowNanos()) {
         twin.summary().ifPresent(summary -> part.put("figures", summary.json()));
       }
-      return part.put("untranslated", twin.notes()).put("missed", twin.missed());
+      return part.put(
+              "untranslated",
+              Stream.concat(
+                      Stream.of(KubernetesComparison.CONTROL_PLANE_NOTE), twin.notes().stream())
+                  .toList())
+          .put("missed", twin.missed());
     } catch (IllegalArgumentException impossible) {
       return new JsonObject().put("failure", impossible.getMessage());
     }

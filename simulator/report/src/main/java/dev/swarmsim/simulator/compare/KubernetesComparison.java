@@ -28,10 +28,16 @@ public record KubernetesComparison(
     Outages kubernetes,
     List<String> untranslated,
     List<String> missed) {
+  /** How the twin differs from a cluster with default settings. */
+  public static final String CONTROL_PLANE_NOTE =
+      "Unlike a default Kubernetes, this one runs application pods on control-plane nodes, as"
+          + " Swarm's managers run tasks.";
+
   /** The statement that accompanies every comparison. */
   public static final String BASIS =
       "Both are simulated, on the same machines and under the same faults. Kubernetes 1.34 has its"
-          + " default settings, and gets the changes of services and nodes that Swarm accepted."
+          + " default timeouts, and gets the changes of services and nodes that Swarm accepted. "
+          + CONTROL_PLANE_NOTE
           + " Each published port gets one request a second.";
 
   public KubernetesComparison {
