@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.cli.Main;
+import dev.swarmsim.simulator.report.WebFiles;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -43,6 +44,7 @@ class TutorialTest {
   @TempDir private Path directory;
   private final List<Process> processes = new ArrayList<>();
   private String controlPort = "";
+  private boolean startsWebsite;
 
   @AfterEach
   void stopProcesses() throws InterruptedException {
@@ -88,6 +90,35 @@ class TutorialTest {
     assertFalse(processes.isEmpty(), page + " has no command");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"docs/start/tutorial.md", "docs/start/kubernetes-tutorial.md"})
+  void tutorialWorksAfterThePagesMainButton(String page) throws IOException {
+    startsWebsite = true;
+    commandsPrintWhatThePageShows(page);
+  }
+
+  /** Runs the commands of the button "Start a website". */
+  private void startWebsite(boolean kubernetes) throws IOException {
+    String module =
+        WebFiles.text(kubernetes ? "orchestrators/kubernetes.js" : "orchestrators/swarm.js");
+    String create =
+        Pattern.compile("CREATE = \"(.*)\"")
+            .matcher(module)
+            .results()
+            .findFirst()
+            .orElseThrow()
+            .group(1);
+    if (kubernetes) {
+      check(List.of("$ ./swarmsim kubectl " + create, "... created"));
+      check(
+          List.of(
+              "$ ./swarmsim kubectl expose deployment site --port 80 --type NodePort",
+              "... exposed"));
+    } else {
+      check(List.of("$ ./swarmsim docker " + create, GAP, "... converged"));
+    }
+  }
+
   /** Runs the command in the first line, whose output must match the other lines. */
   private void check(List<String> transcript) throws IOException {
     List<String> words =
@@ -110,6 +141,9 @@ class TutorialTest {
     Matcher page = PAGE.matcher(output);
     if (serves && page.find()) {
       controlPort = page.group(1);
+      if (startsWebsite) {
+        startWebsite(words.contains("kubernetes"));
+      }
     }
 
     assertTrue(

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -161,6 +162,41 @@ class CalmPageTest {
       assertEquals(false, browser.eval("document.body.matches('.disconnected')"));
       browser.eval("release()");
       browser.await("!busy.textContent");
+    }
+  }
+
+  @Test
+  void kubernetesStrikesOutLostPodsAndOffersItsOwnLesson() throws Exception {
+    try (var page = new ServedPage("orchestrator: kubernetes, " + THREE, SEED, Browser.WIDE)) {
+      Browser browser = page.browser;
+      browser.awaitText("#first-minute:not([hidden])", "What brings a pod back?");
+      browser.clickText("Start a website");
+      page.passUntil("document.querySelectorAll('.task.running').length === 5");
+      page.choose("w1", "Crash");
+      browser.await("document.querySelector('.task.lost .clipped')");
+      assertEquals(
+          "line-through",
+          browser.eval(
+              "getComputedStyle(document.querySelector('.task.lost"
+                  + " .clipped')).textDecorationLine"));
+
+      assertEquals(
+          "Opening the lesson…",
+          browser.eval("document.getElementById('first-minute').click(); notice.textContent"));
+      browser.await("document.body.dataset.lesson === 'pods-and-deployments'");
+      browser.awaitText("#panel", "What brings a pod back?");
+    }
+  }
+
+  @Test
+  void pageHasNoControlsBeforeItsFirstFrame() throws Exception {
+    try (var page = new ServedPage(THREE, SEED, Browser.WIDE)) {
+      Browser browser = page.browser;
+      browser.call("Network.setBlockedURLs", Map.of("urls", List.of("*/feed.js")));
+      browser.eval("location.reload()");
+      browser.await("document.getElementById('connecting') && document.readyState === 'complete'");
+
+      assertEquals(List.of("Connecting…"), texts(browser, "#connecting, button, .card"));
     }
   }
 }

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Measures the live page's frame rate and idle cost; see {@code scripts/bench-page}. */
 public final class PageLoad {
@@ -13,6 +15,10 @@ public final class PageLoad {
   private PageLoad() {}
 
   public static void main(String[] arguments) throws Exception {
+    if (arguments.length > 0 && arguments[0].equals("kubernetes")) {
+      lostZone();
+      return;
+    }
     int nodes = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 50;
     int tasks = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 1_000;
     int managers = nodes < 10 ? 3 : 5;
@@ -42,6 +48,39 @@ public final class PageLoad {
                   "new Promise(done => setTimeout(done, "
                       + IDLE_SECONDS * 1_000
                       + ", 'no animation'))"));
+    }
+  }
+
+  /** Loses a third of 100 nodes and 3,000 pods, which belong to 300 deployments. */
+  private static void lostZone() throws Exception {
+    try (var page =
+        new ServedPage(
+            "orchestrator: kubernetes, managers: 3, workers: {count: 100, zones: [a, b, c]}",
+            42,
+            Browser.PROJECTOR)) {
+      page.apply(
+          IntStream.range(0, 300)
+              .mapToObj(
+                  i -> ServedPage.workload("Deployment", "team-" + i / 10, "app-" + i, 10, ""))
+              .collect(Collectors.joining()));
+      page.pass(1, 300);
+      page.browser.awaitText(".stage-sentence", "3000 pods");
+      page.browser.press("p");
+      measure("heartbeats", () -> frames(page.browser));
+      page.browser.click("[data-zone=b]");
+      page.browser.clickText("Crash");
+      measure("lost zone", () -> frames(page.browser));
+      page.passUntil("document.querySelector('.tile .is-ending')");
+      measure("replacement", () -> frames(page.browser));
+      page.browser.eval(
+          """
+          const filter = document.querySelector(".filters input");
+          setInterval(() => {
+            filter.value = "team-12".slice(0, (filter.value.length + 1) % 8);
+            filter.dispatchEvent(new Event("input"));
+          }, 200)
+          """);
+      measure("typing", () -> frames(page.browser));
     }
   }
 

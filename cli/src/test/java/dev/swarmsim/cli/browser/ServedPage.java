@@ -14,6 +14,7 @@ import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import dev.swarmsim.simulator.stored.Build;
+import dev.swarmsim.simulator.text.json.Json;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -67,6 +68,36 @@ final class ServedPage implements AutoCloseable {
   void createService(int replicas) {
     post("/docker", "service create -d --name web --replicas " + replicas + " nginx");
     pass(Branches.MAIN, 10);
+  }
+
+  /** Applies manifests, without waiting for the response. */
+  void apply(String manifests) {
+    post(
+        "/kubectl",
+        Json.compact(Map.of("line", "apply -f a.yaml", "files", Map.of("a.yaml", manifests))));
+  }
+
+  /**
+   * Returns the manifests of a workload and its namespace.
+   *
+   * @param podSpec further keys of its pods, each followed by a comma
+   */
+  static String workload(String kind, String namespace, String name, int replicas, String podSpec) {
+    return """
+    ---
+    {apiVersion: v1, kind: Namespace, metadata: {name: %2$s}}
+    ---
+    apiVersion: apps/v1
+    kind: %1$s
+    metadata: {namespace: %2$s, name: %3$s}
+    spec:
+      replicas: %4$s
+      selector: {matchLabels: {app: %3$s}}
+      template:
+        metadata: {labels: {app: %3$s}}
+        spec: {%5$s containers: [{name: a, image: nginx, resources: {requests: {cpu: 50m, memory: 128Mi}}}]}
+    """
+        .formatted(kind, namespace, name, replicas, podSpec);
   }
 
   /** Advances a branch, and waits until the page shows that time. */

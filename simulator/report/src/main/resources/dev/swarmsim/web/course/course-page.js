@@ -31,6 +31,7 @@ function draw() {
 function showcase() {
   const player = new Player(element("showcase")), parts = steps.flatMap(step => step.parts);
   const {acted, decided = acted} = steps[steps.length - 1], still = matchMedia("(prefers-reduced-motion: reduce)").matches;
+  player.dashboardButton.remove();
   player.stage.direct({layers: ["quorum", "raft", "visitors", "operator"]});
   player.load({from: parts[0].from, end: decided, rows: parts.flatMap(part => part.rows)}, {at: still ? decided : acted});
   player.onFrame(() => { player.playing &&= player.time < decided; });

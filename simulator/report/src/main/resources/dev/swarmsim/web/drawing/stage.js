@@ -1,8 +1,11 @@
-// The drawing of a frame: a headline, the quorum's seats, the machines, the workloads and the logs.
-/** @import {Frame, Picked} from "../model/types.js" */
+// The drawing of a frame: a headline, the quorum's seats, the machines, the workloads and the logs. A dashboard can replace all but the headline.
+/** @import {Frame, Picked, Summary} from "../model/types.js" */
 /** @import {Direction} from "./layers.js" */
+import {Dashboard} from "../dashboard/dashboard.js";
+import {damageOf} from "../model/damage.js";
 import {hasWorkloads, sentenceOf, servedPercent} from "../model/sentence.js";
 import {differs, html, setChildren} from "../ui/dom.js";
+import {SECOND} from "../ui/format.js";
 import {withTerms} from "../ui/glossary.js";
 import {Floor} from "./floor.js";
 import {LAYERS} from "./layers.js";
@@ -48,6 +51,15 @@ export class Stage {
    * @type {string[]}
    */
   omitted = [];
+  /** Whether it shows the dashboard, unless a lesson directs it. */
+  prefersDashboard = false;
+  dashboard = new Dashboard((picked, anchor) => this.onPick(picked, anchor));
+  /**
+   * Lets a page that knows more than the recording replace the headline.
+   *
+   * @type {((own: Summary, t: number) => Summary) | null}
+   */
+  caption = null;
 
   #sentence = html("p", {class: "stage-sentence", role: "status"});
   /** Stands in for the drawing where there is room for only one of two. */
@@ -79,11 +91,41 @@ export class Stage {
     new ResizeObserver(() => requestAnimationFrame(() => this.#redraw())).observe(this.#room, {box: "border-box"});
   }
 
+  get showsDashboard() {
+    return this.prefersDashboard && !Object.keys(this.#direction).length;
+  }
+
   /**
    * @param {Frame} frame
    * @param {boolean} playing whether more frames follow, so that small changes can wait
    */
   draw(frame, playing = false) {
+    const view = this.showsDashboard ? this.dashboard.element : this.#room;
+    if (this.element.lastChild !== view) {
+      this.element.lastChild?.replaceWith(view);
+      this.frame = null;
+    }
+    if (this.showsDashboard) this.#drawDashboard(frame); else this.#drawScene(frame, playing);
+  }
+
+  /** @param {Frame} frame */
+  #drawDashboard(frame) {
+    // The headline counts down to the next replacement.
+    const changed = differs(this.dashboard, Math.floor(frame.t / SECOND)) || frame.machines !== this.frame?.machines;
+    this.frame = frame;
+    this.dashboard.draw(frame);
+    if (changed || this.caption) this.#write(damageOf(frame), frame.t);
+    if (!changed) return;
+    this.#drawSummary(frame);
+    this.#seats.draw(null);
+    this.#point();
+  }
+
+  /**
+   * @param {Frame} frame
+   * @param {boolean} playing
+   */
+  #drawScene(frame, playing) {
     const omitted = [...this.omitted, ...this.compact ? ["log", "networks"] : [], ...hasWorkloads(frame) ? [] : ["visitors"]];
     const layers = this.#direction.layers ?? LAYERS.filter(layer => !omitted.includes(layer));
     const changed = differs(this.#scene, layers) || frame.machines !== this.frame?.machines;
@@ -91,6 +133,7 @@ export class Stage {
     this.frame = frame;
     const commanded = this.#floor.drawCommand(frame, this.#direction.spoilers !== false);
     if (changed || commanded) this.#drawState(frame);
+    else if (this.caption) this.#drawSentence(frame);
     this.#floor.animate(frame, this.#layers, playing);
   }
 
@@ -152,9 +195,18 @@ export class Stage {
     const detailed = this.#direction.spoilers !== false && !aside;
     // A drawing without any layer of Raft has not introduced leaders yet.
     const plain = tone === "good" && !["quorum", "raft", "log"].some(layer => this.#layers.has(layer));
-    if (!differs(this.#sentence, headline, detail, detailed, plain)) return;
+    this.#write({tone, headline: plain ? "Healthy." : headline, detail: detailed ? detail : ""}, frame.t);
+  }
+
+  /**
+   * @param {Summary} own
+   * @param {number} t
+   */
+  #write(own, t) {
+    const {tone, headline, detail} = this.caption?.(own, t) ?? own;
+    if (!differs(this.#sentence, tone, headline, detail)) return;
     this.element.className = `stage tone-${tone}`;
-    setChildren(this.#sentence, html("strong", {}, plain ? "Healthy." : withTerms(headline)), " ", html("span", {}, detailed && withTerms(detail)));
+    setChildren(this.#sentence, html("strong", {}, withTerms(headline)), " ", html("span", {}, withTerms(detail)));
   }
 
   /** @param {Frame} frame */

@@ -1,4 +1,4 @@
-// The menu items of machines, links and units. Each is a scenario step or a command.
+// The menu items of zones, machines, links and units. Each is a scenario step or a command.
 /** @import {Item, Menu} from "../orchestrators/types.js" */
 /** @import {Frame, Machine, Picked, Process} from "../model/types.js" */
 /** @import {LivePage} from "./live-page.js" */
@@ -9,7 +9,7 @@ import {whyRole} from "../model/facts.js";
  *
  * @param {string} name
  */
-const word = name => /^[a-z][\w.-]*$/i.test(name) ? name : JSON.stringify(name);
+const word = name => /^[a-z][\w./-]*$/i.test(name) ? name : JSON.stringify(name);
 
 export class Actions {
   #page;
@@ -32,7 +32,8 @@ export class Actions {
     const items = picked.kind === "task" ? this.#frame.orchestrator.unitItems(picked, this.#menu)
       : picked.kind === "link" ? this.#linkItems(this.#machine(picked.from), picked.to)
         : picked.kind === "process" ? this.#processItems(picked.machine, picked.name)
-          : this.#machineItems(this.#machine(picked.name), reopen);
+          : picked.kind === "zone" ? this.#zoneItems(picked.name)
+            : this.#machineItems(this.#machine(picked.name), reopen);
     return items.filter(item => !!item);
   }
 
@@ -47,9 +48,11 @@ export class Actions {
   /** @type {Menu} */
   #menu = {
     step: this.#step,
-    command: (label, hint, line) => {
+    command: (label, hint, ...lines) => {
       const {serverOf, clients: [{program}]} = this.#frame.orchestrator, server = serverOf(this.#frame);
-      return !!server && {label, hint, run: () => this.#page.run(program, server, line)};
+      return !!server && {label, hint, run: async () => {
+        for (const line of lines) await this.#page.run(program, server, line);
+      }};
     },
     explain: (label, hint, subject) => ({label, hint, run: () => this.#page.explain(subject)}),
     word,
@@ -80,10 +83,26 @@ export class Actions {
       up && count > 2 && {label: "Partition…", hint: "choose its side", both: true, run: () => this.#page.partition.begin(machine.name)},
       this.#heal(),
       member?.running && member.role !== "leader" && step("Time out now", "it starts an election", `time-out: ${name}`),
+      ...orchestrator.drainItems([machine], this.#menu),
       ...commands,
       step("Replace", "new machine, empty disk", `replace: ${name}`),
       manager && {label: "Why?", hint: "its role, explained", run: () => reopen(whyRole(this.#frame, machine), [elections])},
       ...explanations,
+    ];
+  }
+
+  /** @param {string} name */
+  #zoneItems(name) {
+    const {machines, orchestrator} = this.#frame, own = machines.filter(({zone}) => zone === name);
+    /** @type {(label: string, hint: string, fault: string, applies: (machine: Machine) => boolean) => Item | false} */
+    const step = (label, hint, fault, applies) => own.some(applies)
+      && this.#step(label, hint, `${fault}: [${own.filter(applies).map(machine => word(machine.name)).join(", ")}]`);
+    return [
+      step("Restart", "its stopped machines", "restart", ({state}) => state === "off" || state === "killed"),
+      step("Crash", "all its machines lose power", "crash", ({state}) => state !== "off"),
+      own.length < machines.length && step("Cut off", "from all other nodes", "isolate", ({state, cut}) => state === "up" && !cut.length),
+      this.#heal(),
+      ...orchestrator.drainItems(own, this.#menu),
     ];
   }
 

@@ -38,6 +38,12 @@ export class LivePage {
       this.terminal.show(player.feed.state.world);
       this.terminal.draw(frame, player.feed.speed === 0);
     });
+    player.stage.dashboard.panel.explain = async ({name, units: [unit]}, {orchestrator}) => {
+      if (!player.following) return "The explanation describes only the present. Return to now to see it.";
+      const {ok, text} = await this.#explanation(orchestrator.fullName(name));
+      // A workload that is known only from its units has no history of its own.
+      return ok || !unit ? text : (await this.#explanation(unit.name)).text;
+    };
     player.onPick((target, anchor) => this.#pick(target, anchor));
     player.otherStage.onPick = (target, anchor) => this.#pickOther(target, anchor);
   }
@@ -59,11 +65,11 @@ export class LivePage {
     if (this.player.recording) queueMicrotask(listener);
   }
 
-  /** Shows a short message for a few seconds. */
-  notify(text) {
+  /** Shows a short message for a few seconds, or until the next one. */
+  notify(text, lasting = false) {
     setText(document.getElementById("notice"), text);
     clearTimeout(this.#noticeTimer);
-    if (text) this.#noticeTimer = setTimeout(() => this.notify(""), NOTICE_MILLIS);
+    if (text && !lasting) this.#noticeTimer = setTimeout(() => this.notify(""), NOTICE_MILLIS);
   }
 
   // ---- Actions
@@ -80,7 +86,7 @@ export class LivePage {
   #pickOther(target, anchor) {
     const {other, otherStage, stage} = this.player, facts = factsOf(otherStage.frame, target).map(withTerms);
     const own = name => stage.frame.machines[otherStage.frame.machines.findIndex(machine => machine.name === name)].name;
-    const same = target.kind === "node" ? {...target, name: own(target.name)} : target.kind === "link" && {...target, from: own(target.from), to: own(target.to)};
+    const same = target.kind === "node" ? {...target, name: own(target.name)} : target.kind === "zone" ? target : target.kind === "link" && {...target, from: own(target.from), to: own(target.to)};
     if (this.isSplit && this.partition.active && target.kind === "node") return this.partition.toggle(same.name);
     const items = !this.isSplit ? [{label: `Switch to ${other.label}`, hint: "to act there", run: () => this.showBranch(other.branch)}]
       : same ? new Actions(this, stage.frame).itemsFor(same).filter(item => item.both) : [];
@@ -118,11 +124,15 @@ export class LivePage {
     return reply;
   }
 
-  async explain(subject) {
+  async #explanation(subject) {
     const {ok, text} = await this.get(`explain?what=${encodeURIComponent(subject)}`);
-    // The terminal shows only a few lines, so the answer goes before the history.
-    const answer = text.replace(/^(.*\n)((?:.*\n)*?)(conclusion: .*\n.*\n to change: .*)$/, "$1$3\n$2");
-    this.terminal.print(`Why? ${subject}`, ok ? answer : "", ok ? "" : text);
+    // Only a few lines are in view, so the answer goes before the history.
+    return {ok, text: text.replace(/^(.*\n)((?:.*\n)*?)(conclusion: .*\n.*\n to change: .*)$/, "$1$3\n$2")};
+  }
+
+  async explain(subject) {
+    const {ok, text} = await this.#explanation(subject);
+    this.terminal.print(`Why? ${subject}`, ok ? text : "", ok ? "" : text);
     this.panels.open("terminal");
     this.terminal.reveal();
   }
@@ -187,6 +197,7 @@ export class LivePage {
     if (feed.gone && feed.branch !== MAIN && (this.#requested ?? feed) === feed) return this.showBranch(MAIN);
     this.#drawAlert(feed);
     if (!feed.recording) return;
+    document.getElementById("connecting")?.remove();
     if (feed === this.#requested) this.#switchTo(feed); else player.update(changed);
     if (changed) for (const listener of this.#listeners) queueMicrotask(listener);
   }
@@ -211,7 +222,7 @@ export class LivePage {
     const more = breaches.length > 1 ? ` Also broken: ${breaches.slice(1).map(breach => breach[1]).join(", ")}.` : "";
     setText(document.getElementById("busy"), busy ? "swarmsim is busy. The picture continues when it answers." : "");
     document.body.classList.toggle("disconnected", !!problem);
-    setText(document.getElementById("alert"), problem ? `${problem} This is the last known state.`
+    setText(document.getElementById("alert"), problem ? problem + (state ? " This is the last known state." : "")
       : check ? `The check ${check} broke at ${clockText(t)}: ${text.split("\n")[0]}.${more}` : "");
   }
 }

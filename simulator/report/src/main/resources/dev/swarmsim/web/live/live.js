@@ -47,18 +47,16 @@ function chooseLinkedNodes() {
 }
 
 // Help has the legend, and the logs have a panel of their own.
-player.tools.replaceChildren();
+player.tools.replaceChildren(player.dashboardButton);
 player.stage.omitted = player.otherStage.omitted = ["log"];
 installStory(player);
 installInvitation(page);
 installClusterControls(page);
 installBranchBar(page);
-document.body.inert = true;
 await new Promise(loaded => {
   page.onChange(loaded);
   page.showBranch(Number(new URLSearchParams(location.search).get("view")) || 1);
 });
-document.body.inert = false;
 document.addEventListener("keydown", onKey);
 document.getElementById("help-button").onclick = showHelp;
 chooseLinkedNodes();

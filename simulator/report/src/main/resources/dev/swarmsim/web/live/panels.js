@@ -66,13 +66,14 @@ export class Panels {
   }
 
   #draw() {
-    const {player, terminal, panel} = this.#page, {frame} = player.stage, lesson = !!panel?.hasChildNodes();
+    const {player, terminal, panel} = this.#page, {frame, showsDashboard} = player.stage, lesson = !!panel?.hasChildNodes();
     if (!frame) return;
     const {recording, feed, following, other} = /** @type {any} */ (player);
     const shown = this.#shown = lesson ? {terminal: true} : {
-      invitation: true,
+      // The suggestions and the logs teach Raft, and a large cluster needs their room.
+      invitation: !showsDashboard || !frame.workloads.length,
       terminal: terminal.hasOutput,
-      logs: !player.split && recording.namedIndexes.length > 0,
+      logs: !showsDashboard && !player.split && recording.namedIndexes.length > 0,
       timeline: recording.faults.length > 0 || feed.speed === 0 || !following || !!other,
       ...this.#chosen,
     };

@@ -15,7 +15,7 @@ export function installSplitView(page) {
     button.ariaPressed = String(page.isSplit);
     /** @type {string[]} */
     const untranslated = page.isSplit && page.otherState?.untranslated || [];
-    if (untranslated.length > said) page.terminal.print("Kubernetes differs from this swarm", "", untranslated.slice(said).join("\n"));
+    if (untranslated.length > said) page.terminal.print("Notes on this Kubernetes", "", untranslated.slice(said).join("\n"));
     said = untranslated.length;
     /** @type {string[]} */
     const missed = page.isSplit && page.otherState?.missed || [];

@@ -2,7 +2,7 @@
 /** @import {Orchestrator} from "../orchestrators/types.js" */
 /** @import {Command, Machine, Picked, Process, State, Tone} from "./types.js" */
 import {CLIENTS, programOf} from "../orchestrators/table.js";
-import {clockText, nodeList} from "../ui/format.js";
+import {clockText, nodeList, plural} from "../ui/format.js";
 
 export const UNIT_STATES = {
   running: "running",
@@ -14,6 +14,8 @@ export const UNIT_STATES = {
   failing: "failing, and tried again after a pause",
   terminating: "deleted, and listed until its node confirms that",
 };
+
+const RESOURCES = [{label: "CPU", unit: "CPUs", scale: 1000}, {label: "Mem", unit: "GiB of memory", scale: 2 ** 30}];
 
 /** @type {[RegExp, string][]} */
 const FAILURES = [
@@ -63,6 +65,20 @@ export function outcomeOf({end, exit, output, committed}, t) {
 }
 
 /**
+ * Returns what the units of some machines request of their CPUs and memory.
+ *
+ * @param {Machine[]} machines
+ */
+export function requestsOf(...machines) {
+  return RESOURCES.flatMap(({label, unit, scale}, i) => {
+    const total = machines.reduce((sum, {capacity}) => sum + capacity[i], 0);
+    const used = machines.flatMap(({units}) => units).reduce((sum, {requests}) => sum + requests[i], 0);
+    const [part, whole] = [used, total].map(amount => Number((amount / scale).toFixed(2)));
+    return total ? [{label, percent: Math.round(used / total * 100), text: `${part} of ${whole} ${unit} requested`}] : [];
+  });
+}
+
+/**
  * Returns the lines that describe what a user has clicked.
  *
  * @param {State} state
@@ -82,6 +98,10 @@ export function factsOf({machines, quorum, orchestrator, words}, picked) {
     const process = /** @type {Process} */ (named(picked.machine).processes.find(({name}) => name === picked.name));
     return [processState(process, orchestrator), programOf(orchestrator, picked.name).job ?? ""].filter(Boolean);
   }
+  if (picked.kind === "zone") {
+    const own = machines.filter(({zone}) => zone === picked.name), managers = own.filter(({manager}) => manager).length;
+    return [plural(own.length, "node") + (managers ? `, including ${plural(managers, words.manager)}` : ""), ...requestsOf(...own).map(({text}) => text)];
+  }
   if (picked.kind === "link") {
     const ends = [named(picked.from), named(picked.to)];
     return [ends, ends.toReversed()].map(([from, to]) => `${from.name} → ${to.name}: ${linkState(from, to)}`);
@@ -91,6 +111,7 @@ export function factsOf({machines, quorum, orchestrator, words}, picked) {
     (member?.running ? words.role : "") + machineState(machine, orchestrator) + (member ? ` in term ${member.term}${member.vote && ", voted for " + member.vote}` : ""),
     member ? `log: ${member.last} entries, ${member.commit} committed` : "",
     status && `${quorum?.leader ? words.reports : "last known"}: ${status === "down" ? words.down : status}, ${availability}`,
+    ...requestsOf(machine).filter(({percent}) => percent).map(({text}) => text),
   ].filter(Boolean);
 }
 

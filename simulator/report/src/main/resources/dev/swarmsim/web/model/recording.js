@@ -87,6 +87,8 @@ export class Recording {
   #versions = new Map();
   /** @type {Map<string, number>} */
   #firstVersions = new Map();
+  /** @type {Map<string, {now: number, peak: number}>} */
+  #counts = new Map();
 
   /** @param {Part} part */
   constructor(part) {
@@ -179,7 +181,10 @@ export class Recording {
   /** @param {Change} change */
   #changed(change) {
     const {kind, key, value} = change;
-    ensure(ensure(this.#tracks, kind, () => new Map()), key, () => []).push(change);
+    const track = ensure(ensure(this.#tracks, kind, () => new Map()), key, () => []), count = ensure(this.#counts, kind, () => ({now: 0, peak: 0}));
+    count.now += Number(value !== null) - Number((track.at(-1)?.value ?? null) !== null);
+    count.peak = Math.max(count.peak, count.now);
+    track.push(change);
     if (kind !== "timer") this.changes.push(change);
     if (kind === "service" && value) this.version(value.name, value.image);
   }
@@ -213,6 +218,15 @@ export class Recording {
    */
   keys(kind) {
     return [...this.#tracks.get(kind)?.keys() ?? []];
+  }
+
+  /**
+   * Returns the most keys that a kind has had at one time.
+   *
+   * @param {string} kind
+   */
+  peak(kind) {
+    return this.#counts.get(kind)?.peak ?? 0;
   }
 
   /**

@@ -1,6 +1,6 @@
 // The state of the cluster in plain words.
 /** @import {Orchestrator, Sentence} from "../orchestrators/types.js" */
-/** @import {Machine, Quorum, State, Tone} from "./types.js" */
+/** @import {Machine, Quorum, State, Summary} from "./types.js" */
 import {programOf} from "../orchestrators/table.js";
 import {capital, clockText, isAre, nodeList, plural} from "../ui/format.js";
 
@@ -9,7 +9,7 @@ const missing = state => state.workloads.filter(({running, desired}) => running 
 /** @param {State} state */
 const updating = state => state.workloads.filter(({update}) => update === "updating" || update === "rollback-started");
 /** @type {(machine: Machine, orchestrator: Orchestrator) => boolean} */
-const unreachable = (machine, orchestrator) => machine.state !== "up" || machine.cutOff
+export const unreachable = (machine, orchestrator) => machine.state !== "up" || machine.cutOff
   || machine.processes.some(({name, state}) => programOf(orchestrator, name).reports && state !== "up");
 /** @param {State} state */
 const unitsOf = state => state.machines.flatMap(({units}) => units);
@@ -41,7 +41,7 @@ export function servedPercent({visits}) {
  * Returns a headline with the facts, and a detail with what follows from them.
  *
  * @param {State} state
- * @returns {{tone: Tone, headline: string, detail: string}}
+ * @returns {Summary}
  */
 export function sentenceOf(state) {
   const {quorum, orchestrator} = state;
@@ -101,7 +101,10 @@ function working(state, quorum) {
   const margin = spare > 0 ? `The ${words.cluster} can lose ${plural(spare, `more ${words.manager}`)}.` : `Losing a ${words.manager} now would end the quorum.`;
   const rule = need * 2 <= voters.length ? ` The quorum rule is unsafe: ${need} of ${voters.length} is not a majority.` : "";
   const trouble = workloadTrouble(state) || machineTrouble(state, quorum) || routeTrouble(state) || visitorTrouble(state), leads = `${leader} is ${words.leader}.`;
-  if (trouble && eviction < Infinity) return ["tight", trouble, `${words.name} waits for the node until ${clockText(eviction, 0)}, and then replaces its ${words.unit}s.`];
+  if (trouble && eviction < Infinity) {
+    const one = state.machines.filter(({status}) => status === "down").length <= 1;
+    return ["tight", trouble, `${words.name} waits for the ${one ? "node" : "nodes"} until ${clockText(eviction, 0)}, and then ${one ? "replaces its" : "begins to replace their"} ${words.unit}s.`];
+  }
   const unnoticed = state.machines.filter(machine => !machine.manager && machine.status && machine.status !== "down" && unreachable(machine, state.orchestrator));
   if (trouble && unnoticed.length) return ["tight", trouble, `${nodeList(unnoticed)} ${isAre(unnoticed.length)} silent, but ${words.name} has not noticed that yet.`];
   return trouble ? ["tight", trouble, `${leads} ${margin}${rule}`] : ["good", `Healthy. ${leads}`, margin + rule];

@@ -27,6 +27,7 @@ export function stateAt(recording, t) {
     visits: quorum ? recording.entries("visits", t).map(([, visits]) => visits) : [],
     namedIndexes: recording.namedIndexes,
     entryName: (member, index) => recording.entryName(member.group, termAt(member, index), index),
+    historyOf: subject => recording.value("history", subject, Infinity) ?? [],
   };
 }
 
@@ -50,13 +51,15 @@ function machinesAt(recording, quorum, t) {
   const stored = new Map(quorum ? recording.entries("node", t).map(([, node]) => [node.name, node]) : []);
   /** @type {string[]} */
   const names = recording.value("names", "", t) ?? [];
+  const spared = new Set(recording.value("spared", "", t));
   return names.map(name => {
-    const {status = "", availability = "", zone = "", role} = stored.get(name) ?? {};
+    const {status = "", availability = "", zone = "", capacity = [0, 0], role} = stored.get(name) ?? {};
     const votes = !!quorum?.voters.includes(name), last = memberAt(recording, name, quorum, t);
     // A manager that was demoted while it was off still has its log, but is a worker.
     const member = last?.running || votes || role !== "worker" ? last : null;
     return {
-      name, member, status, availability, zone,
+      name, member, status, availability, zone, capacity,
+      spared: spared.has(name),
       state: recording.value("machine", name, t) ?? "off",
       manager: !!member || votes,
       processes: recording.value("processes", name, t) ?? [],
@@ -143,14 +146,16 @@ function placeUnits(recording, machines, workloads, t) {
   const unplaced = [];
 
   /** @type {(id: string, task: Record<string, any>, state: Unit["state"]) => void} */
-  const place = (id, {service, slot, node, image = "", error = "", pod, status = "", namespace = "", evicted = Infinity}, state) => {
+  const place = (id, task, state) => {
+    const {service, slot, node, image = "", error = "", pod, status = "", namespace = "", evicted = Infinity, patience = Infinity, hasDisk = false, requests = [0, 0]} = task;
     const colour = recording.firstVersion(service) % COLOURS, versions = versionsOf.get(service);
     const versionColour = image ? recording.version(service, image) % COLOURS : colour;
     const name = pod ?? `${service}.${/^\d+$/.test(slot) ? slot : node}`;
     if (versions && image && ["running", "obsolete", "unready"].includes(state)) {
       ensure(versions, image, () => ({colour: versionColour, running: 0})).running++;
     }
-    (unitsOf.get(node) ?? unplaced).push({id, name, workload: service, slot, machine: node, state, status, evicted, namespace, image, error, colour, versionColour});
+    (unitsOf.get(node) ?? unplaced).push({id, name, workload: service, slot, machine: node, state, status, evicted, namespace, image, error, colour, versionColour,
+      patience, hasDisk, requests, reported: task.state === "running"});
   };
 
   // Of two tasks in one slot and on one machine, the container belongs to the one that was reported running.

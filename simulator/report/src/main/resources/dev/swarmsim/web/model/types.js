@@ -4,6 +4,17 @@
 /** @import {Orchestrator, Words} from "../orchestrators/types.js" */
 
 /** @typedef {"good" | "tight" | "bad" | "none"} Tone */
+/** @typedef {{tone: Tone, headline: string, detail: string}} Summary */
+/** @typedef {[cpuMillis: number, memoryBytes: number]} Resources */
+
+/**
+ * What happens next to the units that a workload lacks.
+ *
+ * @typedef {object} Outlook
+ * @property {string} brief in a few words
+ * @property {string} text in sentences, in which {when} stands for the time
+ * @property {number} [at]
+ */
 
 /**
  * See Quorum.java, which computes it.
@@ -50,6 +61,8 @@
  * @property {string} status as the managers store it; empty if they do not know the machine
  * @property {string} availability
  * @property {string} zone
+ * @property {Resources} capacity what units may request of it; 0 if unknown
+ * @property {boolean} spared whether it is lost together with so many that its units stay
  * @property {string[]} cut the machines that it cannot send to
  * @property {string[]} slow
  * @property {number | null} side its side of a partition of the managers
@@ -67,6 +80,10 @@
  * @property {"running" | "starting" | "pending" | "lost" | "obsolete" | "unready" | "failing" | "terminating"} state
  * @property {string} status a pod's, as kubectl shows it; empty for a task
  * @property {number} evicted when a pod on a lost node will be deleted; Infinity for never
+ * @property {number} patience how long a pod tolerates a lost node; Infinity for always
+ * @property {boolean} reported whether the managers list it as running
+ * @property {boolean} hasDisk whether it needs a persistent volume
+ * @property {Resources} requests
  * @property {string} namespace
  * @property {string} image empty if unknown
  * @property {string} error
@@ -79,6 +96,9 @@
  * @property {string} name
  * @property {string} image
  * @property {string} mode
+ * @property {boolean} [inferred] whether it is known only from its units
+ * @property {string} [group] its namespace or stack
+ * @property {string} [error] why its units cannot be created
  * @property {string} update
  * @property {string[]} networks
  * @property {number[]} ports
@@ -159,6 +179,7 @@
  * @property {Visits[]} visits
  * @property {number[]} namedIndexes those at which some log has had a major entry, at any time
  * @property {(member: Member, index: number) => EntryName | undefined} entryName
+ * @property {(subject: string) => [t: number, what: string, why: string][]} historyOf see DiagramReasons.java
  */
 
 /**
@@ -178,7 +199,7 @@
 /**
  * What a user has clicked.
  *
- * @typedef {{kind: "node", name: string} | {kind: "process", name: string, machine: string}
+ * @typedef {{kind: "node", name: string} | {kind: "zone", name: string} | {kind: "process", name: string, machine: string}
  *   | {kind: "link", from: string, to: string} | Unit & {kind: "task"}} Picked
  */
 

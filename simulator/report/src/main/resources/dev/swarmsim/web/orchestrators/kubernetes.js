@@ -1,6 +1,7 @@
 // Kubernetes on the pages. A manager is a control plane, a workload a deployment or the like, and a unit a pod.
 /** @import {Machine, State} from "../model/types.js" */
 /** @import {Orchestrator, Program, Sentence} from "./types.js" */
+import {SECOND, clockText, plural} from "../ui/format.js";
 import {DOCKER} from "./docker.js";
 import {KUBECTL} from "./kubectl.js";
 import {NEUTRAL} from "./neutral.js";
@@ -31,7 +32,8 @@ const runs = ({processes}, program) => processes.some(({name, state}) => name ==
 /** @param {State} state */
 const serverOf = ({machines}) => machines.find(machine => machine.member?.running && runs(machine, "kube-apiserver"))?.name ?? "";
 
-const CREATE = "create deployment web --image nginx --replicas 5";
+// The tutorial creates "web".
+const CREATE = "create deployment site --image nginx --replicas 5";
 
 /** @param {string} name */
 const expose = name => `expose deployment ${name} --port 80 --type NodePort`;
@@ -59,6 +61,28 @@ function controlTrouble(state) {
     : ["bad", `No ${PROGRAMS[idle].name} runs.`, `${effect}.`];
 }
 
+/** @type {Orchestrator["outlook"]} */
+function outlook({state, evicted, patience, hasDisk}, {status, spared}, {mode, inferred}) {
+  /** @param {string} text */
+  const waits = text => ({brief: "waits for its node", text});
+  if (mode === "pod") return {brief: "not replaced", text: "The pod has no controller, so nothing replaces it."};
+  if (mode === "daemonset") return waits("The pod of a daemon set returns only with its node.");
+  if (mode === "static pod") return waits("A static pod returns only with its node.");
+  if (mode === "statefulset") return waits("A stateful set replaces no pod of a lost node, until the node returns or you delete the pod with --force.");
+  if (inferred) return {brief: "unknown", text: "Whether the pod is replaced depends on a controller that does not run here."};
+  if (state === "terminating" || state === "obsolete") return waits("The pod stays Terminating until its node returns, and has no replacement so far.");
+  if (spared) return waits("So many nodes are lost that Kubernetes evicts no pod from them.");
+  if (patience === Infinity) return waits("The pod tolerates a lost node, so Kubernetes does not replace it.");
+  const provided = `if another node suits it.${hasDisk ? " The pod's volume may delay or prevent that." : ""}`;
+  if (evicted < Infinity) {
+    return {brief: `evicted at ${clockText(evicted, 0)}`, at: evicted, text: `Kubernetes waits in case the node returns. A replacement starts {when}, ${provided}`};
+  }
+  const seconds = patience / SECOND, wait = seconds % 60 ? plural(seconds, "second") : plural(seconds / 60, "minute");
+  return status === "down"
+    ? {brief: "evicted later", text: `Kubernetes marks lost nodes one by one, and then waits ${wait}. After that a replacement starts, ${provided}`}
+    : {brief: "not noticed yet", text: `Kubernetes notices a lost node within a minute, and then waits at least ${wait}. After that a replacement starts, ${provided}`};
+}
+
 /** @type {Orchestrator} */
 export const KUBERNETES = {
   ...NEUTRAL,
@@ -66,7 +90,7 @@ export const KUBERNETES = {
   words: {
     ...NEUTRAL.words,
     name: "Kubernetes", manager: "control plane", worker: "worker", voter: "etcd member", leader: "etcd's leader", ofGroup: " of etcd", role: "etcd: ",
-    unit: "pod", update: "rollout", killed: "all killed", noMember: "no etcd", down: "NotReady", markedDown: "NotReady", downBadge: "NotReady",
+    unit: "pod", group: "namespace", update: "rollout", killed: "all killed", noMember: "no etcd", down: "NotReady", markedDown: "NotReady", downBadge: "NotReady",
     reports: "Kubernetes reports", counted: "ready",
   },
   glossary: {
@@ -102,25 +126,32 @@ export const KUBERNETES = {
   },
   programs: PROGRAMS,
   clients: [KUBECTL, DOCKER],
-  examples: {command: "get pods", machine: "cp2", site: [CREATE, expose("web")], entry: "scale web"},
+  examples: {command: "get pods", machine: "cp2", site: [CREATE, expose("site")], entry: "scale web"},
   suggestions,
-  machineItems(machine, {step, command, explain, word}) {
-    const {name, state, manager, availability} = machine;
+  machineItems(machine, {step, explain, word}) {
+    const {name, state, manager} = machine;
     return {
       faults: [state === "up" && runs(machine, "kubelet") && step("Kill the kubelet", "its containers keep running", `kill: ${word(name)}, process: kubelet`)],
-      commands: [
-        availability === "active" && !manager && command("Drain", "evict its pods", `drain ${name} --ignore-daemonsets`),
-        availability === "cordoned" && command("Uncordon", "accept pods again", `uncordon ${name}`),
-      ],
       explanations: [explain(manager ? "Explain the node" : "Why?", "its state, and what follows", `node/${name}`)],
     };
   },
-  unitItems({name, state, namespace}, {step, command, explain, word}) {
-    const pod = `pod ${name}${namespace === "default" ? "" : ` -n ${namespace}`}`;
+  drainItems(machines, {command}) {
+    const open = machines.filter(({availability, manager}) => availability === "active" && !manager).map(({name}) => name).join(" ");
+    const cordoned = machines.filter(({availability}) => availability === "cordoned").map(({name}) => name).join(" ");
     return [
-      explain("Why?", "how it got here", `pod/${name}`),
+      open && command("Drain", "evict its pods", `drain ${open} --ignore-daemonsets --delete-emptydir-data`),
+      cordoned && command("Uncordon", "accept pods again", `uncordon ${cordoned}`),
+    ];
+  },
+  outlook,
+  fullName: workload => workload.includes("/") ? workload : `default/${workload}`,
+  firstLesson: {name: "pods-and-deployments", title: "What brings a pod back?"},
+  unitItems({name, state, namespace}, {step, command, explain, word}) {
+    const pod = `pod ${name}${namespace === "default" ? "" : ` -n ${namespace}`}`, prefix = namespace && `${namespace}/`;
+    return [
+      explain("Why?", "how it got here", `${prefix}pod/${name}`),
       !!namespace && command("Describe", "its state and events", `describe ${pod}`),
-      (state === "running" || state === "unready") && step("Kill", "its containers exit", `die: ${word(name)}, code: 137`),
+      (state === "running" || state === "unready") && step("Kill", "its containers exit", `die: ${word(prefix + name)}, code: 137`),
       !!namespace && command("Delete", "the whole pod", `delete ${pod} --wait=false`),
     ];
   },

@@ -4,7 +4,8 @@
 import {DOCKER} from "./docker.js";
 import {NEUTRAL} from "./neutral.js";
 
-const CREATE = "service create --name web --replicas 5 -p 80:80 nginx";
+// The tutorial creates "web" on port 8080.
+const CREATE = "service create --name site --replicas 5 -p 80:80 nginx";
 
 /** @param {State} state */
 function suggestions({quorum, workloads}) {
@@ -40,7 +41,7 @@ export const SWARM = {
   id: "swarm",
   words: {
     ...NEUTRAL.words,
-    name: "Swarm", cluster: "swarm", manager: "manager", worker: "worker", voter: "manager", unit: "task", workload: "service",
+    name: "Swarm", cluster: "swarm", manager: "manager", worker: "worker", voter: "manager", unit: "task", workload: "service", group: "stack",
     processes: "the daemon", resumed: "the daemon continues", paused: "the daemon freezes", killed: "daemon down", unformed: "no swarm",
     leaves: "demoted or removed", reports: "Docker reports", counted: "Docker reports",
   },
@@ -62,13 +63,25 @@ export const SWARM = {
   clients: [DOCKER],
   examples: {command: "node ls", machine: "m2", site: [CREATE], entry: "scale web"},
   suggestions,
-  machineItems: ({name, manager, status, availability}, {command}) => ({
+  machineItems: ({name, manager, status}, {command}) => ({
     commands: [
-      availability === "active" && command("Drain", "move its tasks away", `node update --availability drain ${name}`),
-      !!availability && availability !== "active" && command("Activate", "accept tasks again", `node update --availability active ${name}`),
       !!status && (manager ? command("Demote", "make it a worker", `node demote ${name}`) : command("Promote", "make it a manager", `node promote ${name}`)),
     ],
   }),
+  drainItems(machines, {command}) {
+    /** @type {(active: boolean, next: string) => string[]} */
+    const lines = (active, next) => machines.filter(({availability}) => availability && (availability === "active") === active)
+      .map(({name}) => `node update --availability ${next} ${name}`);
+    const drains = lines(true, "drain"), activations = lines(false, "active");
+    return [
+      // Without the pauses, tasks would move to nodes that are drained next.
+      drains.length > 0 && command("Drain", "move its tasks away", ...lines(true, "pause").slice(1), ...drains),
+      activations.length > 0 && command("Activate", "accept tasks again", ...activations),
+    ];
+  },
+  outlook: (unit, {status}, {mode}) => mode === "global" ? {brief: "waits for its node", text: "The task of a global service returns only with its node."}
+    : status === "down" ? {brief: "not replaced", text: "Swarm has created no replacement, as when a restart policy allows none."}
+      : {brief: "not noticed yet", text: "Swarm notices a lost node after about 15 seconds by default. It then starts a replacement, if the restart policy allows one and a node suits it."},
   unitItems({name, slot, state, workload}, {step, explain, word}) {
     const [target, hint] = /^\d+$/.test(slot) ? [name, "its container exits"] : [workload, "all containers of its service"];
     return [explain("Why?", "how it got here", name), state === "running" && step("Kill", hint, `die: ${word(target)}, code: 137`)];

@@ -1,5 +1,5 @@
 // What an orchestrator supplies to the pages. neutral.js has a value for each part, which the others override.
-/** @import {Frame, Machine, State, Tone, Unit} from "../model/types.js" */
+/** @import {Frame, Machine, Outlook, State, Tone, Unit, Workload} from "../model/types.js" */
 
 /**
  * What it calls the things of the data model.
@@ -15,6 +15,7 @@
  * @property {string} role precedes a member's role in the facts of its machine
  * @property {string} unit
  * @property {string} workload
+ * @property {string} group what workloads belong to
  * @property {string} update
  * @property {string} processes all that run on a machine
  * @property {string} resumed what a paused machine does on "Resume"
@@ -62,7 +63,7 @@
  *
  * @typedef {object} Menu
  * @property {(label: string, hint: string, step: string) => Item} step
- * @property {(label: string, hint: string, line: string) => Item | false} command false if no machine takes commands
+ * @property {(label: string, hint: string, ...lines: string[]) => Item | false} command runs the lines in order; false if no machine takes commands
  * @property {(label: string, hint: string, subject: string) => Item} explain
  * @property {(name: string) => string} word quotes a name for a step
  */
@@ -87,7 +88,11 @@
  * @property {{command: string, machine: string, site: string[], entry: string}} examples for hints and the legend; empty for none. `site` starts a website
  * @property {(state: State) => string[]} suggestions whole commands that are worth a try
  * @property {(machine: Machine, menu: Menu) => {faults?: Items, commands?: Items, explanations?: Items}} machineItems
+ * @property {(machines: Machine[], menu: Menu) => Items} drainItems drain some machines, or end that
  * @property {(unit: Unit, menu: Menu) => Items} unitItems
+ * @property {(unit: Unit, machine: Machine, workload: Partial<Workload>) => Outlook | null} outlook of a unit on a lost machine
+ * @property {(workload: string) => string} fullName the name of a workload that means no other
+ * @property {{name: string, title: string}} firstLesson
  * @property {boolean} runsWorkloads whether it has workloads and visitors, even before the first one
  * @property {boolean} logsFailures whether the problems of units are in the log's lines, and not in their rows
  * @property {boolean} explainsRoles whether the glossary's Raft roles describe a whole machine

@@ -3,12 +3,13 @@ import {bandsOf} from "../model/bands.js";
 import {SplitFigures, lagText} from "../compare/split-figures.js";
 import {haveOtherOrchestrators, inOrder} from "../model/comparison.js";
 import {orchestratorOf, programOf, wordsOf} from "../orchestrators/table.js";
-import {html, setText} from "../ui/dom.js";
+import {differs, html, setText} from "../ui/dom.js";
 import {SECOND, clockText} from "../ui/format.js";
 import {frameAt} from "../model/frame.js";
 import {openMenu} from "../ui/menu.js";
 import {advance, quietSpeed} from "./pace.js";
 import {Recording} from "../model/recording.js";
+import {needsDashboard} from "../dashboard/dashboard.js";
 import {factsOf} from "../model/facts.js";
 import {openLegend} from "../drawing/legend.js";
 import {useGlossary, withTerms} from "../ui/glossary.js";
@@ -27,7 +28,8 @@ const STILL = {speed: 0, minFlight: 0, slow: false};
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 
 export const titleOf = (target, frame) => target.kind === "link" ? `Link ${target.from} – ${target.to}`
-  : target.kind === "process" ? `${programOf(frame.orchestrator, target.name).name} on ${target.machine}` : target.name;
+  : target.kind === "process" ? `${programOf(frame.orchestrator, target.name).name} on ${target.machine}`
+  : target.kind === "zone" ? `Zone ${target.name}` : target.name;
 
 export class Player {
   recording;
@@ -44,6 +46,12 @@ export class Player {
   /** What is shown beside the recording, as {recording, label}: another branch, or the other orchestrator. */
   other = null;
   otherStage = new Stage(this.stages);
+  /** The user's choice between the dashboard and the drawing; null leaves it to the cluster's size. @type {boolean | null} */
+  dashboard = null;
+  dashboardButton = html("button", {type: "button", title: "Nodes by zone and a table of everything that runs, or the drawing", onclick: () => {
+    this.dashboard = !this.stage.prefersDashboard;
+    this.draw();
+  }}, "Dashboard");
   #timeline = new Timeline(t => this.scrub(t));
   #latest = html("p", {class: "player-latest"});
   #figures = new SplitFigures();
@@ -56,7 +64,7 @@ export class Player {
 
   constructor(parent) {
     this.element = html("div", {class: "player"}, this.stages, this.#figures.element, this.#latest, this.bar.element, this.#timeline.element);
-    this.tools.append(html("button", {type: "button", class: "legend-button", onclick: () => this.openLegend()}, "Legend"));
+    this.tools.append(this.dashboardButton, html("button", {type: "button", class: "legend-button", onclick: () => this.openLegend()}, "Legend"));
     parent.append(this.element);
     this.otherStage.element.hidden = true;
     this.otherStage.onPick = (target, anchor) => openMenu(anchor, {title: titleOf(target, this.otherStage.frame), facts: factsOf(this.otherStage.frame, target).map(withTerms)});
@@ -152,7 +160,7 @@ export class Player {
   // ---- Playback; the live page overrides the public methods
 
   recordings() { return [this.recording, this.other?.recording].filter(Boolean); }
-  slowedFamilies() { return SLOWED[this.pace] ?? []; }
+  slowedFamilies() { return !this.stage.showsDashboard && SLOWED[this.pace] || []; }
   usualSpeed() { return SLOWED[this.pace] ? quietSpeed(this.recording, this.time) : this.pace; }
   timelineEnd() { return this.recording.end; }
 
@@ -197,6 +205,8 @@ export class Player {
     }
     const frame = this.frameOf(this.recording);
     useGlossary(frame.orchestrator.glossary);
+    this.stage.prefersDashboard = this.otherStage.prefersDashboard = this.dashboard ?? this.recordings().some(needsDashboard);
+    if (differs(this.dashboardButton, this.stage.showsDashboard)) this.dashboardButton.ariaPressed = String(this.stage.showsDashboard);
     this.#drawOther();
     this.stage.draw(frame, this.playing);
     this.drawBar();

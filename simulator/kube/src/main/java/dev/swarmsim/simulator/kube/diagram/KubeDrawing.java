@@ -5,6 +5,7 @@ import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.object.Conditions;
 import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Pods;
+import dev.swarmsim.kubernetes.object.Quantity;
 import dev.swarmsim.kubernetes.object.Selector;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
@@ -46,16 +47,22 @@ public final class KubeDrawing implements ObjectDrawing {
   /** The endpoints of a service that are examined for their workloads. */
   private static final int MAX_ENDPOINTS = 100;
 
+  private static final List<Tree> LOST = List.of(Nodes.taint(Nodes.UNREACHABLE, "NoExecute"));
+
   private final DiagramRows rows;
   private final DiagramWorkloads workloads;
   private final KubeSoftware cluster;
   private final ObjectCache objects;
+  private final InferredWorkloads inferred;
 
   /** The latest state of each workload's rollout; looked up only. */
   private final Map<String, String> rollouts = new HashMap<>();
 
   /** As they were written, by machine; looked up only. */
   private final Map<String, List<Program>> processes = new HashMap<>();
+
+  /** Whether a node has come, gone or changed its readiness since the last poll. */
+  private boolean nodesChanged;
 
   private record Program(String name, String state, boolean leads) {}
 
@@ -64,6 +71,7 @@ public final class KubeDrawing implements ObjectDrawing {
     this.workloads = workloads;
     this.cluster = cluster;
     this.objects = cluster.objects();
+    this.inferred = new InferredWorkloads(rows, workloads, rollouts::containsKey);
 
     Stream.concat(Stream.of(ApiKind.NODE, ApiKind.SERVICE), KubeWorkloads.KINDS.stream())
         .forEach(
@@ -99,10 +107,16 @@ public final class KubeDrawing implements ObjectDrawing {
 
   private void node(CommittedChange change) {
     Tree node = change.object();
+    nodesChanged |=
+        change.after().isEmpty()
+            || change.before().isEmpty()
+            || Conditions.holds(node, "Ready") != Conditions.holds(change.before(), "Ready");
     if (change.after().isEmpty()) {
       rows.remove("node", node.name());
       return;
     }
+    String zone = Nodes.topology(node, "zone");
+    Tree capacity = node.tree("status.allocatable");
     rows.set(
         "node",
         node.name(),
@@ -111,9 +125,12 @@ public final class KubeDrawing implements ObjectDrawing {
             .put("role", cluster.controlPlanes().contains(node.name()) ? "manager" : "worker")
             .put("status", Conditions.holds(node, "Ready") ? "ready" : "down")
             .put("availability", node.flag("spec.unschedulable") ? "cordoned" : "active")
-            .putIfAny(
-                "zone",
-                node.labels().value(node.labels().get(Nodes.ZONE) == null ? "zone" : Nodes.ZONE))
+            .putIfAny("zone", zone.isEmpty() ? node.labels().value("zone") : zone)
+            .put(
+                "capacity",
+                List.of(
+                    Quantity.parse(capacity.value("cpu")).millis(),
+                    Quantity.parse(capacity.value("memory")).units()))
             .build());
     if (!Nodes.taints(node).equals(Nodes.taints(change.before()))) {
       objects.podsOn(node.name()).forEach(pod -> pod(pod, false));
@@ -133,6 +150,7 @@ public final class KubeDrawing implements ObjectDrawing {
       }
       rows.remove("task", pod.uid());
       workloads.taskRemoved(pod.uid());
+      inferred.remove(pod);
       return;
     }
     String workload = PodNames.workload(pod);
@@ -140,11 +158,18 @@ public final class KubeDrawing implements ObjectDrawing {
     boolean failing =
         state.word() == PodState.Word.WAITING
             || (state.word() == PodState.Word.NOT_READY && !status.equals("Running"));
+    // No object says how many pods such a workload needs, so one on a lost node is still missed.
+    boolean missed =
+        inferred.add(pod)
+            && objects
+                .find(ApiKind.NODE, "", Pods.node(pod))
+                .filter(node -> !Conditions.holds(node, "Ready"))
+                .isPresent();
     workloads.task(
         pod.uid(),
         workload,
         Pods.node(pod),
-        !pod.isDeleting(),
+        !pod.isDeleting() || missed,
         state.word() == PodState.Word.RUNNING);
     JsonObject json =
         new JsonObject()
@@ -163,6 +188,7 @@ public final class KubeDrawing implements ObjectDrawing {
             .put("status", status)
             .put("desired", !pod.isDeleting())
             .putIfAny("unready", !Pods.isReady(pod))
+            .putIfAny("hasDisk", !Pods.claims(pod).isEmpty())
             .put("image", KubeWorkloads.image(pod))
             .putIfAny(
                 "error",
@@ -175,6 +201,18 @@ public final class KubeDrawing implements ObjectDrawing {
                     DiagramRows.MAX_LINE_LENGTH));
     NodeOutlook.evictionNanos(cluster, pod)
         .ifPresent(nanos -> json.put("evicted", rows.micros(nanos)));
+    long patienceNanos = Nodes.toleratedNanos(pod, LOST);
+    if (patienceNanos < Long.MAX_VALUE) {
+      json.put("patience", patienceNanos / 1_000);
+    }
+    Map<String, Quantity> requests = Pods.resources(pod, "requests");
+    if (!requests.isEmpty()) {
+      json.put(
+          "requests",
+          List.of(
+              requests.getOrDefault("cpu", Quantity.ZERO).millis(),
+              requests.getOrDefault("memory", Quantity.ZERO).units()));
+    }
     rows.set("task", pod.uid(), json.build());
   }
 
@@ -215,6 +253,12 @@ public final class KubeDrawing implements ObjectDrawing {
                 KubeWorkloads.image(kind == ApiKind.POD ? object : object.tree("spec.template")))
             .put("mode", kind.kind().toLowerCase(Locale.ROOT))
             .put("replicas", replicas)
+            .put("group", object.namespace())
+            .putIfAny(
+                "error",
+                DiagramRows.shortened(
+                    Conditions.find(object, "ReplicaFailure").text("message"),
+                    DiagramRows.MAX_LINE_LENGTH))
             .put(
                 "update",
                 rollouts.compute(
@@ -307,6 +351,10 @@ public final class KubeDrawing implements ObjectDrawing {
   @Override
   public void poll() {
     writeProcesses(cluster.controlPlanes());
+    if (nodesChanged) {
+      nodesChanged = false;
+      rows.set("spared", "", NodeOutlook.spared(objects));
+    }
   }
 
   @Override

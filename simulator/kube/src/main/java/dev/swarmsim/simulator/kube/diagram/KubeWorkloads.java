@@ -15,6 +15,7 @@ public final class KubeWorkloads {
           ApiKind.DAEMON_SET,
           ApiKind.JOB,
           ApiKind.REPLICA_SET,
+          ApiKind.REPLICATION_CONTROLLER,
           ApiKind.POD);
 
   private KubeWorkloads() {}
@@ -38,7 +39,7 @@ public final class KubeWorkloads {
     Tree status = object.tree("status");
     long all = status.number("replicas", status.number("currentNumberScheduled"));
     long updated = status.number("updatedReplicas", status.number("updatedNumberScheduled"));
-    boolean rolls = !object.text("kind").equals("ReplicaSet");
+    boolean rolls = !object.text("kind").matches("ReplicaSet|ReplicationController");
     boolean underWay =
         before.equals("updating") || before.equals("late") || before.equals("paused");
     if (object.flag("spec.paused")) {

@@ -1,6 +1,8 @@
 package dev.swarmsim.simulator.kube.diagram;
 
+import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.kube.node.PodHost;
 
 /** The names under which pods and workloads are drawn. */
@@ -24,6 +26,12 @@ public final class PodNames {
 
   /** Returns the {@linkplain #qualified qualified} name of a pod's workload. */
   public static String workload(Tree pod) {
-    return qualified(pod.namespace(), PodHost.workload(pod));
+    // A static pod belongs to its node, and has the node's name as a suffix.
+    String suffix = "-" + Pods.node(pod);
+    return qualified(
+        pod.namespace(),
+        ApiKind.NODE.controls(pod) && pod.name().endsWith(suffix)
+            ? pod.name().substring(0, pod.name().length() - suffix.length())
+            : PodHost.workload(pod));
   }
 }

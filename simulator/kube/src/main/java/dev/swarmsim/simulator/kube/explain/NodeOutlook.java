@@ -10,6 +10,7 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -94,6 +95,16 @@ public record NodeOutlook(String name, Phase phase, String silence, OptionalLong
 
   private static boolean evicts(Tree taint) {
     return taint.text("effect").equals("NoExecute");
+  }
+
+  /** Returns the names of the lost nodes in whose zones nothing is evicted. */
+  public static List<String> spared(ObjectCache objects) {
+    var byZone = new HashMap<String, Boolean>();
+    return objects.all(ApiKind.NODE).stream()
+        .filter(node -> !Conditions.holds(node, "Ready"))
+        .filter(node -> byZone.computeIfAbsent(Nodes.zone(node), zone -> isSpared(objects, node)))
+        .map(Tree::name)
+        .toList();
   }
 
   private static boolean isSpared(ObjectCache objects, Tree node) {

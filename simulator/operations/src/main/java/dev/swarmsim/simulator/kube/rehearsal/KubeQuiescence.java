@@ -277,7 +277,7 @@ final class KubeQuiescence {
     long longestNanos =
         probe.objects().podsOn(node.name()).stream()
             .filter(Pods::isActive)
-            .mapToLong(pod -> toleratedNanos(pod, expected))
+            .mapToLong(pod -> Nodes.toleratedNanos(pod, expected))
             .filter(nanos -> nanos <= MAX_TOLERATION_NANOS)
             .max()
             .orElse(-1);
@@ -288,23 +288,7 @@ final class KubeQuiescence {
   }
 
   static boolean isEvictedFromLostNode(Tree pod) {
-    return toleratedNanos(pod, LOST) <= MAX_TOLERATION_NANOS;
-  }
-
-  /** Returns how long a pod stays on a node with these taints; {@code Long.MAX_VALUE} for ever. */
-  static long toleratedNanos(Tree pod, List<Tree> taints) {
-    return taints.stream()
-        .mapToLong(
-            taint ->
-                Nodes.toleration(pod.tree("spec"), taint)
-                    .map(
-                        one ->
-                            one.has("tolerationSeconds")
-                                ? Times.seconds(Math.max(0, one.number("tolerationSeconds")))
-                                : Long.MAX_VALUE)
-                    .orElse(0L))
-        .min()
-        .orElse(Long.MAX_VALUE);
+    return Nodes.toleratedNanos(pod, LOST) <= MAX_TOLERATION_NANOS;
   }
 
   private boolean isInTransition(Tree pod, long nowNanos) {

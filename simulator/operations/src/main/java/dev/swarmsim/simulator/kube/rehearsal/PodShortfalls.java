@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.kube.rehearsal;
 
 import dev.swarmsim.kubernetes.control.DiskUse;
 import dev.swarmsim.kubernetes.object.Conditions;
+import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
@@ -270,7 +271,7 @@ public final class PodShortfalls {
    */
   public static OptionalLong toleratedNanos(Tree pod) {
     return KubeQuiescence.isEvictedFromLostNode(pod)
-        ? OptionalLong.of(KubeQuiescence.toleratedNanos(pod, KubeQuiescence.LOST))
+        ? OptionalLong.of(Nodes.toleratedNanos(pod, KubeQuiescence.LOST))
         : OptionalLong.empty();
   }
 

@@ -5,6 +5,7 @@ import dev.swarmsim.scheduler.model.Config;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeStatus;
 import dev.swarmsim.scheduler.model.PortConfig;
+import dev.swarmsim.scheduler.model.Resources;
 import dev.swarmsim.scheduler.model.Secret;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec;
@@ -24,6 +25,7 @@ import dev.swarmsim.simulator.cluster.diagram.EntryName;
 import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.explain.HistoryEvent;
+import dev.swarmsim.simulator.stack.Namespace;
 import dev.swarmsim.simulator.swarm.explain.SwarmReasons;
 import dev.swarmsim.simulator.text.NaturalOrder;
 import dev.swarmsim.simulator.text.json.JsonObject;
@@ -187,7 +189,13 @@ public final class SwarmDrawing implements ObjectDrawing, SwarmObserver {
             .put("role", NodeStates.word(node.getRole()))
             .put("status", NodeStates.word(node.getStatus().getState()))
             .put("availability", NodeStates.word(node.getSpec().getAvailability()))
-            .putIfAny("zone", node.getSpec().getAnnotations().getLabelsOrDefault("zone", ""))
+            .putIfAny(
+                "zone",
+                node.getSpec()
+                    .getAnnotations()
+                    .getLabelsOrDefault(
+                        "zone", node.getDescription().getEngineLabelsOrDefault("zone", "")))
+            .put("capacity", amounts(node.getDescription().getResources()))
             .build());
   }
 
@@ -212,6 +220,7 @@ public final class SwarmDrawing implements ObjectDrawing, SwarmObserver {
             .put("image", ImageName.of(spec.getTask().getContainer().getImage()).tagged())
             .put("mode", NodeStates.word(spec.getModeCase()))
             .put("replicas", spec.getReplicated().getReplicas())
+            .putIfAny("group", Namespace.of(spec.getAnnotations()))
             .put("update", NodeStates.word(service.getUpdateStatus().getState()))
             .put("networks", networks)
             .put("ports", published(service).map(PortConfig::getPublishedPort).toList())
@@ -245,7 +254,13 @@ public final class SwarmDrawing implements ObjectDrawing, SwarmObserver {
             .put("desired", task.getDesiredStateValue() <= TaskState.COMPLETE_VALUE)
             .put("image", ImageName.of(task.getSpec().getContainer().getImage()).tagged())
             .putIfAny("error", task.getStatus().getErr())
+            .put("requests", amounts(task.getSpec().getReservations()))
             .build());
+  }
+
+  /** Returns thousandths of a CPU, and bytes of memory. */
+  private static List<Long> amounts(Resources resources) {
+    return List.of(resources.getNanoCpus() / 1_000_000, resources.getMemoryBytes());
   }
 
   private void remove(Task task) {
