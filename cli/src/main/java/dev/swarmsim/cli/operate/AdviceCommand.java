@@ -113,6 +113,11 @@ abstract class AdviceCommand extends CliCommand {
     return true;
   }
 
+  /** Returns whether the advice itself says how to see a run. */
+  boolean namesItsRuns(Advice advice) {
+    return false;
+  }
+
   /** Returns the findings in the JSON output; empty for a command that has none. */
   Optional<CheckResults> results(Map<String, Object> json) {
     return Optional.empty();
@@ -314,7 +319,7 @@ abstract class AdviceCommand extends CliCommand {
               "The import has %s notes on what the copy lacks and assumes; --notes repeats them."
                   .formatted(ofImport.size())));
     }
-    if (advice.run().isPresent()) {
+    if (advice.run().isPresent() && (saveRun.isPresent() || !namesItsRuns(advice))) {
       Optional<String> command = runCommand();
       footer.add(
           new Block.Paragraph(

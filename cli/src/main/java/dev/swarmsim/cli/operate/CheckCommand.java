@@ -167,6 +167,11 @@ public final class CheckCommand extends AssumingCommand {
   }
 
   @Override
+  boolean namesItsRuns(Advice advice) {
+    return advice.data().containsKey("findings");
+  }
+
+  @Override
   Optional<CheckResults> results(Map<String, Object> json) {
     String subject =
         Stream.of(composeFiles, manifests, cluster.stream().toList())
@@ -216,6 +221,7 @@ public final class CheckCommand extends AssumingCommand {
       }
       applied.notes().forEach(CheckCommand.this::note);
       return report(
+          advisor,
           applied
               .before()
               .map(before -> auditor.checkChange(before, applied.after()))
@@ -242,7 +248,7 @@ public final class CheckCommand extends AssumingCommand {
     List<String> labels = zones.labels(rehearsal.state());
     AuditedCopy before = advisor.audit(rehearsal, labels);
     if (stack.isEmpty()) {
-      return report(auditor.check(before), "What will hurt?");
+      return report(advisor, auditor.check(before), "What will hurt?");
     }
     var words = new ArrayList<>(List.of("stack", "deploy"));
     composeFiles.forEach(file -> words.addAll(List.of("-c", file)));
@@ -258,12 +264,16 @@ public final class CheckCommand extends AssumingCommand {
       return new Ruling(PlanAdvice.of(title, Forecast.of(List.of(plan))), ExitCode.BLOCKED);
     }
     return report(
-        auditor.checkChange(before, advisor.audit(rehearsal.reopen(plan.run()), labels)), title);
+        advisor,
+        auditor.checkChange(before, advisor.audit(rehearsal.reopen(plan.run()), labels)),
+        title);
   }
 
-  private Ruling report(AuditReport report, String title) {
+  private Ruling report(Advisor<?, ?> advisor, AuditReport report, String title) {
     return new Ruling(
-        writesPage() ? report.page(title, this::shows) : report.advice(title, this::shows),
+        writesPage()
+            ? report.page(title, this::shows, advisor.rules())
+            : report.advice(title, this::shows),
         report.hasFinding(failOn)
             ? ExitCode.AT_RISK
             : report.isUndecided(failOn) ? ExitCode.UNDECIDED : ExitCode.SUCCESS);

@@ -93,9 +93,12 @@ public final class CheckResults {
     var lines =
         new ArrayList<>(
             List.of(finding.text("text"), finding.text("evidence"), finding.text("fix.condition")));
-    lines.addAll(finding.texts(finding.texts("fix.diff").isEmpty() ? "fix.commands" : "fix.diff"));
+    lines.addAll(finding.texts("fix.diff"));
+    if (finding.texts("fix.diff").isEmpty() || finding.text("source.file").isEmpty()) {
+      lines.addAll(finding.texts("fix.commands"));
+    }
     lines.add(finding.text("advice"));
-    doubts.forEach(doubt -> lines.add("Undecided: it depends on " + doubt + "."));
+    doubts.forEach(doubt -> lines.add("Undecided: this finding depends on " + doubt + "."));
     settling.stream()
         .filter(one -> !Collections.disjoint(one.texts("dependsOn"), doubts))
         .forEach(one -> lines.add("If it is true, state: " + one.text("line")));

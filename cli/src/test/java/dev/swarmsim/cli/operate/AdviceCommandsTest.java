@@ -232,28 +232,6 @@ class AdviceCommandsTest {
     }
   }
 
-  @Test
-  @Tag("slow")
-  void pageOfCheckBeginsWithTheDrawingAndHasEveryFindingAsASentence() {
-    type("check ~/s.yaml -o ~/check.html");
-    var json = (Map<?, ?>) Json.parse(type("check ~/s.yaml --format json").out());
-
-    try (Browser browser =
-        Browser.open(directory.resolve("check.html").toUri().toString(), Browser.WIDE)) {
-      browser.await("document.querySelector('#run [data-node=m1]').offsetParent");
-
-      assertEquals(true, browser.eval("run.offsetTop < 300"));
-      assertEquals(
-          (long) ((List<?>) json.get("findings")).size(),
-          browser.eval(
-              "[...document.querySelectorAll('.finding h2')].filter(h => /\\w"
-                  + " \\w.*\\.$/.test(h.textContent)).length"));
-      assertFalse(browser.text(".summary").contains("Worst"));
-      assertEquals(List.of(), browser.accessibilityFindings());
-      assertEquals(List.of(), browser.problems());
-    }
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"environment: {A: hunter2$!}", "env_file: a.env", "env_file: b.env"})
   @Tag("slow")

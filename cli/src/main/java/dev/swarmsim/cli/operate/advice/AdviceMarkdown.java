@@ -58,6 +58,11 @@ public final class AdviceMarkdown {
               commands.stream().map(command -> AdviceText.command(command, Paint.PLAIN)).toList());
       case Block.Diff diff -> fenced("diff", AdviceText.block(diff, Paint.PLAIN));
       case Block.Patch(var lines) -> fenced("diff", lines.stream().map(AdviceText::inert).toList());
+      case Block.Folded(var title, var blocks) ->
+          Stream.concat(
+                  Stream.of(text(title) + ":", ""),
+                  blocks.stream().flatMap(one -> block(one).stream()))
+              .toList();
       case Block.Picture picture -> List.of();
     };
   }

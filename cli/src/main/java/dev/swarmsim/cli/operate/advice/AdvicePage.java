@@ -3,19 +3,18 @@ package dev.swarmsim.cli.operate.advice;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Block;
-import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.rehearsal.SteppedRun;
+import dev.swarmsim.simulator.report.PageTemplate;
 import dev.swarmsim.simulator.report.WebFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.text.json.Json;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** Renders advice as a self-contained HTML page. */
 public final class AdvicePage {
-  /** Beyond this, the player is too crowded to be worth a second run. */
+  /** Beyond this, a drawing is not worth the time of a second run. */
   private static final int MAX_PLAYER_NODES = 200;
 
   private AdvicePage() {}
@@ -26,17 +25,23 @@ public final class AdvicePage {
    * @param footer the blocks about the origin of the advice
    */
   public static String html(Advice advice, List<Block> footer) {
-    // The run of a finding shows what its sentence says, so it comes first.
-    Optional<String> played =
+    List<Block.FindingCard> cards =
         advice.blocks().stream()
-            .flatMap(
-                block ->
-                    block instanceof Block.FindingCard card && card.played()
-                        ? Stream.of(firstSentence(card.text()) + " Press Play to see the effect.")
-                        : Stream.empty())
-            .findFirst();
-    String player =
-        advice.run().map(run -> player(run, played.orElse("The run behind this"))).orElse("");
+            .filter(Block.FindingCard.class::isInstance)
+            .map(Block.FindingCard.class::cast)
+            .toList();
+    List<ScenarioSpec> drawn =
+        (cards.isEmpty()
+                ? advice.run().stream()
+                : cards.stream()
+                    .flatMap(card -> card.run().stream())
+                    .map(Block.FindingRun::scenario))
+            .distinct()
+            .filter(
+                run ->
+                    SteppedRun.firstStepNanos(run).isPresent()
+                        && run.cluster().names().size() <= MAX_PLAYER_NODES)
+            .toList();
     return """
     <!doctype html>
     <html lang="en">
@@ -52,6 +57,8 @@ public final class AdvicePage {
     %7$s
     <footer class="advice">%6$s</footer>
     </main>
+    <script type="application/json" id="data">%9$s</script>
+    <script type="module">%10$s</script>
     </html>\
     """
         .formatted(
@@ -61,29 +68,28 @@ public final class AdvicePage {
             Markup.text(advice.verdict()),
             Markup.each(advice.blocks(), AdvicePage::block),
             Markup.each(footer, AdvicePage::block),
-            played.isPresent() ? "" : player,
-            played.isPresent() ? player : "");
-  }
-
-  private static String player(ScenarioSpec run, String heading) {
-    OptionalLong startNanos = SteppedRun.firstStepNanos(run);
-    if (startNanos.isEmpty() || run.cluster().names().size() > MAX_PLAYER_NODES) {
-      return "";
-    }
-    return """
-    <div class="advice"><h2>%s</h2></div>
-    <div id="run" class="card" data-start="%s"></div>
-    <script type="application/json" id="recording">%s</script>
-    <script type="module">%s</script>
-    """
-        .formatted(
-            Markup.text(heading),
-            TimeUnit.NANOSECONDS.toMicros(startNanos.getAsLong()),
-            RedactedDiagram.record(run),
+            cards.isEmpty() ? Markup.each(drawn, AdvicePage::player) : "",
+            FindingMarkup.of(cards, drawn),
+            PageTemplate.data(
+                Map.of(
+                    "runs",
+                    drawn.parallelStream()
+                        .map(RedactedDiagram::record)
+                        .map(Json.Written::new)
+                        .toList())),
             WebFiles.script("advice/advice.js"));
   }
 
-  private static String block(Block block) {
+  private static String player(ScenarioSpec run) {
+    return
+"""
+<div class="advice"><h2>The run behind this</h2></div>
+<div id="run" class="run" data-run="0" data-start="%s"></div>
+"""
+        .formatted(TimeUnit.NANOSECONDS.toMicros(SteppedRun.firstStepNanos(run).orElseThrow()));
+  }
+
+  static String block(Block block) {
     return switch (block) {
       case Block.Heading(var text) -> Markup.element("h2", text);
       case Block.Paragraph(var tone, var text) ->
@@ -94,28 +100,30 @@ public final class AdvicePage {
                   Markup.each(header, cell -> Markup.element("th", cell)),
                   Markup.each(rows, AdvicePage::row));
       case Block.Commands(var commands) ->
-          preformatted(
-              commands.stream().map(command -> AdviceText.command(command, Paint.PLAIN)).toList());
+          "<div class=\"copyable\">"
+              + preformatted(
+                  commands.stream()
+                      .map(command -> AdviceText.command(command, Paint.PLAIN))
+                      .toList())
+              + "</div>";
       case Block.Diff(var entries) -> Markup.each(entries, AdvicePage::entry);
-      case Block.Patch(var lines) -> preformatted(lines);
+      case Block.Patch(var lines) ->
+          "<div class=\"copyable\"><pre class=\"patch\">"
+              + Markup.each(lines, AdvicePage::changedLine)
+              + "</pre></div>";
+      case Block.Folded(var title, var blocks) ->
+          "<details>"
+              + Markup.element("summary", title)
+              + Markup.each(blocks, AdvicePage::block)
+              + "</details>";
       case Block.Picture picture -> AdvicePictures.draw(picture);
     };
   }
 
-  private static String firstSentence(String text) {
-    return text.split("(?<=\\.) ", 2)[0];
-  }
-
-  static String finding(Block.FindingCard card) {
-    String headline = firstSentence(card.text());
-    String rest = card.text().substring(headline.length()).strip();
-    return "<article class=\"finding %1$s\"><b>%1$s</b>%2$s%3$s%4$s%5$s</article>\n"
-        .formatted(
-            Markup.text(card.severity()),
-            Markup.element("h2", headline),
-            rest.isEmpty() ? "" : block(new Block.Paragraph(Tone.PLAIN, rest)),
-            Markup.each(card.details(), AdvicePage::block),
-            Markup.element("small", "For --only and --waive: " + card.id()));
+  private static String changedLine(String line) {
+    return Markup.element(
+            line.startsWith("+") ? "ins" : line.startsWith("-") ? "del" : "span", line)
+        + "\n";
   }
 
   private static String row(Block.Row row) {

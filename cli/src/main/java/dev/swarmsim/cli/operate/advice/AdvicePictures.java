@@ -24,7 +24,8 @@ final class AdvicePictures {
 
   static String draw(Block.Picture picture) {
     return switch (picture) {
-      case Block.FindingCard card -> AdvicePage.finding(card);
+      case Block.FindingCard card -> ""; // FindingMarkup puts these before all other blocks.
+
       case Block.Chart(var series) -> series.isEmpty() ? "" : chart(series);
       case Block.NodeMap(var nodes) ->
           figure(

@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.advice.Tone;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Renders advice for a terminal, with the verdict last. */
 public final class AdviceText {
@@ -62,6 +63,11 @@ public final class AdviceText {
                                   : line.startsWith("-") ? Tone.BAD : Tone.PLAIN,
                               line,
                               paint))
+              .toList();
+      case Block.Folded(var title, var blocks) ->
+          Stream.concat(
+                  Stream.of(inert(title) + ":"),
+                  blocks.stream().flatMap(one -> block(one, paint).stream()))
               .toList();
       case Block.Picture picture -> List.of();
     };

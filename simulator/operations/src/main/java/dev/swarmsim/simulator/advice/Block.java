@@ -1,6 +1,8 @@
 package dev.swarmsim.simulator.advice;
 
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
+import java.util.Optional;
 
 /** A part of an {@link Advice}. */
 public sealed interface Block {
@@ -28,6 +30,9 @@ public sealed interface Block {
   /** A change of a file. Each line begins with a sign, a space or {@code @@}. */
   record Patch(List<String> lines) implements Block {}
 
+  /** Blocks that a page shows on a click on their title. */
+  record Folded(String title, List<Block> blocks) implements Block {}
+
   /** An object in a diff, with a sign such as {@code +}, its settings and the consequences. */
   record Entry(String sign, String subject, List<String> settings, List<Paragraph> effects) {}
 
@@ -39,10 +44,26 @@ public sealed interface Block {
    *
    * @param severity in a word
    * @param text what is wrong, in sentences
-   * @param played whether the run of the advice is that of this finding
+   * @param evidence what its run has shown; may be empty
+   * @param run empty if none is drawn
    */
-  record FindingCard(String id, String severity, String text, boolean played, List<Block> details)
+  record FindingCard(
+      String id,
+      String severity,
+      List<String> subjects,
+      String text,
+      String evidence,
+      Optional<FindingRun> run,
+      List<Block> details)
       implements Picture {}
+
+  /**
+   * The run that shows a finding.
+   *
+   * @param eventNanos when the failure or operation begins
+   * @param outage whether the harm is a time without replicas, which may be over at the end
+   */
+  record FindingRun(ScenarioSpec scenario, long eventNanos, boolean outage) {}
 
   /** Running tasks over time, one line per service. */
   record Chart(List<Series> series) implements Picture {}

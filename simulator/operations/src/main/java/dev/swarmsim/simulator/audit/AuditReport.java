@@ -6,8 +6,6 @@ import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +17,6 @@ import java.util.stream.Stream;
 
 /** The result of a check, and its wording. */
 public final class AuditReport {
-  private static final int MAX_DETAILS_PER_RULE = 3;
 
   private final Auditor.Request request;
   private final AuditedCopy copy;
@@ -86,32 +83,33 @@ public final class AuditReport {
    * @param showCommand returns the shell command that shows the run of the finding with an id
    */
   public Advice advice(String title, UnaryOperator<String> showCommand) {
-    var blocks = new ArrayList<Block>();
-    if (findings.size() > 1 && !isReview()) {
-      blocks.add(overview());
-    }
-    if (isReview()) {
-      addReview(blocks, showCommand);
-    } else {
-      addDetails(blocks, showCommand);
-    }
-    return complete(title, showCommand, blocks, true);
+    return complete(
+        title, showCommand, new FindingList(request, copy, findings, isReview()).forText(), true);
   }
 
-  /** Returns the report for a page, which has room for every finding, and leads with sentences. */
-  public Advice page(String title, UnaryOperator<String> showCommand) {
-    var blocks = new ArrayList<Block>();
-    for (List<ExaminedWeakness> same : byCause(!request.all())) {
-      ExaminedWeakness finding = same.getFirst();
-      Weakness weakness = finding.weakness();
+  /**
+   * Returns the report for a page, which has room for every finding, and leads with sentences.
+   *
+   * @param rules all that the orchestrator has
+   */
+  public Advice page(String title, UnaryOperator<String> showCommand, List<AuditRule> rules) {
+    List<Block> blocks = new FindingList(request, copy, findings, isReview()).forPage();
+    if (request.only().isEmpty() && change.isEmpty() && copy.hasQuorum() && doubts().isEmpty()) {
+      List<String> ids =
+          Stream.concat(findings.stream().map(one -> one.weakness().id()), waived.keySet().stream())
+              .toList();
+      List<String> silent =
+          rules.stream()
+              .filter(rule -> !rule.concernsAll())
+              .map(AuditRule::id)
+              .filter(rule -> ids.stream().noneMatch(id -> id.startsWith(rule + ":")))
+              .toList();
       blocks.add(
-          new Block.FindingCard(
-              weakness.id(),
-              Prose.word(weakness.severity()),
-              text(same)
-                  + copy.place(weakness).map(place -> " See " + place.text() + ".").orElse(""),
-              played().equals(Optional.of(finding)),
-              details(finding, showCommand)));
+          new Block.Folded(
+              Prose.count(silent.size(), "rule") + " without a finding",
+              List.of(
+                  new Block.Paragraph(
+                      Tone.PLAIN, String.join(", ", silent) + "." + copy.caveat()))));
     }
     return complete(title, showCommand, blocks, false);
   }
@@ -169,14 +167,14 @@ public final class AuditReport {
     }
     copy.remarks().forEach(remark -> blocks.add(new Block.Paragraph(Tone.PLAIN, remark)));
     Optional<ExaminedWeakness> shown = played();
-    shown
-        .filter(one -> !isReview() && findings.size() > 1 && (withIds || undecided.contains(one)))
-        .ifPresent(
-            one ->
-                blocks.add(
-                    new Block.Paragraph(
-                        Tone.PLAIN,
-                        "The run behind this report is that of " + one.weakness().id() + ".")));
+    shown.ifPresent(
+        one -> {
+          FindingDetails.say(
+              blocks, "To see the run behind a finding, name the finding after --only:");
+          blocks.add(
+              new Block.Commands(
+                  List.of(new Block.Command(showCommand.apply(one.weakness().id()), ""))));
+        });
     return new Advice(
         title,
         findings.isEmpty()
@@ -194,177 +192,6 @@ public final class AuditReport {
         .flatMap(one -> one.weakness().dependsOn().stream())
         .distinct()
         .toList();
-  }
-
-  private Block overview() {
-    var groups = new LinkedHashMap<List<Object>, List<Weakness>>();
-    findings.stream()
-        .map(ExaminedWeakness::weakness)
-        .forEach(
-            one ->
-                groups
-                    .computeIfAbsent(List.of(one.severity(), one.rule()), key -> new ArrayList<>())
-                    .add(one));
-    return new Block.Table(
-        List.of("severity", "rule", "concerns"),
-        groups.values().stream()
-            .map(
-                same ->
-                    new Block.Row(
-                        same.getFirst().severity().tone(),
-                        List.of(
-                            Prose.word(same.getFirst().severity()),
-                            same.getFirst().rule().id(),
-                            Prose.list(same.stream().map(Weakness::subject).toList()))))
-            .toList());
-  }
-
-  /** Of the findings with one rule and severity, the first gets the details. */
-  private void addReview(List<Block> blocks, UnaryOperator<String> showCommand) {
-    var groups = new LinkedHashMap<List<Object>, List<ExaminedWeakness>>();
-    findings.forEach(
-        one ->
-            groups
-                .computeIfAbsent(
-                    List.of(one.weakness().rule(), one.weakness().severity()),
-                    unused -> new ArrayList<>())
-                .add(one));
-    for (List<ExaminedWeakness> same : groups.values()) {
-      Weakness first = same.getFirst().weakness();
-      addEntry(blocks, first.id(), first.text(), same.getFirst(), showCommand);
-      same.stream()
-          .skip(1)
-          .map(ExaminedWeakness::weakness)
-          .forEach(
-              one ->
-                  blocks.add(
-                      new Block.Paragraph(
-                          one.severity().tone(),
-                          "Also "
-                              + one.id()
-                              + place(one)
-                              + (one.rule().scope() == RuleScope.PLACE
-                                      || one.rule().scope() == RuleScope.GAP
-                                  ? "."
-                                  : ": " + one.text()))));
-    }
-  }
-
-  private String place(Weakness weakness) {
-    return copy.place(weakness).map(place -> " in " + place.text()).orElse("");
-  }
-
-  private void addDetails(List<Block> blocks, UnaryOperator<String> showCommand) {
-    boolean brief = !request.all() && request.only().isEmpty();
-    var counts = new HashMap<AuditRule, Integer>();
-    Map<AuditRule, List<String>> byRule =
-        findings.stream()
-            .map(ExaminedWeakness::weakness)
-            .collect(
-                Collectors.groupingBy(
-                    Weakness::rule, Collectors.mapping(Weakness::subject, Collectors.toList())));
-    int omitted = 0;
-    for (List<ExaminedWeakness> same : byCause(brief)) {
-      ExaminedWeakness finding = same.getFirst();
-      Weakness weakness = finding.weakness();
-      AuditRule rule = weakness.rule();
-      int number = counts.merge(rule, 1, Integer::sum);
-      List<String> subjects = byRule.get(rule);
-      Optional<String> summary =
-          brief && subjects.size() > 1 ? rule.summary(subjects) : Optional.empty();
-      if (summary.isPresent()) {
-        if (number == 1) {
-          addEntry(
-              blocks,
-              rule.id(),
-              "%s Below is %s; --only %s shows each."
-                  .formatted(summary.get(), weakness.subject(), rule.id()),
-              finding,
-              showCommand);
-        }
-      } else if (brief && number > MAX_DETAILS_PER_RULE) {
-        omitted += same.size();
-      } else {
-        addEntry(blocks, weakness.id(), text(same), finding, showCommand);
-      }
-    }
-    if (omitted > 0) {
-      blocks.add(
-          new Block.Paragraph(
-              Tone.PLAIN,
-              "--all, or --only with a rule, shows the details of "
-                  + Prose.count(omitted, "more finding")
-                  + "."));
-    }
-  }
-
-  /** Returns the findings of each entry: all with one cause, or just one. */
-  private Collection<List<ExaminedWeakness>> byCause(boolean joined) {
-    var groups = new LinkedHashMap<List<Object>, List<ExaminedWeakness>>();
-    for (ExaminedWeakness finding : findings) {
-      Weakness one = finding.weakness();
-      groups
-          .computeIfAbsent(
-              List.of(one.rule(), joined && !one.cause().isEmpty() ? one.cause() : one.id()),
-              unused -> new ArrayList<>())
-          .add(finding);
-    }
-    return groups.values();
-  }
-
-  private static String text(List<ExaminedWeakness> same) {
-    return same.getFirst().weakness().text()
-        + (same.size() == 1
-            ? ""
-            : " The same cause affects "
-                + Prose.list(same.stream().skip(1).map(one -> one.weakness().subject()).toList())
-                + ".");
-  }
-
-  private void addEntry(
-      List<Block> blocks,
-      String heading,
-      String text,
-      ExaminedWeakness finding,
-      UnaryOperator<String> showCommand) {
-    Weakness weakness = finding.weakness();
-    blocks.add(
-        new Block.Heading(
-            heading + " (" + Prose.word(weakness.severity()) + ")" + place(weakness)));
-    blocks.add(new Block.Paragraph(weakness.severity().tone(), text));
-    blocks.addAll(details(finding, showCommand));
-  }
-
-  private List<Block> details(ExaminedWeakness finding, UnaryOperator<String> showCommand) {
-    Weakness weakness = finding.weakness();
-    var blocks = new ArrayList<Block>();
-    List<String> diff = finding.fix().map(fix -> copy.diff(fix.remedy())).orElse(List.of());
-    Stream.of(
-            finding.evidence(),
-            cure(finding),
-            diff.isEmpty() ? source(finding) : "",
-            finding.fix().isPresent() ? weakness.advice() : "")
-        .filter(sentence -> !sentence.isEmpty())
-        .forEach(sentence -> blocks.add(new Block.Paragraph(Tone.PLAIN, sentence)));
-    var commands = new ArrayList<Block.Command>();
-    if (!isReview()) {
-      commands.add(new Block.Command(show(weakness, showCommand), "shows it"));
-    }
-    if (diff.isEmpty()) {
-      finding
-          .fix()
-          .ifPresent(fix -> lines(fix).forEach(line -> commands.add(new Block.Command(line, ""))));
-    } else {
-      blocks.add(new Block.Patch(diff));
-    }
-    if (!commands.isEmpty()) {
-      blocks.add(new Block.Commands(commands));
-    }
-    return blocks;
-  }
-
-  private List<String> lines(ExaminedWeakness.Fix fix) {
-    return fix.remedy().commands().stream().map(copy.terms()::line).toList();
   }
 
   private void addUndecided(List<Block> blocks) {
@@ -391,48 +218,10 @@ public final class AuditReport {
                   .formatted(
                       weakness.id(),
                       Prose.word(weakness.severity()),
-                      place(weakness),
+                      FindingList.place(copy, weakness),
                       weakness.text(),
                       String.join("; and on ", weakness.dependsOn()))));
     }
-  }
-
-  private String cure(ExaminedWeakness finding) {
-    if (finding.weakness().rule() instanceof HarmRule) {
-      return finding.weakness().advice();
-    } else if (finding.fix().isEmpty()) {
-      String advice = finding.weakness().advice().replaceFirst("^(Or|Otherwise) ", "");
-      if (!advice.isEmpty() && (isReview() || advice.startsWith(Weakness.MANAGED))) {
-        return Prose.capitalized(advice);
-      }
-      return "No %s command fixed it on the copy.".formatted(copy.terms().client())
-          + (advice.isEmpty()
-              ? ""
-              : " " + Character.toUpperCase(advice.charAt(0)) + advice.substring(1));
-    }
-    ExaminedWeakness.Fix fix = finding.fix().get();
-    return Stream.concat(
-            Stream.of(
-                fix.tried() ? "The fix below worked on the copy." : "The fix below was not tried.",
-                fix.remedy().condition()),
-            fix.effects().stream())
-        .filter(text -> !text.isEmpty())
-        .collect(Collectors.joining(" "));
-  }
-
-  private String source(ExaminedWeakness finding) {
-    return finding
-        .fix()
-        .map(fix -> fix.remedy().source())
-        .filter(text -> !text.isEmpty())
-        .map(
-            text ->
-                "In the "
-                    + copy.terms().source()
-                    + (text.startsWith("of ") ? " " : ", ")
-                    + text
-                    + ".")
-        .orElse("");
   }
 
   private String show(Weakness weakness, UnaryOperator<String> showCommand) {
@@ -520,7 +309,7 @@ public final class AuditReport {
 
   private Map<String, Object> json(ExaminedWeakness.Fix fix) {
     return new JsonObject()
-        .put("commands", lines(fix))
+        .put("commands", fix.remedy().commands().stream().map(copy.terms()::line).toList())
         .put("tried", fix.tried())
         .put("condition", fix.remedy().condition())
         .put(copy.terms().sourceField(), fix.remedy().source())

@@ -68,12 +68,10 @@ public interface AuditedCopy {
   }
 
   /**
-   * Returns the lines of a diff that makes a fix in the checked files; none if it changes something
-   * else.
+   * Returns the lines of a diff that makes a fix in a manifest or stack file; none if it changes
+   * something else.
    */
-  default List<String> diff(Remedy remedy) {
-    return List.of();
-  }
+  List<String> diff(Remedy remedy);
 
   /** Returns sentences on what was not examined. */
   List<String> remarks();

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -81,7 +82,13 @@ public final class Auditor {
     }
     Set<String> reported = ids(selection.open(weaknesses(others), earlier));
     others.stream().filter(one -> reported.contains(one.weakness().id())).forEach(findings::add);
-    findings.sort(Comparator.comparing(one -> one.weakness().severity()));
+    var firstOfKind = new HashMap<List<Object>, Integer>();
+    Function<ExaminedWeakness, List<Object>> kind =
+        one -> List.of(one.weakness().severity(), one.weakness().rule());
+    findings.forEach(one -> firstOfKind.putIfAbsent(kind.apply(one), firstOfKind.size()));
+    findings.sort(
+        Comparator.comparing((ExaminedWeakness one) -> one.weakness().severity())
+            .thenComparing(kind.andThen(firstOfKind::get)));
     suspects.addAll(weaknesses(others));
 
     Set<String> ids = ids(suspects);

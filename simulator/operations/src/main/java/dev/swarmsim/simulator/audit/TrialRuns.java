@@ -224,7 +224,7 @@ final class TrialRuns {
       }
     }
     if (!restarted.isEmpty()) {
-      effects.addFirst("It restarts " + Prose.list(restarted) + ".");
+      effects.addFirst("The fix restarts " + Prose.list(restarted) + ".");
     }
     if (!added.isEmpty()) {
       effects.add(

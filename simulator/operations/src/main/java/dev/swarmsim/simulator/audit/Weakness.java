@@ -28,7 +28,7 @@ public record Weakness(
     List<String> dependsOn,
     String cause) {
   /** Begins the advice on an object that an operator manages, for which no fix is tried. */
-  public static final String MANAGED = "It is managed by ";
+  public static final String MANAGED = "The object is managed by ";
 
   /** Creates a weakness with a cause of its own. */
   public Weakness(

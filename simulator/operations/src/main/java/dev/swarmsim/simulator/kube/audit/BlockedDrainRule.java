@@ -86,10 +86,10 @@ final class BlockedDrainRule {
                     .formatted(all.getFirst().key()),
                 List.of(
                     KubectlRemedies.command(budget, "delete")
-                        .provided("Its other pods then have no budget.")
+                        .provided("The other pods that this budget selects are then unprotected.")
                         .inSource(
                             KubectlRemedies.inManifest(
-                                budget, "narrow spec.selector, or remove it")))));
+                                budget, "narrow spec.selector, or remove the budget")))));
       }
     }
     Tree status = budget.tree("status");
@@ -129,7 +129,7 @@ final class BlockedDrainRule {
                 "lacks healthy pods, and so also keeps those that are not ready",
                 List.of(
                     KubectlRemedies.set(budget, policy, "AlwaysAllow")
-                        .provided("Its healthy pods stay protected until the others work."))));
+                        .provided("The healthy pods stay protected until the others work."))));
   }
 
   private static List<Remedy> loosen(AuditedKube cluster, Tree budget, List<Tree> pods) {
@@ -138,7 +138,7 @@ final class BlockedDrainRule {
     boolean single = pods.size() == 1;
     Remedy one =
         limit(budget, "maxUnavailable", 1, "minAvailable")
-            .provided(single ? "A drain then interrupts it." : "");
+            .provided(single ? "A drain then interrupts the workload." : "");
     if (!state.object(workload).has("spec.replicas")) {
       return List.of(
           limit(budget, "minAvailable", pods.size() - 1, "maxUnavailable")
@@ -148,7 +148,8 @@ final class BlockedDrainRule {
             && Long.valueOf(1).equals(budget.at("spec.minAvailable"))
             && PodTraits.isStateless(workload, pods.getFirst())
         ? List.of(
-            KubectlRemedies.scale(cluster, workload, 2).provided("It must be able to run twice."),
+            KubectlRemedies.scale(cluster, workload, 2)
+                .provided("Two copies of the program must be able to run side by side."),
             one)
         : List.of(one);
   }

@@ -75,6 +75,8 @@ final class CrashRule {
         new Weakness.Visible(
             "logs", "--previous", pod.name(), "-c", status.text("name"), "-n", pod.namespace()),
         List::of,
-        memory ? "Raise its memory limit, or find its leak." : "Its log shows the cause.");
+        memory
+            ? "Raise the container's memory limit, or find its leak."
+            : "The pod's log shows the cause.");
   }
 }

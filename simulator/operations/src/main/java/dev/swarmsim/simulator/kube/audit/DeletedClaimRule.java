@@ -42,11 +42,11 @@ final class DeletedClaimRule {
                 KubeAuditRule.CLAIM_DELETED,
                 retained ? Severity.HIGH : Severity.CRITICAL,
                 claim.key(),
-                "The claim %s is being deleted. It goes%s as soon as the pods of %s stop."
+                "The claim %s is being deleted, and goes%s as soon as the pods of %s stop."
                     .formatted(claim.key(), retained ? "" : ", with its data,", Prose.list(users)),
                 new Weakness.Visible(KubectlRemedies.on(claim, "describe")),
                 List::of,
-                "A deletion cannot be undone. Make sure that the volume %s has the reclaim policy Retain, and bind it to a new claim afterwards."
+                "A deletion cannot be undone. Make sure that the volume %s has the reclaim policy Retain, and bind the volume to a new claim afterwards."
                     .formatted(volume)));
   }
 }

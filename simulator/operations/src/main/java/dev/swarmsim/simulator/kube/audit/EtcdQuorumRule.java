@@ -34,7 +34,7 @@ final class EtcdQuorumRule {
               KubeAuditRule.QUORUM,
               Severity.CRITICAL,
               AuditedKube.SUBJECT,
-              planes + ", and etcd has no leader. Nothing else can be checked until it has one.",
+              planes + ", and etcd has no leader. Nothing else can be checked until etcd has one.",
               new Weakness.Visible("get", "nodes"),
               List::of,
               "Start the control planes that are down."));

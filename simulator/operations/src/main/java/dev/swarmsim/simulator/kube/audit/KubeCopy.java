@@ -159,7 +159,7 @@ public final class KubeCopy implements AuditedCopy {
 
   @Override
   public List<String> diff(Remedy remedy) {
-    return manifests.map(all -> ManifestDiff.of(remedy, audited(), all)).orElse(List.of());
+    return ManifestDiff.of(remedy, audited(), manifests);
   }
 
   @Override
@@ -246,7 +246,7 @@ public final class KubeCopy implements AuditedCopy {
       effects.add(
           new SideEffect.Caution(
               Optional.empty(),
-              "Whether it works in your cluster depends on "
+              "Whether the fix works in your cluster depends on "
                   + String.join("; and on ", unknown)
                   + "."));
     }

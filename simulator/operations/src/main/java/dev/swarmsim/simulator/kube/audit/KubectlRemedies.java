@@ -171,7 +171,7 @@ final class KubectlRemedies {
         : Stream.of(
             new Remedy(
                 List.of(Stream.concat(Stream.of("uncordon"), names.stream()).toList()),
-                "Their maintenance must be over.",
+                "The maintenance of these nodes must be over.",
                 ""));
   }
 
@@ -264,7 +264,7 @@ final class KubectlRemedies {
     if (!removed.isEmpty() && PodLevels.rolls(object)) {
       remedies.add(
           patch(object, patch, "remove " + String.join(" and ", removed))
-              .provided("It must be able to run on any node."));
+              .provided("The program must be able to run on any node."));
     }
     return remedies.stream();
   }
@@ -295,7 +295,8 @@ final class KubectlRemedies {
             object,
             (daemon ? "spec.updateStrategy" : "spec.strategy") + ".rollingUpdate",
             Tree.of("maxSurge", 0, "maxUnavailable", 1))
-        .provided(object.count("spec.replicas") == 1 ? "Each update then interrupts it." : "");
+        .provided(
+            object.count("spec.replicas") == 1 ? "Each update then interrupts the program." : "");
   }
 
   /** Returns the deletion of pods on lost nodes, which no kubelet will confirm. */

@@ -29,8 +29,8 @@ final class ManagedObjects {
                 name ->
                     Weakness.MANAGED
                         + name
-                        + ", so change it there, or waive this."
-                        + (weakness.advice().startsWith("Its ") ? " " + weakness.advice() : ""))
+                        + ", so make the change there, or waive this."
+                        + (weakness.advice().startsWith("The pod") ? " " + weakness.advice() : ""))
             .orElse(weakness.advice()));
   }
 

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.kube.audit;
 
+import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.patch.MergePatch;
 import dev.swarmsim.kubernetes.schema.ApiKind;
@@ -27,10 +28,22 @@ final class ManifestDiff {
    * Returns the lines; none if a command of the remedy does something else than to change a
    * manifest.
    */
-  static List<String> of(Remedy remedy, AuditedKube cluster, ManifestSet manifests) {
+  static List<String> of(Remedy remedy, AuditedKube cluster, Optional<ManifestSet> manifests) {
     var changed = new LinkedHashMap<Tree, Tree>();
     for (List<String> words : remedy.commands()) {
-      Optional<Tree> written = manifests.written(cluster.target(words));
+      Tree target = cluster.target(words);
+      // An object with a controller has no manifest of its own.
+      Optional<Tree> written =
+          manifests
+              .flatMap(all -> all.written(target))
+              .or(
+                  () ->
+                      Optional.of(target)
+                          .filter(
+                              one ->
+                                  cluster.hasOwnNodes()
+                                      && !one.isEmpty()
+                                      && Owners.controller(one).isEmpty()));
       if (written.isEmpty() || !words.getFirst().matches("patch|scale")) {
         return List.of();
       }
@@ -53,7 +66,15 @@ final class ManifestDiff {
           diff.lines.add(
               "@@ %s %s, in %s"
                   .formatted(
-                      before.text("kind"), before.name(), manifests.origin(before).orElseThrow()));
+                      before.text("kind"),
+                      before.name(),
+                      manifests
+                          .flatMap(all -> all.origin(before))
+                          .map(Object::toString)
+                          .orElse(
+                              before.namespace().isEmpty()
+                                  ? "the cluster"
+                                  : "the namespace " + before.namespace())));
           diff.compare(before, after, "");
         });
     return diff.lines;

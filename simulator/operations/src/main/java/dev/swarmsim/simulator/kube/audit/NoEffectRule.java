@@ -50,7 +50,7 @@ final class NoEffectRule {
                     budget,
                     "budget",
                     "selects no pod, and so protects none",
-                    "Correct its selector, or delete it."));
+                    "Correct the selector, or delete the budget."));
   }
 
   private static Optional<Weakness> autoscaler(AuditedKube cluster, Tree scaler) {
@@ -63,7 +63,7 @@ final class NoEffectRule {
                   scaler,
                   "autoscaler",
                   "is for the %s %s, which does not exist".formatted(target.kind(), target.name()),
-                  "Correct its scaleTargetRef, or delete it."))
+                  "Correct the scaleTargetRef, or delete the autoscaler."))
           .filter(any -> cluster.knowsTargetOf(scaler));
     }
     return cluster.state().ready(target).stream()

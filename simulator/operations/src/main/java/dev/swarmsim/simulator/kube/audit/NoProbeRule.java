@@ -62,15 +62,15 @@ final class NoProbeRule {
     var trial =
         new KubeTrial(
             "hangs",
-            "one of its pods hangs",
+            "a pod of " + workload.label() + " hangs",
             run -> {},
             run ->
                 run.state().ready(workload).stream()
                     .limit(1)
-                    .forEach(one -> run.inject(new ContainerFault.Hang(List.of(one.name())))),
+                    .forEach(one -> run.inject(new ContainerFault.Hang(List.of(one.key())))),
             HANG_NANOS,
             run ->
-                Optional.of("it still gets requests after " + Prose.duration(HANG_NANOS))
+                Optional.of("that pod still gets requests after " + Prose.duration(HANG_NANOS))
                     .filter(text -> run.watch().impact(workload).stopped().isEmpty()));
     return Optional.of(
         new Weakness(
@@ -83,7 +83,8 @@ final class NoProbeRule {
                 PodLevels.rolls(object) ? probes(object, containers, ports.getFirst()) : List.of(),
             PodLevels.rolls(object)
                 ? ""
-                : "Add a readinessProbe to its template, and delete its pods one by one."));
+                : "Add a readinessProbe to the workload's template, and delete its pods one by"
+                    + " one."));
   }
 
   /** A connection alone proves little, since the kernel accepts it for a program that hangs. */

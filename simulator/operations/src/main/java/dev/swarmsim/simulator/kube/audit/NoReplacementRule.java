@@ -49,11 +49,11 @@ final class NoReplacementRule {
               Severity.HIGH,
               subject,
               workload.label()
-                  + " is a pod without a controller. A drain needs --force for it, and loses it"
-                  + " too.",
+                  + " is a pod without a controller. A drain needs --force, and then deletes the"
+                  + " pod for good.",
               trial,
               List::of,
-              "Put its spec into a Deployment."));
+              "Put the pod's spec into a Deployment."));
     } else if (workload.is(ApiKind.STATEFUL_SET)) {
       return Optional.of(
           new Weakness(
@@ -71,7 +71,8 @@ final class NoReplacementRule {
                       KubectlRemedies.forceDelete(cluster.state(), pods)
                           .asRecovery()
                           .provided(
-                              "It is for after the failure, and only if the node is really off.")),
+                              "Use the fix after the failure, and only if the node is really"
+                                  + " off.")),
               "If your provider removes lost nodes, or this is in your runbook, waive this.",
               cluster.unknowns().ofStranded(object).stream().toList()));
     }
@@ -107,6 +108,6 @@ final class NoReplacementRule {
                         KubectlRemedies.set(
                             object, KubectlRemedies.POD + "tolerations", tolerations))
                     : List.of(),
-            "Or tolerate only the taints that it needs."));
+            "Or tolerate only the taints that the pod needs."));
   }
 }

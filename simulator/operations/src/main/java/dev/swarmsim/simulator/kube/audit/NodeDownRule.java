@@ -31,6 +31,6 @@ final class NodeDownRule {
                                 Remedy.of("delete", "node", node.name())
                                     .provided(
                                         "This is for a node that is off, and will not return.")),
-                    "Otherwise start it."));
+                    "Otherwise start the node."));
   }
 }

@@ -86,7 +86,7 @@ final class NotRunningRule {
                 pods(state, workload),
                 () -> remedies(cluster, workload),
                 pending.isEmpty()
-                    ? "Its events and logs show the cause."
+                    ? "The pods' events and logs show the cause."
                     : "Or provide a node that meets its requirements.",
                 doubts(cluster, workload))
             .causedBy(ofProgram ? "" : reason));
@@ -188,11 +188,11 @@ final class NotRunningRule {
         KubeAuditRule.NOT_RUNNING,
         Severity.HIGH,
         cluster.subject(workload),
-        "At the import, the API server rejected the new pods of %s. The copy admits them, so the cause is something that it lacks%s."
+        "At the import, the API server rejected the new pods of %s. The copy admits them, so the cause is something that the copy lacks%s."
             .formatted(workload.label(), gates.isEmpty() ? "" : ", such as " + Prose.list(gates)),
         new Weakness.Visible(
             "get", "events", "-n", workload.namespace(), "--field-selector", "reason=FailedCreate"),
         List::of,
-        "The event names it.");
+        "The event names the cause.");
   }
 }

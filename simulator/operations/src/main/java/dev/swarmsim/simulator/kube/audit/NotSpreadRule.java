@@ -45,7 +45,7 @@ final class NotSpreadRule {
                             disk.isPresent()
                                 ? StuckRolloutRule.OWN_CLAIMS
                                 : cluster.sample(workload).has("spec.affinity.podAffinity")
-                                    ? "Its podAffinity may keep them together."
+                                    ? "The pods' podAffinity may keep them together."
                                     : "")
                         .sharing(disk.isPresent() ? "" : loss.name()));
   }

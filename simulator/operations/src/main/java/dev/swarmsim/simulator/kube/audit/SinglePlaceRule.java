@@ -81,9 +81,9 @@ final class SinglePlaceRule {
                                   cluster, cluster.state().object(workload), pod, loss.nodes())
                               .toList(),
                   hasData
-                      ? "If it must stay with its data, replicate or back up the data, and waive"
-                          + " this."
-                      : "Or add a node on which it can run.",
+                      ? "If the program must stay with its data, replicate or back up the data, and"
+                          + " waive this."
+                      : "Or add a node on which the program can run.",
                   doubts);
             });
   }

@@ -42,7 +42,8 @@ final class SingleReplicaRule {
       return List.of();
     }
     Remedy scale =
-        KubectlRemedies.scale(cluster, workload, 2).provided("It must be able to run twice.");
+        KubectlRemedies.scale(cluster, workload, 2)
+            .provided("Two copies of the program must be able to run side by side.");
     return Stream.concat(
             Stream.of(scale),
             KubectlRemedies.spread(cluster, workload).stream()

@@ -198,7 +198,7 @@ final class StuckRolloutRule {
                                         cluster.state().object(workload),
                                         recreate,
                                         "set spec.strategy: {type: Recreate}")
-                                    .provided("Each update then interrupts it.")),
+                                    .provided("Each update then interrupts the program.")),
                     single ? "Or use a volume that is ReadWriteMany." : OWN_CLAIMS));
   }
 }

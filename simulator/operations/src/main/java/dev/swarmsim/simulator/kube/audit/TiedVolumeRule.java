@@ -52,7 +52,7 @@ final class TiedVolumeRule {
                   single ? Severity.MEDIUM : Severity.HIGH,
                   cluster.subject(workload),
                   single
-                      ? "%s has one pod, and its volume keeps it %s."
+                      ? "%s has one pod, and its volume keeps that pod %s."
                           .formatted(workload.label(), AuditedKube.at(loss))
                       : "All %s pods of %s are kept %s by their volumes."
                           .formatted(pods.size(), workload.label(), AuditedKube.at(loss)),
@@ -63,8 +63,7 @@ final class TiedVolumeRule {
                               .map(
                                   harm ->
                                       workload.is(ApiKind.STATEFUL_SET)
-                                          ? "it has no ready pod, and no other node can reach its"
-                                              + " data"
+                                          ? "no pod is ready, and no other node can reach the data"
                                           : harm)),
                   () -> remedies(cluster, workload, loss),
                   "Otherwise replicate the data, or use storage that every zone reaches. If the"
@@ -102,7 +101,7 @@ final class TiedVolumeRule {
                         .then(more)
                         .inSource(spread.source() + ", and spec.replicas: " + (replicas + 1))
                         .provided(
-                            "Its program must copy the data to the new pod, and work without those "
+                            "The program must copy the data to the new pod, and work without those "
                                 + AuditedKube.at(loss)
                                 + ".");
                   })

@@ -53,7 +53,7 @@ final class WebhookDeadlockRule {
           "the matchConditions of the webhook " + hook.text("name") + ", which are not evaluated");
     }
     String text =
-        "The webhook %s must admit the pods of %s, which serve it, and its failurePolicy is Fail."
+        "The webhook %s must admit the pods of %s, which serve that webhook, and has the failurePolicy Fail."
             .formatted(hook.text("name"), first.label());
     // A copy that was imported while the webhook was down has admitted its pods, and one of a
     // scenario has none.

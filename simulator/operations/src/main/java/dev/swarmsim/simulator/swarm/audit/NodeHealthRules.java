@@ -70,7 +70,7 @@ final class NodeHealthRules {
             + more,
         new Weakness.Visible("node", "ls"),
         () -> List.of(remedy.provided("This is for a node that will not return.")),
-        "Otherwise start it.");
+        "Otherwise start the node.");
   }
 
   /** Marking a node as down is an update, so it has been down since its last one or longer. */
@@ -98,9 +98,10 @@ final class NodeHealthRules {
     Duration earliest = reserve(swarm).minus(downTime(swarm, node));
     Duration latest = validity(swarm).minus(downTime(swarm, node));
     if (latest.isNegative()) {
-      return " Its certificate has expired, so it must leave the swarm and join again.";
+      return " The node's certificate has expired, so the node must leave the swarm and join"
+          + " again.";
     }
-    return " It cannot renew its certificate, which %s. It must then leave the swarm and join again."
+    return " The node cannot renew its certificate, which %s. The node must then leave the swarm and join again."
         .formatted(
             earliest.isNegative()
                 ? "may have expired, and will within " + words(latest)
@@ -159,7 +160,7 @@ final class NodeHealthRules {
             },
             0,
             run ->
-                Optional.of("its certificate has expired, and it cannot return")
+                Optional.of("its certificate has expired, and the node cannot return")
                     .filter(
                         text ->
                             !run.after().hasQuorum()

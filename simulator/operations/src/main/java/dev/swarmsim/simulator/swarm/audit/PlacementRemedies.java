@@ -81,7 +81,9 @@ final class PlacementRemedies {
           : List.of();
     }
     String binds =
-        ServiceTraits.binds(service).isEmpty() ? "" : " Its bind mount sources must exist there.";
+        ServiceTraits.binds(service).isEmpty()
+            ? ""
+            : " The sources of its bind mounts must exist there.";
     var remedies = new ArrayList<Remedy>();
     for (String constraint : constraints) {
       Matcher label = LABEL.matcher(constraint);
@@ -118,7 +120,7 @@ final class PlacementRemedies {
                             .provided(
                                 "The label must be true of "
                                     + swarm.state().name(node)
-                                    + "; any other node of which it is true does as well."
+                                    + "; any other node that deserves the label does as well."
                                     + binds)));
       }
     }
@@ -126,7 +128,7 @@ final class PlacementRemedies {
     if (!removable.isEmpty()) {
       remedies.add(
           DockerRemedies.update(service, removals(removable))
-              .provided("It must work on other nodes." + binds)
+              .provided("The program must work on other nodes." + binds)
               .inSource(ofStack(service, "remove the constraint " + String.join(", ", removable))));
     }
     // Tasks that run stay where they are, unless they are restarted.
@@ -168,7 +170,7 @@ final class PlacementRemedies {
             service, Stream.concat(options.stream(), removals(constraints).stream()).toList());
     return options.isEmpty()
         ? remedy
-            .provided("Its volumes must be reachable from other nodes.")
+            .provided("The service's volumes must be reachable from other nodes.")
             .inSource(ofStack(service, "remove the constraint " + String.join(", ", constraints)))
         : remedy
             .provided("Put in your NFS-SERVER and EXPORT, and copy the data there first.")

@@ -49,7 +49,7 @@ final class PlacementRules {
             SwarmRule.DATA_LEFT_BEHIND,
             Severity.CRITICAL,
             name(service),
-            "%s writes to the local volume %s on %s, but a failure, drain or update can move it to another node."
+            "%s writes to the local volume %s on %s, but a failure, drain or update can move the task to another node."
                 .formatted(name(service), volumes, swarm.names(places)),
             trial,
             () -> List.of(PlacementRemedies.pin(swarm, service)),
@@ -85,9 +85,9 @@ final class PlacementRules {
                   WeaknessTrial.powerCut(loss, run -> run.shortage(service)),
                   () -> PlacementRemedies.morePlaces(swarm, service, loss.nodes()),
                   hasData
-                      ? "If it must stay with its data, replicate or back up the data, and waive"
-                          + " this."
-                      : "Or add a node on which it can run.");
+                      ? "If the program must stay with its data, replicate or back up the data, and"
+                          + " waive this."
+                      : "Or add a node on which the program can run.");
             });
   }
 
@@ -142,7 +142,7 @@ final class PlacementRules {
                     SwarmRule.NOT_SPREAD,
                     Severity.MEDIUM,
                     name(service),
-                    "All %s tasks of %s run %s %s, although it may run elsewhere."
+                    "All %s tasks of %s run %s %s, although the service may run elsewhere."
                         .formatted(
                             tasks,
                             name(service),
@@ -173,7 +173,8 @@ final class PlacementRules {
                     () -> {
                       Remedy scale =
                           DockerRemedies.scale(service, 2)
-                              .provided("It must be able to run twice.");
+                              .provided(
+                                  "Two copies of the program must be able to run side by side.");
                       return Stream.concat(
                               Stream.of(scale),
                               PlacementRemedies.zonePreference(swarm, service)

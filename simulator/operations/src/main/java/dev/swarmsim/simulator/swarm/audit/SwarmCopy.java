@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.audit.AuditedCopy;
 import dev.swarmsim.simulator.audit.CapacityReport;
 import dev.swarmsim.simulator.audit.EverydayEvents;
+import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.SideEffect;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.harm.Threshold;
@@ -92,6 +93,11 @@ public final class SwarmCopy implements AuditedCopy {
     return hasQuorum() && audited().knowsServices()
         ? Optional.of(SwarmCapacity.of(audited()))
         : Optional.empty();
+  }
+
+  @Override
+  public List<String> diff(Remedy remedy) {
+    return StackDiff.of(remedy, audited().state());
   }
 
   @Override

@@ -101,7 +101,7 @@ final class TaskHealthRules {
             },
             waits
                 ? "Or provide a node that meets its requirements."
-                : "Its logs show why tasks fail: docker service logs " + name(service)));
+                : "The service's logs show why tasks fail: docker service logs " + name(service)));
   }
 
   /** A service whose latest task has completed is a one-off or runs on a schedule. */
@@ -184,7 +184,7 @@ final class TaskHealthRules {
     var trial =
         new WeaknessTrial(
             "hangs",
-            "a container of it hangs",
+            "a container of " + name(service) + " hangs",
             run -> run.inject(hang),
             HANG_NANOS,
             run ->

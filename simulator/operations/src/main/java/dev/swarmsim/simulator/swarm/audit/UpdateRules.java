@@ -41,7 +41,7 @@ final class UpdateRules {
     }
     Remedy remedy =
         DockerRemedies.update(service, options)
-            .provided(tasks(swarm, service) == 1 ? "Each update then interrupts it." : "")
+            .provided(tasks(swarm, service) == 1 ? "Each update then interrupts the program." : "")
             .inSource(
                 ofStack(
                     service,
@@ -78,7 +78,7 @@ final class UpdateRules {
     Remedy remedy =
         tasks == 1
             ? DockerRemedies.update(service, "--update-order", "start-first")
-                .provided("It must be able to run twice.")
+                .provided("Two copies of the program must be able to run side by side.")
                 .inSource(ofStack(service, "set deploy.update_config.order: start-first"))
             : DockerRemedies.update(service, "--update-parallelism", Integer.toString(tasks / 2))
                 .inSource(ofStack(service, "set deploy.update_config.parallelism: " + tasks / 2));

@@ -1,0 +1,194 @@
+package dev.swarmsim.simulator.swarm.audit;
+
+import static dev.swarmsim.simulator.swarm.audit.ServiceTraits.name;
+
+import dev.swarmsim.scheduler.Defaults;
+import dev.swarmsim.scheduler.model.Service;
+import dev.swarmsim.scheduler.model.TaskSpec;
+import dev.swarmsim.scheduler.model.UpdateConfig;
+import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.simulator.audit.Remedy;
+import dev.swarmsim.simulator.scenario.NodeFault;
+import dev.swarmsim.simulator.scenario.yaml.output.YamlScalars;
+import dev.swarmsim.simulator.stack.Namespace;
+import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
+import dev.swarmsim.simulator.text.Prose;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Shows a fix as a diff of a stack file. The old values are those of the service, which may be
+ * defaults that the file leaves out.
+ */
+final class StackDiff {
+  private final Service service;
+  private final String stack;
+  private final Mapping root = new Mapping();
+
+  /** The changed lines below a key, each after its sign, and the keys that lead to more. */
+  private static final class Mapping {
+    final List<String> lines = new ArrayList<>();
+    final Map<String, Mapping> keys = new LinkedHashMap<>();
+
+    Mapping at(String... path) {
+      Mapping inner = this;
+      for (String key : path) {
+        inner = inner.keys.computeIfAbsent(key, unused -> new Mapping());
+      }
+      return inner;
+    }
+
+    void set(String key, Object old, String now) {
+      lines.add("-" + key + ": " + old);
+      lines.add("+" + key + ": " + now);
+    }
+
+    void write(String indent, List<String> out) {
+      lines.forEach(line -> out.add(line.charAt(0) + indent + line.substring(1)));
+      keys.forEach(
+          (key, inner) -> {
+            out.add(" " + indent + YamlScalars.key(key) + ":");
+            inner.write(indent + "  ", out);
+          });
+    }
+  }
+
+  private StackDiff(Service service) {
+    this.service = service;
+    this.stack = Namespace.of(service.getSpec().getAnnotations());
+  }
+
+  /** Returns the lines; none unless the remedy changes known settings of one service of a stack. */
+  static List<String> of(Remedy remedy, SwarmState state) {
+    var names = new TreeSet<String>();
+    var options = new LinkedHashMap<String, List<String>>();
+    for (List<String> command : remedy.commands()) {
+      List<String> words = command.stream().filter(word -> !word.equals("--force")).toList();
+      if (words.subList(0, 2).equals(List.of("service", "scale"))) {
+        String[] parts = words.getLast().split("=", 2);
+        names.add(parts[0]);
+        options.put("--replicas", List.of(parts[1]));
+      } else if (words.subList(0, 2).equals(List.of("service", "update"))) {
+        names.add(words.getLast());
+        for (int i = 2; i + 2 < words.size(); i += 2) {
+          options.computeIfAbsent(words.get(i), unused -> new ArrayList<>()).add(words.get(i + 1));
+        }
+      }
+    }
+    if (names.size() != 1 || options.isEmpty() || remedy.source().isEmpty()) {
+      return List.of();
+    }
+    var diff = new StackDiff(state.store().named(ObjectKind.SERVICE, names.first()).orElseThrow());
+    for (Map.Entry<String, List<String>> option : options.entrySet()) {
+      if (!diff.add(option.getKey(), option.getValue())) {
+        return List.of();
+      }
+    }
+    var lines = new ArrayList<>(List.of("@@ the file of the stack " + diff.stack));
+    diff.root.write("", lines);
+    return lines;
+  }
+
+  /** Returns false for an unknown option. */
+  private boolean add(String option, List<String> values) {
+    TaskSpec task = service.getSpec().getTask();
+    UpdateConfig update = Defaults.update(service.getSpec());
+    String value = values.getLast();
+    switch (option) {
+      case "--replicas" ->
+          own("deploy").set("replicas", service.getSpec().getReplicated().getReplicas(), value);
+      case "--constraint-add" -> changeConstraints(List.of(), values);
+      case "--constraint-rm" -> changeConstraints(values, List.of());
+      case "--placement-pref-add" ->
+          own("deploy", "placement")
+              .lines
+              .addAll(
+                  List.of(
+                      "+preferences:",
+                      "+  - spread: " + YamlScalars.inFlow(value.substring("spread=".length()))));
+      case "--reserve-memory" ->
+          own("deploy", "resources", "reservations")
+              .set("memory", (task.getReservations().getMemoryBytes() >> 20) + "M", value);
+      case "--reserve-cpu" ->
+          own("deploy", "resources", "reservations")
+              .set(
+                  "cpus",
+                  YamlScalars.quoted(
+                      NodeFault.Shrink.decimal(task.getReservations().getNanoCpus())),
+                  YamlScalars.quoted(value));
+      case "--restart-condition" ->
+          own("deploy", "restart_policy")
+              .set("condition", Prose.word(task.getRestart().getCondition()), value);
+      case "--restart-max-attempts" ->
+          own("deploy", "restart_policy")
+              .set("max_attempts", task.getRestart().getMaxAttempts(), value);
+      case "--update-order" ->
+          own("deploy", "update_config").set("order", Prose.word(update.getOrder()), value);
+      case "--update-parallelism" -> {
+        if (!value.equals(Long.toString(update.getParallelism()))) {
+          own("deploy", "update_config").set("parallelism", update.getParallelism(), value);
+        }
+      }
+      case "--health-cmd" ->
+          own()
+              .lines
+              .addAll(
+                  List.of(
+                      "+healthcheck:", "+  test: " + YamlScalars.quoted(value.replace("$", "$$"))));
+      case "--health-interval" -> own().lines.add("+  interval: " + value);
+      case "--health-start-period" -> own().lines.add("+  start_period: " + value);
+      case "--mount-add" -> values.forEach(this::replaceVolume);
+      default -> {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** A list without items would be null, which a stack file rejects. */
+  private void changeConstraints(List<String> removed, List<String> added) {
+    List<String> old = service.getSpec().getTask().getPlacement().getConstraintsList();
+    List<String> lines = own("deploy", "placement").lines;
+    boolean emptied = added.isEmpty() && removed.containsAll(old);
+    lines.add((old.isEmpty() ? "+" : emptied ? "-" : " ") + "constraints:");
+    old.forEach(
+        item ->
+            lines.add((removed.contains(item) ? "-" : " ") + "  - " + YamlScalars.inFlow(item)));
+    added.forEach(item -> lines.add("+  - " + YamlScalars.inFlow(item)));
+    if (emptied) {
+      lines.add("+constraints: []");
+    }
+  }
+
+  private void replaceVolume(String mount) {
+    var fields = new LinkedHashMap<String, String>();
+    Stream.of(mount.split(",(volume-opt=|(?=target=))", -1))
+        .map(field -> field.split("=", 2))
+        .forEach(pair -> fields.put(pair[0], pair[1]));
+    String name = withoutStack(fields.remove("source"));
+    String target = fields.remove("target");
+    ServiceTraits.container(service).getMountsList().stream()
+        .filter(old -> old.getTarget().equals(target))
+        .forEach(
+            old ->
+                own("volumes")
+                    .lines
+                    .add("-- " + YamlScalars.inFlow(withoutStack(old.getSource()) + ":" + target)));
+    own("volumes").lines.add("+- " + YamlScalars.inFlow(name + ":" + target));
+    List<String> volumes = root.at("volumes").lines;
+    volumes.addAll(List.of("+" + YamlScalars.key(name) + ":", "+  driver_opts:"));
+    fields.forEach((key, value) -> volumes.add("+    " + key + ": " + YamlScalars.inFlow(value)));
+  }
+
+  private Mapping own(String... path) {
+    return root.at("services", withoutStack(ServiceTraits.name(service))).at(path);
+  }
+
+  private String withoutStack(String name) {
+    return name.startsWith(stack + "_") ? name.substring(stack.length() + 1) : name;
+  }
+}

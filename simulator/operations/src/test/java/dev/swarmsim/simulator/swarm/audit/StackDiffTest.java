@@ -1,0 +1,115 @@
+package dev.swarmsim.simulator.swarm.audit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import dev.swarmsim.scheduler.model.Mount;
+import dev.swarmsim.scheduler.model.ServiceSpec;
+import dev.swarmsim.scheduler.model.TaskSpec;
+import dev.swarmsim.simulator.audit.Remedy;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
+import dev.swarmsim.simulator.swarm.rehearsal.Rehearsal;
+import dev.swarmsim.simulator.swarm.rehearsal.TestSwarms;
+import dev.swarmsim.simulator.text.json.Json;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StackDiffTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          deploy: {replicas: 1} | service scale s_web=2
+          deploy: {placement: {}} | service update --constraint-add node.hostname==m1 s_web
+          deploy: {placement: {constraints: [node.role == manager]}} | service update --constraint-rm "node.role == manager" s_web
+          deploy: {placement: {constraints: [node.role==manager, node.hostname==m1]}} | service update --constraint-rm node.hostname==m1 --force s_web
+          deploy: {placement: {}} | service update --placement-pref-add spread=node.labels.zone s_web
+          deploy: {resources: {reservations: {memory: 1G, cpus: "2"}}} | service update --reserve-memory 768M --reserve-cpu 1.5 s_web
+          deploy: {restart_policy: {condition: none, max_attempts: 3}} | service update --restart-condition on-failure --restart-max-attempts 0 s_web
+          deploy: {update_config: {order: start-first, parallelism: 0}} | service update --update-order stop-first --update-parallelism 1 s_web
+          deploy: {} | service update --health-cmd "true a: b" --health-interval 10s --health-start-period 1m s_web
+          """)
+  void changedStackFileHasTheEffectOfTheCommand(String settings, String command) {
+    Rehearsal typed = deployed("services: {web: {image: app, " + settings + "}}");
+    List<String> words = DockerCommandLine.parse(command);
+    List<Object> before = settingsOf(typed);
+
+    Rehearsal edited = deployed(changedFile(typed, words));
+    WeaknessTrial.type(typed, words);
+
+    assertNotEquals(before, settingsOf(edited));
+    assertEquals(settingsOf(typed), settingsOf(edited));
+  }
+
+  @Test
+  void sharedVolumeIsDeclaredWithItsOptions() {
+    Rehearsal local =
+        deployed("{services: {web: {image: app, volumes: ['data:/v']}}, volumes: {data: {}}}");
+    String file =
+        changedFile(
+            local,
+            List.of(
+                "service",
+                "update",
+                "--mount-add",
+                "source=s_data-shared,target=/v,volume-opt=o=addr=h,volume-opt=device=:/e",
+                "s_web"));
+
+    Mount mount =
+        ServiceTraits.container(deployed(file).state().services().getFirst()).getMounts(0);
+
+    assertEquals(List.of("s_data-shared", "/v"), List.of(mount.getSource(), mount.getTarget()));
+    assertEquals(
+        Map.of("o", "addr=h", "device", ":/e"), mount.getVolume().getDriver().getOptionsMap());
+  }
+
+  @Test
+  void fixWithAnUnknownOptionHasNoPartialDiff() {
+    Remedy remedy =
+        Remedy.of("service", "update", "--replicas", "2", "--network-add", "n", "s_web")
+            .inSource("a change");
+
+    assertEquals(
+        List.of(), StackDiff.of(remedy, deployed("services: {web: {image: app}}").state()));
+  }
+
+  private static String changedFile(Rehearsal swarm, List<String> words) {
+    return StackDiff.of(new Remedy(List.of(words), "", "a change"), swarm.state()).stream()
+        .skip(1)
+        .filter(line -> !line.startsWith("-"))
+        .map(line -> line.substring(1) + "\n")
+        .collect(Collectors.joining())
+        .replace("  web:\n", "  web:\n    image: app\n");
+  }
+
+  private static Rehearsal deployed(String file) {
+    Rehearsal swarm =
+        Rehearsal.open(
+            TestSwarms.read(
+                "{scenario: 1, name: t, cluster: {managers: 1}, files: {s.yml: %s}, steps: [{at: 5s, on: m1, docker: stack deploy -c s.yml s}]}"
+                    .formatted(Json.compact(file))));
+    assertEquals(Optional.empty(), swarm.failedSetup());
+    return swarm;
+  }
+
+  private static List<Object> settingsOf(Rehearsal swarm) {
+    ServiceSpec spec = swarm.state().services().getFirst().getSpec();
+    TaskSpec task = spec.getTask();
+    return List.of(
+        spec.getReplicated().getReplicas(),
+        task.getPlacement().getConstraintsList(),
+        task.getPlacement().getSpreadList(),
+        task.getReservations(),
+        task.getRestart().getCondition(),
+        task.getRestart().getMaxAttempts(),
+        spec.getUpdate().getOrder(),
+        spec.getUpdate().getParallelism(),
+        task.getContainer().getHealthCheck());
+  }
+}
