@@ -194,7 +194,7 @@ class CalmPageTest {
       Browser browser = page.browser;
       browser.call("Network.setBlockedURLs", Map.of("urls", List.of("*/feed.js")));
       browser.eval("location.reload()");
-      browser.await("document.getElementById('connecting') && document.readyState === 'complete'");
+      browser.await("document.querySelector('.connecting') && document.readyState === 'complete'");
 
       assertEquals(List.of("Connecting…"), texts(browser, "#connecting, button, .card"));
     }

@@ -66,9 +66,9 @@ class DashboardTest {
       browser.awaitText(
           HEADLINE, "Zone b has no power: 1 workload is down, and 9 have too few pods.");
       page.pass(1, 130);
-      browser.awaitText(HEADLINE, "on the timeline");
+      browser.awaitText(HEADLINE, "A replacement starts in about");
 
-      assertTrue(browser.text(HEADLINE).contains("zoo/ledger is down: 1 pod is lost with node w"));
+      assertTrue(browser.text(HEADLINE).contains("zoo/ledger is down: its only pod was on node w"));
       assertEquals("zoo/ledger", browser.eval(ROWS + "[0]"));
       assertEquals(
           true,
@@ -84,7 +84,7 @@ class DashboardTest {
 
       MatchResult clock =
           Pattern.compile("at (\\d+):(\\d+)")
-              .matcher(browser.text(HEADLINE))
+              .matcher(browser.text("[data-workload]"))
               .results()
               .findFirst()
               .orElseThrow();
@@ -154,7 +154,7 @@ class DashboardTest {
       page.browser.awaitText(HEADLINE, "5 nodes have no power");
       page.browser.awaitText(".table-room", "waits for its node");
 
-      assertFalse(page.browser.text(".table-room").contains("evicted later"));
+      assertFalse(page.browser.text(".table-room").contains("new pod later"));
     }
   }
 

@@ -40,7 +40,7 @@ export class SplitFigures {
    * @param {number} t the time in view
    */
   draw(recording, other, t) {
-    this.element.hidden = !other;
+    this.element.toggleAttribute("hidden", !other);
     if (!other) return;
     const {figures, missed, beside} = other.state ?? {}, {end} = other.recording;
     if (missed?.length) return this.#table.draw(null, "", `No figures to compare: ${missed[0]}`);

@@ -69,11 +69,12 @@ export class NodeMap {
     this.#select = select;
     this.#unplaced = new Squares(select);
     this.#waiting = html("div", {class: "unplaced"}, this.#waitingTitle, this.#unplaced.element);
-    this.element = html("div", {class: "node-map", role: "group", "aria-label": "Nodes"}, this.#zones, this.#waiting, this.#key);
+    const room = html("div", {class: "map-room"}, this.#zones);
+    this.element = html("div", {class: "node-map", role: "group", "aria-label": "Nodes"}, room, this.#waiting, this.#key);
     new ResizeObserver(() => {
-      this.#size = {width: this.#zones.offsetWidth, height: this.#zones.offsetHeight};
+      this.#size = {width: room.offsetWidth, height: room.offsetHeight};
       this.#fit();
-    }).observe(this.#zones, {box: "border-box"});
+    }).observe(room);
   }
 
   /**
@@ -132,7 +133,8 @@ export class NodeMap {
     if (!width || !differs(this.#zones, [...this.#zoneElements.keys()], counts, this.#mostUnits, width, height)) return;
     const {rows, square, look} = layoutOf(counts, this.#mostUnits, width, height);
     this.#zones.className = `zones ${look}`;
-    this.#zones.style.cssText = `--square: ${square}px; --rows: ${rows}`;
+    // With a fixed size, the tiles keep their layout while the grids around them try other heights.
+    this.#zones.style.cssText = `width: ${width}px; height: ${height}px; --square: ${square}px; --rows: ${rows}`;
     zones.forEach((zone, i) => zone.style.setProperty("--columns", String(Math.ceil(counts[i] / rows) || 1)));
   }
 }

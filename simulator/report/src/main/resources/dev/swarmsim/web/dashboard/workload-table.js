@@ -5,8 +5,8 @@ import {arrange, differs, html, setChildren, setText} from "../ui/dom.js";
 import {byName, capital, plural} from "../ui/format.js";
 import {rove} from "../ui/roving.js";
 
-/** Rows are added in such steps, since thousands would slow down every frame. The filters always search all. */
-const PAGE = 200;
+/** Rows are added in such steps while the user scrolls, since hundreds would slow down every frame. The filters always search all. */
+const PAGE = 50;
 
 /**
  * A word matches part of a workload's name, kind or reason, or the whole name of a node that it runs on.
@@ -30,7 +30,7 @@ export class WorkloadTable {
   #more = html("button", {type: "button"});
   #empty = html("p");
   #scroller = html("div", {class: "table-room"}, html("table", {}, html("thead", {}, this.#head), this.#body), this.#more, this.#empty);
-  element = html("div", {class: "workload-table"}, html("div", {class: "filters"}, this.#search, this.#groups, this.#count), this.#scroller);
+  element = html("div", {class: "workload-table"}, html("div", {class: "filters"}, this.#search, this.#groups, this.#count), html("div", {class: "table-place"}, this.#scroller));
   /** @type {Map<string, HTMLTableRowElement>} */
   #rows = new Map();
   #limit = PAGE;
@@ -45,6 +45,7 @@ export class WorkloadTable {
     this.#select = select;
     this.#search.oninput = this.#groups.onchange = () => {
       this.#scroller.scrollTop = 0;
+      this.#limit = PAGE;
       redraw();
     };
     this.#search.onkeydown = event => {
@@ -56,6 +57,7 @@ export class WorkloadTable {
       this.#limit += PAGE;
       redraw();
     };
+    new IntersectionObserver(entries => entries.at(-1)?.isIntersecting && this.#more.click(), {root: this.#scroller, rootMargin: "100px"}).observe(this.#more);
   }
 
   /** @param {string} workload */

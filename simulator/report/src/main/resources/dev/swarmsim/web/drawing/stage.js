@@ -103,6 +103,7 @@ export class Stage {
     const view = this.showsDashboard ? this.dashboard.element : this.#room;
     if (this.element.lastChild !== view) {
       this.element.lastChild?.replaceWith(view);
+      this.element.toggleAttribute("data-dashboard", this.showsDashboard);
       this.frame = null;
     }
     if (this.showsDashboard) this.#drawDashboard(frame); else this.#drawScene(frame, playing);

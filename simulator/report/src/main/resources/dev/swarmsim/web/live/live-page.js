@@ -197,7 +197,7 @@ export class LivePage {
     if (feed.gone && feed.branch !== MAIN && (this.#requested ?? feed) === feed) return this.showBranch(MAIN);
     this.#drawAlert(feed);
     if (!feed.recording) return;
-    document.getElementById("connecting")?.remove();
+    document.body.classList.toggle("connecting", false);
     if (feed === this.#requested) this.#switchTo(feed); else player.update(changed);
     if (changed) for (const listener of this.#listeners) queueMicrotask(listener);
   }

@@ -1,6 +1,6 @@
 // The button that shows Kubernetes beside a swarm, and the other side of a lesson about both.
 /** @import {LivePage} from "./live-page.js" */
-import {html} from "../ui/dom.js";
+import {differs, html} from "../ui/dom.js";
 
 /** @param {LivePage} page */
 export function installSplitView(page) {
@@ -11,8 +11,10 @@ export function installSplitView(page) {
   player.tools.append(button);
   let said = 0, warned = 0;
   player.onFrame(() => {
-    button.hidden = page.state.beside !== "twin";
-    button.ariaPressed = String(page.isSplit);
+    if (differs(button, page.state.beside, page.isSplit)) {
+      button.hidden = page.state.beside !== "twin";
+      button.ariaPressed = String(page.isSplit);
+    }
     /** @type {string[]} */
     const untranslated = page.isSplit && page.otherState?.untranslated || [];
     if (untranslated.length > said) page.terminal.print("Notes on this Kubernetes", "", untranslated.slice(said).join("\n"));

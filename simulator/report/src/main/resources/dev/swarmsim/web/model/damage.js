@@ -1,11 +1,10 @@
 // The damage to a large cluster in one sentence, and its worst case in another.
 /** @import {Health} from "./health.js" */
 /** @import {Frame, Machine, State, Summary} from "./types.js" */
-import {SECOND, capital, clockText, isAre, nodeList, plural} from "../ui/format.js";
+import {SECOND, capital, isAre, listText, nodeList, plural} from "../ui/format.js";
 import {healthOf, lostMachines} from "./health.js";
 import {sentenceOf} from "./sentence.js";
 
-const LIST = new Intl.ListFormat("en-GB");
 const MAX_NAMED = 3;
 
 /** @param {number} count */
@@ -23,7 +22,7 @@ function placesOf({machines}, some) {
   const zones = [...new Set(some.map(({zone}) => zone))].filter(zone => zone && !partial.has(zone));
   const others = some.filter(({zone}) => !zones.includes(zone));
   if (!zones.length) return [others.length > 1 ? capital(plural(others.length, "node")) : `Node ${nodeList(others)}`, others.length];
-  const named = zones.length > MAX_NAMED ? plural(zones.length, "zone") : `Zone${zones.length > 1 ? "s" : ""} ${LIST.format(zones)}`;
+  const named = zones.length > MAX_NAMED ? plural(zones.length, "zone") : `Zone${zones.length > 1 ? "s" : ""} ${listText(zones)}`;
   return [named + (others.length ? ` and ${plural(others.length, "more node")}` : ""), zones.length + others.length];
 }
 
@@ -66,7 +65,7 @@ export function describe({name, ready, desired, tone, reason, outlook}, {words, 
   const count = tone === "bad" ? "is down" : desired ? `has ${ready} of ${plural(desired, words.unit)} ready` : `needs no ${words.unit} now`;
   // A scheduler's message continues with what preemption has tried.
   const cause = reason && `${ready < desired ? ":" : ", and"} ${reason.replace(/\.( .*)?$/s, "")}`;
-  return `${name} ${count}${cause}. ${outlook?.text.replace("{when}", `${wait}, at ${clockText(outlook.at ?? 0, 0)} on the timeline`) ?? ""}`.trim();
+  return `${name} ${count}${cause}. ${outlook?.text.replace("{when}", wait) ?? ""}`.trim();
 }
 
 /**

@@ -77,7 +77,10 @@ function examineAll(state) {
   }
   /** @param {Health} health */
   const share = ({ready, desired}) => ready < desired ? ready / desired : 1;
+  const blocked = (!state.quorum?.writable || state.orchestrator.controlTrouble(state)?.[0] === "bad")
+    && {brief: "not replaced", text: `Nothing is replaced until the ${state.words.manager}s work again.`};
   return [...unitsOf].map(([name, units]) => examine(state, lost, name, units.sort(worstFirst), stored.get(name)))
+    .map(health => blocked && health.ready < health.desired ? {...health, outlook: blocked} : health)
     .sort((a, b) => TONES.indexOf(a.tone) - TONES.indexOf(b.tone) || share(a) - share(b) || byName(a.name, b.name));
 }
 
@@ -98,11 +101,9 @@ function examine(state, lost, name, units, workload) {
     ?? [error || (ready < desired ? `${plural(desired - ready, words.unit)} ${isAre(desired - ready)} not created`
       : Object.hasOwn(UPDATES, update) ? `the ${words.update} ${UPDATES[update]}` : ""), null];
   return {
-    name, group, mode, desired, ready, units, reason,
+    name, group, mode, desired, ready, units, reason, outlook,
     label: group && [`${group}/`, `${group}_`].some(prefix => name.startsWith(prefix)) ? name.slice(group.length + 1) : name,
     tone: desired && !ready ? "bad" : reason ? "tight" : desired ? "good" : "none",
-    outlook: ready < desired && !(state.quorum?.writable && state.orchestrator.controlTrouble(state)?.[0] !== "bad")
-      ? {brief: "not replaced", text: `Nothing is replaced until the ${words.manager}s work again.`} : outlook,
   };
 }
 
@@ -131,7 +132,9 @@ function unitTrouble({words, orchestrator}, lost, units, workload) {
   if (stranded.length) {
     const machines = [...new Set(stranded.flatMap(({machine}) => lost.get(machine) ?? []))];
     const next = stranded.reduce((a, b) => b.evicted < a.evicted ? b : a);
-    return [are(stranded, `lost with ${machines.length === 1 ? "node " : ""}${nodeList(machines)}`), orchestrator.outlook(next, /** @type {Machine} */ (lost.get(next.machine)), workload)];
+    const place = `on ${machines.length === 1 ? "node " : ""}${nodeList(machines)}`;
+    const reason = units.length === 1 ? `its only ${words.unit} was ${place}` : are(stranded, `lost, ${place}`);
+    return [reason, orchestrator.outlook(next, /** @type {Machine} */ (lost.get(next.machine)), workload)];
   }
   const same = unready.filter(({state}) => state === unready[0].state), [{state, error}] = same;
   const what = !kept.length ? "still ending" : state === "lost" ? "stopped" : state === "unready" ? "not ready" : "starting";

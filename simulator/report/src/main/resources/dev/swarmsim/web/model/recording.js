@@ -221,6 +221,17 @@ export class Recording {
   }
 
   /**
+   * Returns the last time up to t at which more happened than the growth of a Raft log.
+   *
+   * @param {number} t
+   */
+  lastChangeBeyondLogs(t) {
+    let index = indexAt(this.changes, t);
+    while (this.changes[index]?.kind === "log") index--;
+    return Math.max(this.changes[index]?.t ?? t, this.lineAt(t)?.t ?? 0);
+  }
+
+  /**
    * Returns the most keys that a kind has had at one time.
    *
    * @param {string} kind

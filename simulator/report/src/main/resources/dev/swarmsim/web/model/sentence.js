@@ -19,7 +19,7 @@ const unitsOf = state => state.machines.flatMap(({units}) => units);
  *
  * @param {State} state
  */
-export const nextEviction = state => unitsOf(state).reduce((first, {evicted}) => Math.min(first, evicted), Infinity);
+export const nextEviction = state => state.machines.reduce((before, {units}) => units.reduce((first, {evicted}) => Math.min(first, evicted), before), Infinity);
 
 /**
  * Returns whether there are workloads and visitors to draw, or may be later.

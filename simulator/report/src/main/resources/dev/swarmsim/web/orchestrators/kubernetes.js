@@ -73,13 +73,13 @@ function outlook({state, evicted, patience, hasDisk}, {status, spared}, {mode, i
   if (state === "terminating" || state === "obsolete") return waits("The pod stays Terminating until its node returns, and has no replacement so far.");
   if (spared) return waits("So many nodes are lost that Kubernetes evicts no pod from them.");
   if (patience === Infinity) return waits("The pod tolerates a lost node, so Kubernetes does not replace it.");
-  const provided = `if another node suits it.${hasDisk ? " The pod's volume may delay or prevent that." : ""}`;
+  const provided = `if it fits on another node.${hasDisk ? " The pod's volume may delay or prevent that." : ""}`;
   if (evicted < Infinity) {
-    return {brief: `evicted at ${clockText(evicted, 0)}`, at: evicted, text: `Kubernetes waits in case the node returns. A replacement starts {when}, ${provided}`};
+    return {brief: `new pod at ${clockText(evicted, 0)}`, at: evicted, text: `Kubernetes waits in case the node returns. A replacement starts {when}, ${provided}`};
   }
   const seconds = patience / SECOND, wait = seconds % 60 ? plural(seconds, "second") : plural(seconds / 60, "minute");
   return status === "down"
-    ? {brief: "evicted later", text: `Kubernetes marks lost nodes one by one, and then waits ${wait}. After that a replacement starts, ${provided}`}
+    ? {brief: "new pod later", text: `Kubernetes marks lost nodes one by one, and then waits ${wait}. After that a replacement starts, ${provided}`}
     : {brief: "not noticed yet", text: `Kubernetes notices a lost node within a minute, and then waits at least ${wait}. After that a replacement starts, ${provided}`};
 }
 

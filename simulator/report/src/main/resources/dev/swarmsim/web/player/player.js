@@ -201,7 +201,8 @@ export class Player {
   draw() {
     const large = this.stage.frame?.machines.reduce((count, machine) => count + 1 + machine.units.length, 0) > LARGE.objects;
     if (!this.playing || !large || performance.now() - this.#state.millis > LARGE.redrawMillis) {
-      this.#state = {time: this.time, millis: performance.now()};
+      // The dashboard draws no log, so it need not follow each entry while it plays.
+      this.#state = {time: this.playing && this.stage.showsDashboard && !this.other ? this.recording.lastChangeBeyondLogs(this.time) : this.time, millis: performance.now()};
     }
     const frame = this.frameOf(this.recording);
     useGlossary(frame.orchestrator.glossary);

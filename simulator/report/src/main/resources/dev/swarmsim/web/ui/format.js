@@ -15,8 +15,10 @@ export const plural = (count, noun) => `${count} ${noun}${count === 1 ? "" : "s"
 export const capital = text => text[0].toUpperCase() + text.slice(1);
 export const isAre = count => count === 1 ? "is" : "are";
 export const byName = new Intl.Collator("en", {numeric: true}).compare;
+const LIST = new Intl.ListFormat("en-GB");
+export const listText = words => LIST.format(words);
 
 /** Lists up to three nodes by name, and more by their number. */
 export function nodeList(nodes) {
-  return nodes.length > 3 ? `${nodes.length} nodes` : new Intl.ListFormat("en-GB").format(nodes.map(node => node.name));
+  return nodes.length > 3 ? `${nodes.length} nodes` : listText(nodes.map(node => node.name));
 }
