@@ -136,7 +136,8 @@ function unitTrouble({words, orchestrator}, lost, units, workload) {
     const reason = units.length === 1 ? `its only ${words.unit} was ${place}` : are(stranded, `lost, ${place}`);
     return [reason, orchestrator.outlook(next, /** @type {Machine} */ (lost.get(next.machine)), workload)];
   }
-  const same = unready.filter(({state}) => state === unready[0].state), [{state, error}] = same;
+  const same = unready.filter(({state}) => state === unready[0].state), [{state, error, hasDisk}] = same;
   const what = !kept.length ? "still ending" : state === "lost" ? "stopped" : state === "unready" ? "not ready" : "starting";
-  return [are(same, error && what === "starting" ? `${what}: ${error}` : what), null];
+  const why = what !== "starting" ? "" : error ? `: ${error}` : hasDisk ? ", or waiting for a volume" : "";
+  return [are(same, what + why), null];
 }

@@ -184,7 +184,7 @@ final class StuckRolloutRule {
                     text(workload, "its claim " + claim + " is ReadWriteOnce"),
                     new KubeTrial(
                         "rollout off " + node,
-                        "its update chooses another node",
+                        "an update chooses another node",
                         run -> {
                           KubeTrial.type(run, List.of("cordon", node));
                           KubeTrial.type(run, KubectlRemedies.on(workload, "rollout", "restart"));

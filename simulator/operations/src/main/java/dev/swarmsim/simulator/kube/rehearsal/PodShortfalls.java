@@ -25,7 +25,7 @@ public final class PodShortfalls {
   public static final String NO_QUORUM = "no pod is replaced without a quorum";
 
   /** The reason for a pod that has no controller. */
-  public static final String UNMANAGED = "it has no controller, so nothing replaces it";
+  public static final String UNMANAGED = "the pod has no controller, so nothing replaces it";
 
   /** The reason for a pod of a stateful set on a lost node. */
   public static final String STATEFUL =
@@ -69,7 +69,7 @@ public final class PodShortfalls {
                                 && !state.isUp(node)
                                 && !state.ready(workload).isEmpty())
                     .findFirst()
-                    .map(node -> "it waits for its pod on " + node + ", which is down"))
+                    .map(node -> "the daemon set waits for its pod on " + node + ", which is down"))
         .or(
             () ->
                 unready.stream()
