@@ -32,8 +32,9 @@ function placesOf({machines}, some) {
  * @param {State} state
  */
 function causeOf(state) {
-  const lost = lostMachines(state), closed = state.machines.filter(({manager, availability}) => availability && availability !== "active" && !manager);
-  if (!lost.length && !closed.length) return "";
+  const lost = lostMachines(state), closed = state.machines.filter(({availability}) => availability && availability !== "active");
+  // Many clusters keep their managers drained.
+  if (!lost.length && closed.every(({manager}) => manager)) return "";
   const [places, count] = placesOf(state, lost.length ? lost : closed);
   if (!lost.length) return `${places} ${isAre(count)} closed to new ${state.words.unit}s`;
   return `${places} ${lost.every(machine => machine.state === "off") ? `${hasHave(count)} no power`
