@@ -8,6 +8,7 @@ import java.io.StringWriter;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /** Runs command lines in-process and captures their output. */
 public final class TestTerminal {
@@ -24,6 +25,7 @@ public final class TestTerminal {
   private BooleanSupplier interrupted = () -> false;
   private String command = "swarmsim";
   private String typed = "";
+  private Predicate<String> interruptingError = printed -> false;
 
   /** Returns a terminal that keeps no failing runs, unless a test names a directory. */
   public TestTerminal(Simulator simulator) {
@@ -44,6 +46,12 @@ public final class TestTerminal {
 
   public TestTerminal interruptedWhen(BooleanSupplier pressed) {
     interrupted = pressed;
+    return this;
+  }
+
+  /** Presses Ctrl-C once standard error has a text. */
+  public TestTerminal interruptedAfterError(String text) {
+    interruptingError = printed -> printed.contains(text);
     return this;
   }
 
@@ -69,7 +77,7 @@ public final class TestTerminal {
             terminal,
             terminal,
             new StringReader(typed),
-            interrupted,
+            () -> interrupted.getAsBoolean() || interruptingError.test(err.toString()),
             command);
     int exitCode =
         new Swarmsim(simulator, context)

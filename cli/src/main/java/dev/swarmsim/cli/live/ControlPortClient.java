@@ -4,6 +4,7 @@ import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.server.api.SimulationControlApi;
+import dev.swarmsim.simulator.text.json.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLDecoder;
@@ -15,17 +16,22 @@ import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
 /** HTTP client for the control port of a served swarm, with the {@code --control} option. */
 final class ControlPortClient {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final long POLL_MILLIS = 100;
+
+  /** After so many polls, a response counts as slow. */
+  private static final int SLOW_POLLS = 20;
 
   @Option(
       names = "--control",
@@ -35,12 +41,19 @@ final class ControlPortClient {
   private String control;
 
   private final BooleanSupplier interrupted;
+  private final String program;
+
+  /** Callback for a response that has not arrived after {@link #SLOW_POLLS}. */
+  private interface SlowResponse {
+    void explain() throws InterruptedException;
+  }
 
   /**
    * @param context reports Ctrl-C, which ends the wait for a response
    */
   ControlPortClient(CliContext context) {
     this.interrupted = context.interrupted();
+    this.program = context.command();
   }
 
   /**
@@ -50,16 +63,37 @@ final class ControlPortClient {
    * @throws UserErrorException if the swarm rejects the request or is unreachable
    */
   String post(String path, String body) throws InterruptedException {
-    return posted(path, body).body().stripTrailing();
+    return posted(path, body, () -> {}).body().stripTrailing();
   }
 
-  private HttpResponse<String> posted(String path, String body) throws InterruptedException {
-    return send(request(path).POST(HttpRequest.BodyPublishers.ofString(body)).build());
+  /**
+   * Runs a docker or kubectl command, which ends only if virtual time passes.
+   *
+   * @param notes receives a line if the command waits for a paused cluster
+   */
+  String command(String path, String body, Consumer<String> notes) throws InterruptedException {
+    return posted(
+            path,
+            body,
+            () -> {
+              if (Json.parse(get("/state?cut=managers")) instanceof Map<?, ?> state
+                  && "0".equals(state.get("speed"))) {
+                notes.accept(
+                    "waiting, because the cluster is paused; in another terminal, run: %s live resume --control %s"
+                        .formatted(program, control));
+              }
+            })
+        .body();
+  }
+
+  private HttpResponse<String> posted(String path, String body, SlowResponse slow)
+      throws InterruptedException {
+    return send(request(path).POST(HttpRequest.BodyPublishers.ofString(body)).build(), slow);
   }
 
   /** Runs a step of a scenario. Returns what it has done, or the step itself if that is unknown. */
   List<String> step(String step) throws InterruptedException {
-    HttpResponse<String> response = posted("/step", step);
+    HttpResponse<String> response = posted("/step", step, () -> {});
     return response
         .headers()
         .firstValue(SimulationControlApi.EFFECTS)
@@ -71,7 +105,7 @@ final class ControlPortClient {
 
   /** Sends a GET request and returns the response body. */
   String get(String path) throws InterruptedException {
-    return send(request(path).GET().build()).body().stripTrailing();
+    return send(request(path).GET().build(), () -> {}).body().stripTrailing();
   }
 
   /** URL-encodes a query value. */
@@ -87,10 +121,11 @@ final class ControlPortClient {
     }
   }
 
-  private HttpResponse<String> send(HttpRequest request) throws InterruptedException {
+  private HttpResponse<String> send(HttpRequest request, SlowResponse slow)
+      throws InterruptedException {
     HttpResponse<String> response;
     try (var client = HttpClient.newHttpClient()) {
-      response = await(client, request);
+      response = await(client, request, slow);
     } catch (HttpTimeoutException late) {
       throw error(
           "no response from %s for %d minutes; if the cluster is paused, run: swarmsim live resume"
@@ -106,11 +141,11 @@ final class ControlPortClient {
     return response;
   }
 
-  private HttpResponse<String> await(HttpClient client, HttpRequest request)
+  private HttpResponse<String> await(HttpClient client, HttpRequest request, SlowResponse slow)
       throws IOException, InterruptedException {
     CompletableFuture<HttpResponse<String>> response =
         client.sendAsync(request, HttpResponse.BodyHandlers.ofString());
-    while (true) {
+    for (int polls = 1; ; polls++) {
       try {
         return response.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
       } catch (TimeoutException notYet) {
@@ -118,6 +153,9 @@ final class ControlPortClient {
           client.shutdownNow();
           throw new UserErrorException(
               ExitCode.INTERRUPTED, "interrupted; the cluster still executes the command");
+        }
+        if (polls == SLOW_POLLS) {
+          slow.explain();
         }
       } catch (ExecutionException failure) {
         throw failure.getCause() instanceof IOException ioError

@@ -84,7 +84,8 @@ public final class DockerCommand extends CliCommand {
   @Override
   public Integer call() throws InterruptedException {
     String on = node.map(name -> "?on=" + ControlPortClient.urlEncode(name)).orElse("");
-    Map<?, ?> printed = (Map<?, ?>) Json.parse(control.post("/docker" + on, line()));
+    Map<?, ?> printed =
+        (Map<?, ?>) Json.parse(control.command("/docker" + on, line(), this::printError));
     String out = printed.get("out").toString();
     printData(FinalProgress.isShownBy(words) ? FinalProgress.of(out) : out, context);
     String err = printed.get("err").toString();

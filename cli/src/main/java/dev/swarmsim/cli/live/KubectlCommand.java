@@ -80,12 +80,13 @@ public final class KubectlCommand extends CliCommand {
     Map<?, ?> printed =
         (Map<?, ?>)
             Json.parse(
-                control.post(
+                control.command(
                     "/kubectl",
                     files.isEmpty()
                         ? line
                         : Json.compact(
-                            new JsonObject().put("line", line).put("files", files).build())));
+                            new JsonObject().put("line", line).put("files", files).build()),
+                    this::printError));
     printData(printed.get("out").toString(), context);
     printed.get("err").toString().lines().forEach(this::printError);
     return ((Long) printed.get("exit")).intValue();

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,6 +77,18 @@ class SessionCommandsTest {
 
     assertEquals("3 virtual seconds for each real one", results.get(1).lastLine());
     assertEquals(0, replayed.exitCode(), replayed.out());
+  }
+
+  @Test
+  @Tag("slow")
+  void commandSaysThatItWaitsForAPausedCluster() throws IOException {
+    served(
+        List.of(),
+        new String[] {"live", "pause"},
+        new String[] {"docker", "service", "create", "--name", "web", "nginx"});
+
+    String printed = results.getLast().err();
+    assertTrue(printed.startsWith("waiting, because the cluster is paused"), printed);
   }
 
   @Test
@@ -487,6 +500,7 @@ class SessionCommandsTest {
                   results.add(
                       new TestTerminal(new WorldSimulator())
                           .typing(input)
+                          .interruptedAfterError("the cluster is paused")
                           .type(words.toArray(String[]::new)));
                   return false;
                 });
