@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -55,5 +58,25 @@ class SimulatedKubernetesTest {
   @Test
   void sameSeedGivesTheSameTrace() {
     assertEquals(deployed(3).stage().traceHash(), deployed(3).stage().traceHash());
+  }
+
+  @Test
+  void ambiguousNameIsCountedTogetherWithAWarning() {
+    SimulatedKubernetes cluster = deployed(4);
+    cluster.kubectl("create deployment web -n kube-public --image nginx");
+    PrintStream original = System.err;
+    var printed = new ByteArrayOutputStream();
+
+    System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
+    try {
+      cluster.eventually(Duration.ofMinutes(1), "running(web) == 7 and running(default/web) == 6");
+    } finally {
+      System.setErr(original);
+    }
+
+    assertTrue(
+        printed
+            .toString(StandardCharsets.UTF_8)
+            .contains("\"web\" matches default/web, kube-public/web"));
   }
 }

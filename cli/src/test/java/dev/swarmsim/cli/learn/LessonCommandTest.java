@@ -49,6 +49,30 @@ class LessonCommandTest {
   }
 
   @Test
+  void ambiguousNameGetsAWarning() throws IOException {
+    String lesson =
+        """
+        lesson: 1
+        name: two-webs
+        title: Two webs
+        cluster: {orchestrator: kubernetes, control-planes: 1, workers: 1}
+        setup:
+          - wait: 10s
+          - kubectl: create deployment web --image nginx
+          - kubectl: create deployment web -n kube-public --image nginx
+          - until: running(web) == 2
+        steps:
+          - {title: Look, say: Both run.}
+        remember: [Names can repeat.]
+        """;
+
+    TestTerminal.CommandResult result = shell.type("lesson", file(lesson));
+
+    assertEquals(ExitCode.SUCCESS, result.exitCode(), result.err());
+    assertTrue(result.err().contains("matches default/web, kube-public/web"), result.err());
+  }
+
+  @Test
   void exampleInTheManualIsConfirmed() throws IOException {
     String example =
         Files.readString(Path.of("../docs/guides/writing-lessons.md")).split("```(yaml)?\n", -1)[1];
