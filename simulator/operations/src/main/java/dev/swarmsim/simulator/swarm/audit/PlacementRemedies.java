@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.survive.Loss;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
+import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -74,16 +75,18 @@ final class PlacementRemedies {
                     !text.strip().startsWith("node.role")
                         && !text.strip().startsWith("node.platform"))
             .toList();
-    if (!confined.isEmpty() && ServiceTraits.writesMounts(service)) {
-      return ServiceTraits.binds(service).stream().allMatch(Mount::getReadOnly)
-              && !removable.isEmpty()
-          ? List.of(shareVolumes(service, removable))
-          : List.of();
-    }
     String binds =
         ServiceTraits.binds(service).isEmpty()
             ? ""
-            : " The sources of its bind mounts must exist there.";
+            : "The sources of the bind mounts must exist on the other nodes.";
+    if (!confined.isEmpty() && ServiceTraits.needsData(service)) {
+      if (removable.isEmpty()
+          || !ServiceTraits.binds(service).stream().allMatch(Mount::getReadOnly)) {
+        return List.of();
+      }
+      Remedy shared = shareVolumes(swarm, service, removable);
+      return List.of(shared.provided(sentences(shared.condition(), binds)));
+    }
     var remedies = new ArrayList<Remedy>();
     for (String constraint : constraints) {
       Matcher label = LABEL.matcher(constraint);
@@ -120,17 +123,18 @@ final class PlacementRemedies {
                             .provided(
                                 "The label must be true of "
                                     + swarm.state().name(node)
-                                    + "; any other node that deserves the label does as well."
-                                    + binds)));
+                                    + "; any other node that deserves the label does as well.")));
       }
     }
     remedies.addAll(activation(swarm));
     if (!removable.isEmpty()) {
       remedies.add(
           DockerRemedies.update(service, removals(removable))
-              .provided("The program must work on other nodes." + binds)
+              .provided("The program must work on other nodes.")
               .inSource(ofStack(service, "remove the constraint " + String.join(", ", removable))));
     }
+    remedies.replaceAll(
+        remedy -> remedy.provided(sentences(remedy.condition(), binds, volumeCondition(service))));
     // Tasks that run stay where they are, unless they are restarted.
     if (swarm.state().running(service).size() < 2) {
       return remedies;
@@ -155,29 +159,72 @@ final class PlacementRemedies {
     return constraints.stream().flatMap(text -> Stream.of("--constraint-rm", text)).toList();
   }
 
-  private static Remedy shareVolumes(Service service, List<String> constraints) {
-    var options = new ArrayList<String>();
-    for (Mount mount : ServiceTraits.container(service).getMountsList()) {
-      if (SwarmState.localVolumes(service).contains(mount.getSource())) {
-        options.add("--mount-add");
-        options.add(
-            "source=%1$s-shared,target=%2$s,volume-opt=type=nfs,volume-opt=o=addr=NFS-SERVER,volume-opt=device=:/EXPORT/%1$s"
-                .formatted(mount.getSource(), mount.getTarget()));
-      }
-    }
+  /** Returns the condition for starting a task on another node; empty without local volumes. */
+  static String volumeCondition(Service service) {
+    List<String> volumes =
+        SwarmState.localMounts(service).stream().map(Mount::getSource).distinct().toList();
+    return volumes.isEmpty()
+        ? ""
+        : "The data of "
+            + Prose.list(volumes)
+            + " must be on the other nodes too, because Docker creates a missing volume without"
+            + " it.";
+  }
+
+  static String sentences(String... parts) {
+    return Stream.of(parts).filter(text -> !text.isEmpty()).collect(Collectors.joining(" "));
+  }
+
+  private static Remedy shareVolumes(
+      AuditedSwarm swarm, Service service, List<String> constraints) {
+    List<Mount> mounts = SwarmState.localMounts(service);
     Remedy remedy =
         DockerRemedies.update(
-            service, Stream.concat(options.stream(), removals(constraints).stream()).toList());
-    return options.isEmpty()
-        ? remedy
-            .provided("The service's volumes must be reachable from other nodes.")
-            .inSource(ofStack(service, "remove the constraint " + String.join(", ", constraints)))
-        : remedy
-            .provided("Put in your NFS-SERVER and EXPORT, and copy the data there first.")
-            .inSource(
-                ofStack(
-                    service,
-                    "give the volume a new name and these driver_opts, and remove the constraint"));
+            service,
+            Stream.concat(
+                    mounts.stream().flatMap(mount -> Stream.of("--mount-add", onNfs(mount))),
+                    removals(constraints).stream())
+                .toList());
+    if (mounts.isEmpty()) {
+      return remedy
+          .provided("The service's volumes must be reachable from other nodes.")
+          .inSource(ofStack(service, "remove the constraint " + String.join(", ", constraints)));
+    }
+    List<String> volumes = mounts.stream().map(Mount::getSource).toList();
+    List<String> others =
+        swarm.state().services().stream()
+            .filter(other -> !other.getId().equals(service.getId()))
+            .filter(
+                other ->
+                    SwarmState.localMounts(other).stream()
+                        .map(Mount::getSource)
+                        .anyMatch(volumes::contains))
+            .map(ServiceTraits::name)
+            .toList();
+    return remedy
+        .provided(
+            sentences(
+                "Put in your NFS-SERVER and EXPORT, and copy the data there first.",
+                others.isEmpty()
+                    ? ""
+                    : "Also change "
+                        + Prose.list(others)
+                        + ", which would otherwise keep using the old volume."))
+        .inSource(
+            ofStack(
+                service,
+                "give the volume a new name and these driver_opts, and remove the constraint"));
+  }
+
+  /** Returns the value of --mount-add, which replaces a mount with all its options. */
+  private static String onNfs(Mount mount) {
+    String subpath = mount.getVolume().getSubpath();
+    return "source=%s-shared,target=%s".formatted(mount.getSource(), mount.getTarget())
+        + (mount.getReadOnly() ? ",readonly" : "")
+        + (mount.getVolume().getNoCopy() ? ",volume-nocopy" : "")
+        + (subpath.isEmpty() ? "" : ",volume-subpath=" + subpath)
+        + ",volume-opt=type=nfs,volume-opt=o=addr=NFS-SERVER,volume-opt=device=:/EXPORT/"
+        + mount.getSource();
   }
 
   private static List<Remedy> activation(AuditedSwarm swarm) {
@@ -232,7 +279,7 @@ final class PlacementRemedies {
 
   /** Restarts the tasks, so that the scheduler spreads them. */
   static List<Remedy> spread(AuditedSwarm swarm, Service service) {
-    Remedy force = DockerRemedies.update(service, "--force");
+    Remedy force = DockerRemedies.update(service, "--force").provided(volumeCondition(service));
     return Stream.concat(
             zonePreference(swarm, service)
                 .map(first -> first.then(force.inSource(ofStack(service, first.source()))))

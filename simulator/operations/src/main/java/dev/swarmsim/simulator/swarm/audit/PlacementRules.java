@@ -69,10 +69,12 @@ final class PlacementRules {
         .map(
             loss -> {
               List<String> constraints = ServiceTraits.constraints(service);
-              boolean hasData = ServiceTraits.writesMounts(service);
+
               return new Weakness(
                   SwarmRule.SINGLE_PLACE,
-                  hasData || !AuditedSwarm.isNode(loss) ? Severity.MEDIUM : Severity.HIGH,
+                  ServiceTraits.writesMounts(service) || !AuditedSwarm.isNode(loss)
+                      ? Severity.MEDIUM
+                      : Severity.HIGH,
                   name(service),
                   "%s can run %s %s alone: %s."
                       .formatted(
@@ -84,7 +86,7 @@ final class PlacementRules {
                               : String.join(", ", constraints)),
                   WeaknessTrial.powerCut(loss, run -> run.shortage(service)),
                   () -> PlacementRemedies.morePlaces(swarm, service, loss.nodes()),
-                  hasData
+                  ServiceTraits.needsData(service)
                       ? "If the program must stay with its data, replicate or back up the data, and"
                           + " waive this."
                       : "Or add a node on which the program can run.");
@@ -174,7 +176,9 @@ final class PlacementRules {
                       Remedy scale =
                           DockerRemedies.scale(service, 2)
                               .provided(
-                                  "Two copies of the program must be able to run side by side.");
+                                  PlacementRemedies.sentences(
+                                      "Two copies of the program must be able to run side by side.",
+                                      PlacementRemedies.volumeCondition(service)));
                       return Stream.concat(
                               Stream.of(scale),
                               PlacementRemedies.zonePreference(swarm, service)

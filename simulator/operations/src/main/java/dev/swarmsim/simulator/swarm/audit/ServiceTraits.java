@@ -8,6 +8,7 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.catalog.PublicImage;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.image.ImageConfig;
+import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -50,6 +51,11 @@ final class ServiceTraits {
                 mount -> !mount.getReadOnly() && !CONFIG_FILE.matcher(mount.getSource()).matches())
         || container(service).getMountsList().stream()
             .anyMatch(mount -> mount.getType() == Mount.Type.VOLUME && !mount.getReadOnly());
+  }
+
+  /** Returns whether a service writes to its mounts, or reads a volume of its node. */
+  static boolean needsData(Service service) {
+    return writesMounts(service) || !SwarmState.localMounts(service).isEmpty();
   }
 
   /**

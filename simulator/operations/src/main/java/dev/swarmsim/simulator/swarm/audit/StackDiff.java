@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.swarm.audit;
 import static dev.swarmsim.simulator.swarm.audit.ServiceTraits.name;
 
 import dev.swarmsim.scheduler.Defaults;
+import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.TaskSpec;
 import dev.swarmsim.scheduler.model.UpdateConfig;
@@ -17,8 +18,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 /**
  * Shows a fix as a diff of a stack file. The old values are those of the service, which may be
@@ -93,7 +95,7 @@ final class StackDiff {
     return lines;
   }
 
-  /** Returns false for an unknown option. */
+  /** Returns false for an option that a diff cannot show. */
   private boolean add(String option, List<String> values) {
     TaskSpec task = service.getSpec().getTask();
     UpdateConfig update = Defaults.update(service.getSpec());
@@ -141,7 +143,13 @@ final class StackDiff {
                       "+healthcheck:", "+  test: " + YamlScalars.quoted(value.replace("$", "$$"))));
       case "--health-interval" -> own().lines.add("+  interval: " + value);
       case "--health-start-period" -> own().lines.add("+  start_period: " + value);
-      case "--mount-add" -> values.forEach(this::replaceVolume);
+      case "--mount-add" -> {
+        for (String mount : values) {
+          if (!replaceVolume(mount)) {
+            return false;
+          }
+        }
+      }
       default -> {
         return false;
       }
@@ -164,24 +172,43 @@ final class StackDiff {
     }
   }
 
-  private void replaceVolume(String mount) {
-    var fields = new LinkedHashMap<String, String>();
-    Stream.of(mount.split(",(volume-opt=|(?=target=))", -1))
-        .map(field -> field.split("=", 2))
-        .forEach(pair -> fields.put(pair[0], pair[1]));
-    String name = withoutStack(fields.remove("source"));
-    String target = fields.remove("target");
-    ServiceTraits.container(service).getMountsList().stream()
-        .filter(old -> old.getTarget().equals(target))
-        .forEach(
-            old ->
-                own("volumes")
-                    .lines
-                    .add("-- " + YamlScalars.inFlow(withoutStack(old.getSource()) + ":" + target)));
-    own("volumes").lines.add("+- " + YamlScalars.inFlow(name + ":" + target));
+  /**
+   * Returns false if the lines of the file are unknown. A volume with a name of its own may have
+   * any key there, and a subpath needs the long syntax.
+   */
+  private boolean replaceVolume(String option) {
+    List<String> fields = List.of(option.split(",", -1));
+    Mount old =
+        SwarmState.localMounts(service).stream()
+            .filter(mount -> fields.contains("target=" + mount.getTarget()))
+            .findFirst()
+            .orElse(Mount.getDefaultInstance());
+    if (!old.getSource().matches(Pattern.quote(stack) + "_[\\w.-]+")
+        || !old.getVolume().getSubpath().isEmpty()) {
+      return false;
+    }
+    var flags = new StringJoiner(",", ":", "").setEmptyValue("");
+    if (old.getReadOnly()) {
+      flags.add("ro");
+    }
+    if (old.getVolume().getNoCopy()) {
+      flags.add("nocopy");
+    }
+    String name = withoutStack(fields.getFirst().substring("source=".length()));
+    String rest = ":" + old.getTarget() + flags;
+    own("volumes").lines.add("-- " + YamlScalars.inFlow(withoutStack(old.getSource()) + rest));
+    own("volumes").lines.add("+- " + YamlScalars.inFlow(name + rest));
+
     List<String> volumes = root.at("volumes").lines;
-    volumes.addAll(List.of("+" + YamlScalars.key(name) + ":", "+  driver_opts:"));
-    fields.forEach((key, value) -> volumes.add("+    " + key + ": " + YamlScalars.inFlow(value)));
+    String declaration = "+" + YamlScalars.key(name) + ":";
+    if (!volumes.contains(declaration)) {
+      volumes.addAll(List.of(declaration, "+  driver_opts:"));
+      fields.stream()
+          .filter(field -> field.startsWith("volume-opt="))
+          .map(field -> field.split("=", 3))
+          .forEach(parts -> volumes.add("+    " + parts[1] + ": " + YamlScalars.inFlow(parts[2])));
+    }
+    return true;
   }
 
   private Mapping own(String... path) {

@@ -113,14 +113,17 @@ public final class SwarmState implements NodeInventory<Node> {
 
   /** Returns the named volumes that a service writes to and that exist per node. */
   public static List<String> localVolumes(Service service) {
-    return service.getSpec().getTask().getContainer().getMountsList().stream()
-        .filter(
-            mount ->
-                mount.getType() == Mount.Type.VOLUME
-                    && !mount.getReadOnly()
-                    && !mount.getSource().isEmpty())
-        .filter(mount -> isLocal(mount.getVolume().getDriver()))
+    return localMounts(service).stream()
+        .filter(mount -> !mount.getReadOnly())
         .map(Mount::getSource)
+        .toList();
+  }
+
+  /** Returns a service's mounts of named volumes that exist per node, including read-only ones. */
+  public static List<Mount> localMounts(Service service) {
+    return service.getSpec().getTask().getContainer().getMountsList().stream()
+        .filter(mount -> mount.getType() == Mount.Type.VOLUME && !mount.getSource().isEmpty())
+        .filter(mount -> isLocal(mount.getVolume().getDriver()))
         .toList();
   }
 

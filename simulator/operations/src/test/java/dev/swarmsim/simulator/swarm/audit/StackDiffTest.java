@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StackDiffTest {
   @ParameterizedTest
@@ -47,26 +48,47 @@ class StackDiffTest {
     assertEquals(settingsOf(typed), settingsOf(edited));
   }
 
-  @Test
-  void sharedVolumeIsDeclaredWithItsOptions() {
-    Rehearsal local =
-        deployed("{services: {web: {image: app, volumes: ['data:/v']}}, volumes: {data: {}}}");
-    String file =
-        changedFile(
-            local,
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'data:/v'",
+        "'data:/v:ro,nocopy'",
+        "'data:/v', 'data:/w:ro'",
+        "'data:/v:nocopy', 'more:/w:ro'"
+      })
+  void everyLocalVolumeMovesToNfsWithItsOptions(String mounts) {
+    Rehearsal typed = pinned(mounts, "{data: {}, more: {}}");
+    List<Mount> before = mountsOf(typed);
+    List<String> words = unpinning(typed).commands().getFirst();
+
+    Rehearsal edited = deployed(changedFile(typed, words));
+    WeaknessTrial.type(typed, words);
+
+    for (List<Mount> after : List.of(mountsOf(edited), mountsOf(typed))) {
+      assertEquals(before.size(), after.size());
+      for (int i = 0; i < before.size(); i++) {
+        Mount old = before.get(i);
+        Mount now = after.get(i);
+        assertEquals(
             List.of(
-                "service",
-                "update",
-                "--mount-add",
-                "source=s_data-shared,target=/v,volume-opt=o=addr=h,volume-opt=device=:/e",
-                "s_web"));
+                old.getSource() + "-shared",
+                old.getTarget(),
+                old.getReadOnly(),
+                old.getVolume().getNoCopy()),
+            List.of(
+                now.getSource(), now.getTarget(), now.getReadOnly(), now.getVolume().getNoCopy()));
+        assertEquals(
+            Map.of("type", "nfs", "o", "addr=NFS-SERVER", "device", ":/EXPORT/" + old.getSource()),
+            now.getVolume().getDriver().getOptionsMap());
+      }
+    }
+  }
 
-    Mount mount =
-        ServiceTraits.container(deployed(file).state().services().getFirst()).getMounts(0);
+  @Test
+  void volumeWithItsOwnNameHasNoDiff() {
+    Rehearsal swarm = pinned("'data:/v'", "{data: {name: pgdata}}");
 
-    assertEquals(List.of("s_data-shared", "/v"), List.of(mount.getSource(), mount.getTarget()));
-    assertEquals(
-        Map.of("o", "addr=h", "device", ":/e"), mount.getVolume().getDriver().getOptionsMap());
+    assertEquals(List.of(), StackDiff.of(unpinning(swarm), swarm.state()));
   }
 
   @Test
@@ -111,5 +133,23 @@ class StackDiffTest {
         spec.getUpdate().getOrder(),
         spec.getUpdate().getParallelism(),
         task.getContainer().getHealthCheck());
+  }
+
+  private static Rehearsal pinned(String mounts, String volumes) {
+    return deployed(
+        "{services: {web: {image: app, volumes: [%s], deploy: {placement: {constraints: [node.hostname==m1]}}}}, volumes: %s}"
+            .formatted(mounts, volumes));
+  }
+
+  private static Remedy unpinning(Rehearsal swarm) {
+    return PlacementRemedies.morePlaces(
+            new AuditedSwarm(swarm, List.of()),
+            swarm.state().services().getFirst(),
+            swarm.state().nodes())
+        .getFirst();
+  }
+
+  private static List<Mount> mountsOf(Rehearsal swarm) {
+    return ServiceTraits.container(swarm.state().services().getFirst()).getMountsList();
   }
 }

@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.audit.AuditReport;
 import dev.swarmsim.simulator.audit.Auditor;
 import dev.swarmsim.simulator.audit.ExaminedWeakness;
+import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Waiver;
 import dev.swarmsim.simulator.imported.HiddenValues;
@@ -144,6 +145,25 @@ Af8EBTADAQH/MAoGCCqGSM49BAMCA0cAMEQCIAoXbGr8GC6AX+BrI5RZZNcta9/X
 
     assertEquals(List.of(id), ids(report));
     assertFixed(swarm, report.findings().getFirst(), fix);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+"""
+single-place:s | + --constraint node.hostname==w1 --mount source=data,target=/v,readonly app | copy the data there first
+single-place:s | + --constraint node.hostname==w1 --mount source=data,target=/v app; service create -d --name backup --mount source=data,target=/v,readonly app | Also change backup
+single-place:s | + --constraint node.hostname==w1 --mount source=data,target=/v,volume-subpath=a app | volume-subpath=a
+not-running:s | + --constraint node.hostname==gone --mount source=data,target=/v,readonly app | The data of data must be on the other nodes
+single-replica:s | + -p 80:80 --mount source=pages,target=/v,readonly app | The data of pages must be on the other nodes
+""")
+  void fixThatMovesATaskAccountsForItsVolume(String id, String commands, String expected) {
+    AuditReport report = check(swarm("managers: 1, workers: 2", commands));
+
+    Remedy remedy = report.findings().get(ids(report).indexOf(id)).fix().orElseThrow().remedy();
+
+    assertTrue((remedy.condition() + remedy.commands()).contains(expected), remedy::toString);
   }
 
   @ParameterizedTest
