@@ -9,6 +9,7 @@ import dev.swarmsim.scheduler.model.TaskSpec;
 import dev.swarmsim.scheduler.model.UpdateConfig;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.audit.Remedy;
+import dev.swarmsim.simulator.rehearsal.StepWords;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.yaml.output.YamlScalars;
 import dev.swarmsim.simulator.stack.Namespace;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -91,8 +93,18 @@ final class StackDiff {
       }
     }
     var lines = new ArrayList<>(List.of("@@ the file of the stack " + diff.stack));
+    // A diff is copied on its own, so it names the steps that a file cannot express.
+    lines.addAll(steps("before", remedy, words -> words.getFirst().equals("node")));
     diff.root.write("", lines);
+    lines.addAll(steps("after", remedy, words -> words.size() == 4 && words.contains("--force")));
     return lines;
+  }
+
+  private static List<String> steps(String when, Remedy remedy, Predicate<List<String>> which) {
+    return remedy.commands().stream()
+        .filter(which)
+        .map(words -> "@@ " + when + " you deploy, run: docker " + StepWords.join(words))
+        .toList();
   }
 
   /** Returns false for an option that a diff cannot show. */

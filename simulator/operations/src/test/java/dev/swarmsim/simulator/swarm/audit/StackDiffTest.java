@@ -92,6 +92,28 @@ class StackDiffTest {
   }
 
   @Test
+  void diffNamesTheStepsThatAFileCannotExpress() {
+    Remedy remedy =
+        Remedy.of("node", "update", "--label-add", "disk=very fast", "m1")
+            .then(
+                Remedy.of(
+                    "service",
+                    "update",
+                    "--constraint-add",
+                    "node.labels.disk==very fast",
+                    "s_web"))
+            .then(Remedy.of("service", "update", "--force", "s_web"))
+            .inSource("a change");
+
+    List<String> lines = StackDiff.of(remedy, deployed("services: {web: {image: app}}").state());
+
+    assertEquals(
+        "@@ before you deploy, run: docker node update --label-add 'disk=very fast' m1",
+        lines.get(1));
+    assertEquals("@@ after you deploy, run: docker service update --force s_web", lines.getLast());
+  }
+
+  @Test
   void fixWithAnUnknownOptionHasNoPartialDiff() {
     Remedy remedy =
         Remedy.of("service", "update", "--replicas", "2", "--network-add", "n", "s_web")
@@ -103,8 +125,7 @@ class StackDiffTest {
 
   private static String changedFile(Rehearsal swarm, List<String> words) {
     return StackDiff.of(new Remedy(List.of(words), "", "a change"), swarm.state()).stream()
-        .skip(1)
-        .filter(line -> !line.startsWith("-"))
+        .filter(line -> !line.startsWith("-") && !line.startsWith("@@"))
         .map(line -> line.substring(1) + "\n")
         .collect(Collectors.joining())
         .replace("  web:\n", "  web:\n    image: app\n");
