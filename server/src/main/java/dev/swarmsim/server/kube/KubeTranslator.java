@@ -366,4 +366,9 @@ public final class KubeTranslator {
     KubeSoftware cluster = KubeCluster.of(stage.cluster()).software();
     return cluster.facts().leader().orElse(cluster.controlPlanes().getFirst());
   }
+
+  /** Returns whether the cluster has a custom resource definition. */
+  public boolean hasDefinitions() {
+    return !objects().all(ApiKind.DEFINITION).isEmpty();
+  }
 }

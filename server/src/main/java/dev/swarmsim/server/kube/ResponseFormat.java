@@ -12,6 +12,7 @@ import dev.swarmsim.kubernetes.schema.TreeEncoder;
 import dev.swarmsim.kubernetes.table.KindColumns;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.simulator.kubectl.text.CustomColumns;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -99,6 +99,7 @@ final class KubeReplay {
     return !hadPodSecurity()
         && !request.method().equals("GET")
         && (startsAdmittedOtherwise
+            || (recorded.isControl() && takes(recorded) && translator.hasDefinitions())
             || ADMITTED_OTHERWISE.matcher(request.path() + " " + request.body()).find());
   }
 

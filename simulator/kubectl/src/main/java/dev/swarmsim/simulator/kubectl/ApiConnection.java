@@ -10,6 +10,7 @@ import dev.swarmsim.kubernetes.api.ObjectFilter;
 import dev.swarmsim.kubernetes.api.WatchEvent;
 import dev.swarmsim.kubernetes.apiserver.ApiServer;
 import dev.swarmsim.kubernetes.apiserver.WatchCache;
+import dev.swarmsim.kubernetes.custom.CustomType;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
@@ -109,6 +110,10 @@ final class ApiConnection {
     CompletableFuture<?> unused = future.whenComplete((result, failure) -> action.run());
   }
 
+  List<CustomType> customTypes() {
+    return servers.get().map(ApiEndpoint::customTypes).orElse(List.of());
+  }
+
   /** Impersonates a user in all later requests. */
   void actAs(ApiUser user) {
     identity = user;
@@ -123,6 +128,15 @@ final class ApiConnection {
     new Authorizer(server.cache().objects()).require(identity, access);
   }
 
+  private static Access access(ApiServer server, ApiRequest request, boolean watch) {
+    return Access.of(
+        request,
+        request.kind() == ApiKind.CUSTOM
+            ? CustomType.of(request, server.cache().objects()).resource()
+            : request.kind().resource(),
+        watch);
+  }
+
   CompletableFuture<ApiResult> send(ApiRequest request) {
     return call(
         (process, server, response) -> {
@@ -132,7 +146,7 @@ final class ApiConnection {
             server.withRoles(
                 response::complete,
                 () -> {
-                  require(server, Access.of(request, request.kind().resource(), false));
+                  require(server, access(server, request, false));
                   server.handle(identity.sending(request), response::complete);
                 });
           }
@@ -230,7 +244,8 @@ final class ApiConnection {
   CompletableFuture<Void> watch(ApiKind kind, Tree object, Predicate<Tree> test) {
     var passed = new CompletableFuture<Void>();
     watch(
-        ApiRequest.get(kind, object.namespace(), object.name()).with("resourceVersion", "0"),
+        KubectlRun.about(object, ApiRequest.get(kind, object.namespace(), object.name()))
+            .with("resourceVersion", "0"),
         test,
         passed);
     return passed;
@@ -240,7 +255,7 @@ final class ApiConnection {
     CompletableFuture<Boolean> attempt =
         call(
             (process, server, response) -> {
-              require(server, Access.of(request, request.kind().resource(), true));
+              require(server, access(server, request, true));
               server.whenRecent(
                   request,
                   failed -> response.complete(false),
@@ -282,11 +297,7 @@ final class ApiConnection {
             response.completeExceptionally(failed);
           }
         };
-    check.accept(
-        cache
-            .objects()
-            .find(request.kind(), request.namespace(), request.name())
-            .orElse(Tree.EMPTY));
+    check.accept(cache.objects().find(request.kind(), request.key()).orElse(Tree.EMPTY));
     Runnable end =
         cache.watch(
             ObjectFilter.of(request),

@@ -1,7 +1,9 @@
 package dev.swarmsim.simulator.kubectl;
 
 import dev.swarmsim.kubernetes.apiserver.ApiServer;
+import dev.swarmsim.kubernetes.custom.CustomType;
 import dev.swarmsim.kubernetes.object.Tree;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -26,6 +28,12 @@ public interface ApiEndpoint {
    * @param close ends the stream; call it within {@link #serve}
    */
   record OpenStream(Consumer<Optional<String>> input, Runnable close) {}
+
+  /**
+   * Returns the custom resources that the server has. It takes no time, like kubectl's cache of the
+   * discovery.
+   */
+  List<CustomType> customTypes();
 
   /** Runs a request, as soon as the server's process is not paused. */
   void serve(Consumer<ApiServer> request);

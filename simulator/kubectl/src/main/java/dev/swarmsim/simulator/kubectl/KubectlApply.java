@@ -41,7 +41,7 @@ final class KubectlApply {
   private static CompletableFuture<Void> apply(
       KubectlRun run, ManifestFiles.KubeManifest manifest) {
     Tree object = manifest.object();
-    ApiKind kind = manifest.kind();
+    ApiKind kind = manifest.type().kind();
     String reading =
         "error when retrieving current configuration of:\n%s\nfrom server for: \"%s\": "
             .formatted(subject(manifest), manifest.source());
@@ -53,7 +53,9 @@ final class KubectlApply {
                   + ": cannot use generate name with apply"
               : reading + "resource name may not be empty");
     }
-    return KubectlRun.orEmpty(run.send(ApiRequest.get(kind, object.namespace(), object.name())))
+    return KubectlRun.orEmpty(
+            run.send(manifest.type().typed(ApiRequest.get(kind, object.namespace(), object.name())))
+                .thenApply(manifest.type()::typed))
         .exceptionally(KubectlRun.rethrow(error -> error.after(reading)))
         .thenCompose(
             live ->
@@ -65,7 +67,7 @@ final class KubectlApply {
   }
 
   private static String subject(ManifestFiles.KubeManifest manifest) {
-    ResourceName resource = manifest.kind().resource();
+    ResourceName resource = manifest.type().resource();
     return "Resource: \"%1$s/%2$s, Resource=%3$s\", GroupVersionKind: \"%1$s/%2$s, Kind=%4$s\"\nName: \"%5$s\", Namespace: \"%6$s\""
         .formatted(
             resource.group(),
@@ -85,11 +87,11 @@ final class KubectlApply {
                   + " apply should only be used on resources created declaratively by either kubectl"
                   + " create --save-config or kubectl apply. The missing annotation will be patched"
                   + " automatically.")
-              .formatted(manifest.kind().plural(), live.name(), LAST_APPLIED));
+              .formatted(manifest.type().resource().plural(), live.name(), LAST_APPLIED));
     }
     Tree patch =
         patch(
-            manifest.kind().type(),
+            manifest.type().custom().isPresent() ? null : manifest.type().kind().type(),
             lastApplied(last),
             annotated(manifest.object()),
             ObjectPrinter.visible(live),
@@ -98,7 +100,7 @@ final class KubectlApply {
       run.report(live, patch.isEmpty() ? "unchanged" : "configured");
       return KubectlRun.done();
     }
-    return run.send(KubectlCreate.validated(run, KubectlRun.patch(live, "strategic", patch)))
+    return run.send(KubectlCreate.validated(run, KubectlRun.patch(live, patch)))
         .thenAccept(changed -> run.report(changed, "configured"))
         .exceptionally(
             KubectlRun.rethrow(

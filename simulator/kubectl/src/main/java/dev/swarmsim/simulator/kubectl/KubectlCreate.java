@@ -23,7 +23,7 @@ final class KubectlCreate {
     return run.each(
         manifests(run, "create"),
         manifest ->
-            create(run, manifest.kind(), manifest.object(), run.line().flag("save-config"))
+            create(run, manifest.type().kind(), manifest.object(), run.line().flag("save-config"))
                 .exceptionally(
                     KubectlRun.rethrow(error -> error.when("creating", manifest.source()))));
   }
@@ -71,8 +71,10 @@ final class KubectlCreate {
         : run.send(
             validated(
                 run,
-                new ApiRequest(
-                    ApiRequest.Verb.CREATE, kind, namespace, "", "", object, Tree.EMPTY)));
+                KubectlRun.about(
+                    object,
+                    new ApiRequest(
+                        ApiRequest.Verb.CREATE, kind, namespace, "", "", object, Tree.EMPTY))));
   }
 
   /** Returns an object with a name, and with the namespace if the line has one. */

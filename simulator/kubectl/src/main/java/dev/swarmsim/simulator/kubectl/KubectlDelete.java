@@ -23,7 +23,10 @@ final class KubectlDelete {
                 (part.name().isEmpty()
                         ? selection.fetch(part)
                         : CompletableFuture.completedFuture(
-                            List.of(part.kind().named(part.namespace(), part.name()))))
+                            List.of(
+                                part.type()
+                                    .typed(
+                                        part.type().kind().named(part.namespace(), part.name())))))
                     .thenCompose(
                         objects ->
                             run.each(
@@ -44,7 +47,7 @@ final class KubectlDelete {
                               gone(run, object),
                               new KubectlException(
                                   "timed out waiting for the condition on "
-                                      + KubectlRun.kindOf(object).plural()
+                                      + run.typeOf(object).resource().plural()
                                       + "/"
                                       + object.name())));
             });
@@ -94,14 +97,16 @@ final class KubectlDelete {
       KubectlRun run, ObjectSelection.Part part, Tree object, Tree options, List<Tree> deleted) {
     CompletableFuture<Tree> sent =
         run.send(
-            new ApiRequest(
-                ApiRequest.Verb.DELETE,
-                part.kind(),
-                object.namespace(),
-                object.name(),
-                "",
-                options,
-                Tree.EMPTY));
+            part.type()
+                .typed(
+                    new ApiRequest(
+                        ApiRequest.Verb.DELETE,
+                        part.type().kind(),
+                        object.namespace(),
+                        object.name(),
+                        "",
+                        options,
+                        Tree.EMPTY)));
     return (run.line().flag("ignore-not-found") || part.name().isEmpty()
             ? KubectlRun.orEmpty(sent)
             : sent)
@@ -114,10 +119,10 @@ final class KubectlDelete {
                 run.print(
                     "%s \"%s\" %s%s"
                         .formatted(
-                            ObjectPrinter.kind(part.kind()),
+                            part.type(),
                             object.name(),
                             run.line().flag("force") ? "force deleted" : "deleted",
-                            part.kind().isNamespaced()
+                            part.type().isNamespaced()
                                 ? " from " + object.namespace() + " namespace"
                                 : ""));
               }

@@ -55,7 +55,7 @@ final class KubectlDescribe {
     if (error.code() != 404) {
       throw error;
     }
-    return run.list(part.kind(), part.namespace(), "", "")
+    return run.list(part.type(), part.namespace(), "", "")
         .thenApply(
             all -> {
               List<Tree> found =
@@ -73,11 +73,11 @@ final class KubectlDescribe {
       return KubectlRun.done();
     }
     Describers.Describer describer =
-        Describers.of(part.kind())
+        Describers.of(part.type().kind())
             .orElseThrow(
                 () ->
                     KubectlException.needsServe(
-                        "`describe " + part.kind().plural() + "` (try `get -o yaml`)"));
+                        "`describe " + part.type().resource().plural() + "` (try `get -o yaml`)"));
     var related = new EnumMap<ApiKind, List<Tree>>(ApiKind.class);
     CompletableFuture<Void> fetched = KubectlRun.done();
     for (ApiKind kind : describer.related()) {

@@ -66,13 +66,17 @@ final class KubectlEdits {
               return run.each(
                   objects,
                   object -> {
-                    if (!KubectlRun.kindOf(object).has("scale")) {
+                    ObjectType type = run.typeOf(object);
+                    String path =
+                        type.custom()
+                            .map(custom -> custom.scalePath("specReplicas"))
+                            .orElse("spec.replicas");
+                    if (!type.resource().subresources().contains("scale")) {
                       throw new KubectlException(ApiError.noSuchResource().result());
-                    } else if (expected.isPresent()
-                        && expected.get() != object.number("spec.replicas")) {
+                    } else if (expected.isPresent() && expected.get() != object.number(path)) {
                       throw new KubectlException(
                           "Expected replicas to be %d, was %d"
-                              .formatted(expected.get(), object.number("spec.replicas")));
+                              .formatted(expected.get(), object.number(path)));
                     }
                     Tree patch =
                         Tree.EMPTY

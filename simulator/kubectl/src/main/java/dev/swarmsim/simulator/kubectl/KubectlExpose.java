@@ -25,7 +25,8 @@ final class KubectlExpose {
           case DEPLOYMENT, REPLICA_SET -> object.tree("spec.selector.matchLabels");
           default ->
               throw new KubectlException(
-                  "cannot expose a " + kind.resource().qualified(kind.kind()));
+                  "cannot expose a "
+                      + run.typeOf(object).resource().qualified(object.text("kind")));
         };
     if (line.has("selector")) {
       selector = KubectlCreate.labels(line.text("selector"));

@@ -3,8 +3,6 @@ package dev.swarmsim.simulator.kubectl;
 import dev.swarmsim.kubernetes.object.Selector;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.patch.MergePatch;
-import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.kubernetes.table.KindColumns;
 import dev.swarmsim.simulator.kubectl.text.JsonPath;
 import dev.swarmsim.simulator.kubectl.text.TabbedText;
 import dev.swarmsim.simulator.text.NaturalOrder;
@@ -62,7 +60,7 @@ final class KubectlGet {
     if (format.isEmpty() || format.equals("wide")) {
       boolean withKind =
           line.flag("show-kind")
-              || selection.parts().stream().map(ObjectSelection.Part::kind).distinct().count() > 1;
+              || selection.parts().stream().map(ObjectSelection.Part::type).distinct().count() > 1;
       var tables = new ArrayList<List<Tree>>();
       for (Tree object : objects) {
         if (tables.isEmpty()
@@ -89,21 +87,18 @@ final class KubectlGet {
   }
 
   private String table(List<Tree> objects, boolean withKind) {
-    ApiKind kind = KubectlRun.kindOf(objects.getFirst());
+    ObjectType kind = run.typeOf(objects.getFirst());
     var columns = new LinkedHashMap<String, Function<Tree, Object>>();
     if (line.flag("all-namespaces") && kind.isNamespaced()) {
       columns.put("NAMESPACE", Tree::namespace);
     }
     var cells = new IdentityHashMap<Tree, List<Object>>();
-    objects.forEach(
-        object -> cells.put(object, KindColumns.cells(kind, object, run.connection().dateNanos())));
-    List<Tree> definitions = KindColumns.columns(kind);
+    objects.forEach(object -> cells.put(object, kind.cells(object, run.connection().dateNanos())));
+    List<Tree> definitions = kind.columns();
     for (int i = 0; i < definitions.size(); i++) {
       int index = i;
       String prefix =
-          withKind && definitions.get(i).text("format").equals("name")
-              ? ObjectPrinter.kind(kind) + "/"
-              : "";
+          withKind && definitions.get(i).text("format").equals("name") ? kind + "/" : "";
       if (format.equals("wide") || definitions.get(i).number("priority") == 0) {
         columns.put(
             definitions.get(i).text("name").toUpperCase(Locale.ROOT),

@@ -39,10 +39,10 @@ final class KubectlRollout {
    * Returns the kind of an object that has rollouts, or throws an error that names the missing
    * part.
    */
-  static ApiKind rolling(Tree object, String part) {
+  static ApiKind rolling(KubectlRun run, Tree object, String part) {
     ApiKind kind = KubectlRun.kindOf(object);
     if (!hasRollouts(kind)) {
-      String name = kind.resource().qualified(kind.kind());
+      String name = run.typeOf(object).resource().qualified(object.text("kind"));
       throw new KubectlException(
           "no %s has been implemented for %s"
               .formatted(part, part.equals("status viewer") ? name : "\"" + name + "\""));
@@ -58,7 +58,7 @@ final class KubectlRollout {
   private static CompletableFuture<NavigableMap<Long, Tree>> revisions(
       KubectlRun run, Tree object, String part) {
     ApiKind kind =
-        rolling(object, part) == ApiKind.DEPLOYMENT
+        rolling(run, object, part) == ApiKind.DEPLOYMENT
             ? ApiKind.REPLICA_SET
             : ApiKind.CONTROLLER_REVISION;
     return run.list(kind, object.namespace(), Selector.at(object, "spec.selector").toString(), "")
@@ -193,10 +193,10 @@ final class KubectlRollout {
         .each(
             object -> {
               if (!hasRollouts(KubectlRun.kindOf(object))) {
-                throw rejected(object, "restarting is not supported");
+                throw rejected(run, object, "restarting is not supported");
               } else if (object.flag("spec.paused")) {
                 throw rejected(
-                    object, "can't restart paused deployment (run rollout resume first)");
+                    run, object, "can't restart paused deployment (run rollout resume first)");
               }
               String key = "kubectl.kubernetes.io/restartedAt";
               String now = Times.format(run.connection().dateNanos());
@@ -219,9 +219,10 @@ final class KubectlRollout {
         .each(
             object -> {
               if (KubectlRun.kindOf(object) != ApiKind.DEPLOYMENT) {
-                throw rejected(object, (paused ? "pausing" : "resuming") + " is not supported");
+                throw rejected(
+                    run, object, (paused ? "pausing" : "resuming") + " is not supported");
               } else if (object.flag("spec.paused") == paused) {
-                throw rejected(object, paused ? "is already paused" : "is not paused");
+                throw rejected(run, object, paused ? "is already paused" : "is not paused");
               }
               return run.change(
                   object,
@@ -230,8 +231,8 @@ final class KubectlRollout {
             });
   }
 
-  private static KubectlException rejected(Tree object, String problem) {
-    ResourceName resource = KubectlRun.kindOf(object).resource();
+  private static KubectlException rejected(KubectlRun run, Tree object, String problem) {
+    ResourceName resource = run.typeOf(object).resource();
     return new KubectlException(
         "%s \"%s\" %s".formatted(resource.qualified(resource.plural()), object.name(), problem));
   }

@@ -19,7 +19,7 @@ final class KubectlRolloutStatus {
     return KubectlRollout.selection(run)
         .each(
             object -> {
-              ApiKind kind = KubectlRollout.rolling(object, "status viewer");
+              ApiKind kind = KubectlRollout.rolling(run, object, "status viewer");
               return run.connection()
                   .within(
                       timeoutNanos,

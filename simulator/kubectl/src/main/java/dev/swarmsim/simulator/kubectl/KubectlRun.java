@@ -1,16 +1,21 @@
 package dev.swarmsim.simulator.kubectl;
 
 import dev.swarmsim.kubernetes.api.ApiRequest;
+import dev.swarmsim.kubernetes.custom.CustomType;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.patch.MergePatch;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.kubernetes.schema.ResourceName;
 import dev.swarmsim.simulator.machine.CommandClient;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** One run of a command: its line, output, requests and errors. */
@@ -18,6 +23,7 @@ final class KubectlRun {
   private final KubectlLine line;
   private final ManifestFiles files;
   private final ApiConnection connection;
+  private final List<CustomType> customTypes;
   private final StringBuilder stdout = new StringBuilder();
   private final StringBuilder stderr = new StringBuilder();
   private final List<KubectlException> errors = new ArrayList<>();
@@ -29,6 +35,8 @@ final class KubectlRun {
     this.line = line;
     this.files = files;
     this.connection = connection;
+    this.customTypes =
+        Replayed.WITHOUT_POD_SECURITY.isSet(line) ? List.of() : connection.customTypes();
   }
 
   static CompletableFuture<Void> done() {
@@ -210,22 +218,42 @@ final class KubectlRun {
   }
 
   CompletableFuture<List<Tree>> list(ApiKind kind, String namespace, String labels, String fields) {
-    return send(ApiRequest.list(kind, kind.isNamespaced() ? namespace : "")
+    return list(ObjectType.of(kind), namespace, labels, fields);
+  }
+
+  CompletableFuture<List<Tree>> list(
+      ObjectType type, String namespace, String labels, String fields) {
+    return send(type.typed(ApiRequest.list(type.kind(), type.isNamespaced() ? namespace : ""))
             .with("labelSelector", labels)
             .with("fieldSelector", fields))
-        .thenApply(list -> list.trees("items"));
+        .thenApply(list -> list.trees("items").stream().map(type::typed).toList());
   }
 
   /** Returns a request for a patch of the type json, merge or strategic. */
   static ApiRequest patch(Tree object, String type, Object patch) {
-    return new ApiRequest(
-        ApiRequest.Verb.PATCH,
-        kindOf(object),
-        object.namespace(),
-        object.name(),
-        "",
-        patch,
-        Tree.of("patchType", type));
+    return about(
+        object,
+        new ApiRequest(
+            ApiRequest.Verb.PATCH,
+            kindOf(object),
+            object.namespace(),
+            object.name(),
+            "",
+            patch,
+            Tree.of("patchType", type)));
+  }
+
+  /** Adds the type of its object to a request for a custom resource. */
+  static ApiRequest about(Tree object, ApiRequest request) {
+    return request.kind() == ApiKind.CUSTOM ? request.forTypeOf(object) : request;
+  }
+
+  /**
+   * Returns a request for a strategic patch. A custom resource has no such thing, and gets a merge
+   * patch.
+   */
+  static ApiRequest patch(Tree object, Tree patch) {
+    return patch(object, kindOf(object) == ApiKind.CUSTOM ? "merge" : "strategic", patch);
   }
 
   /** Sends a strategic patch, and reports it. */
@@ -233,12 +261,33 @@ final class KubectlRun {
     return (isDryRun("client")
             ? CompletableFuture.completedFuture(
                 MergePatch.strategic(kindOf(object).type(), object, patch))
-            : send(patch(object, "strategic", patch)))
+            : send(patch(object, patch)))
         .thenAccept(changed -> report(changed, operation));
   }
 
   static ApiKind kindOf(Tree object) {
-    return ApiKind.of(object).orElseThrow();
+    return ApiKind.of(object).orElse(ApiKind.CUSTOM);
+  }
+
+  /** Returns the type of an object that this run has selected. */
+  ObjectType typeOf(Tree object) {
+    return ApiKind.of(object)
+        .map(ObjectType::of)
+        .or(
+            () ->
+                customType(
+                    resource ->
+                        resource.kind().equals(object.text("kind"))
+                            && resource.apiVersion().equals(object.text("apiVersion"))))
+        .orElseThrow();
+  }
+
+  /** Returns the custom resource that passes a test, if possible in its stored version. */
+  Optional<ObjectType> customType(Predicate<ResourceName> test) {
+    return customTypes.stream()
+        .filter(type -> test.test(type.resource()))
+        .max(Comparator.comparing(type -> type.version().flag("storage")))
+        .map(ObjectType::of);
   }
 
   /** Returns a handler for {@code exceptionally} that replaces the error of a request. */

@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.kubectl;
 
 import dev.swarmsim.kubernetes.object.Tree;
-import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.schema.ApiView;
 import dev.swarmsim.kubernetes.schema.ResourceName;
 import dev.swarmsim.simulator.kubectl.text.ManifestYaml;
@@ -28,7 +27,7 @@ final class ManifestFiles {
       "; if you choose to ignore these errors, turn validation off with --validate=false";
 
   /** An object as a file has it, with its namespace. The source is the file's name. */
-  record KubeManifest(String source, ApiKind kind, Tree object) {}
+  record KubeManifest(String source, ObjectType type, Tree object) {}
 
   private final ScenarioFiles files;
   private final BiConsumer<String, String> onRead;
@@ -222,7 +221,7 @@ final class ManifestFiles {
     // The autoscaler of the first version is sent in the second, whose fields the server has.
     Optional<ApiView> view =
         Stream.of(ApiView.AUTOSCALER_V1).filter(one -> matches.test(one.resource())).findFirst();
-    ApiKind kind =
+    ObjectType kind =
         ObjectSelection.kind(
                 run,
                 view.<Predicate<ResourceName>>map(one -> one.kind().resource()::equals)
@@ -246,7 +245,7 @@ final class ManifestFiles {
     return new KubeManifest(
         source,
         kind,
-        view.map(one -> kind.typed(one.stored(object, Tree.EMPTY)))
+        view.map(one -> kind.kind().typed(one.stored(object, Tree.EMPTY)))
             .orElse(object)
             .with("metadata.namespace", kind.isNamespaced() ? namespace : null));
   }

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.kubectl;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.object.TreeJson;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.kubernetes.schema.ResourceName;
 import dev.swarmsim.kubernetes.schema.TreeEncoder;
 import dev.swarmsim.simulator.kubectl.text.GoJson;
 import dev.swarmsim.simulator.kubectl.text.GoYaml;
@@ -23,14 +24,11 @@ final class ObjectPrinter {
     }
   }
 
-  /** Returns a kind as in {@code deployment.apps}. */
-  static String kind(ApiKind kind) {
-    return kind.resource().qualified(kind.kind().toLowerCase(Locale.ROOT));
-  }
-
   /** Returns a name as in {@code deployment.apps/web}. */
   static String name(Tree object) {
-    return ApiKind.of(object).map(ObjectPrinter::kind).orElse(object.text("kind"))
+    return ApiKind.of(object)
+            .map(kind -> ObjectType.of(kind).toString())
+            .orElseGet(() -> ApiKind.qualifiedKind(object).toLowerCase(Locale.ROOT))
         + "/"
         + object.name();
   }
@@ -42,7 +40,7 @@ final class ObjectPrinter {
         : ApiKind.of(object)
             .map(
                 kind -> TreeEncoder.expanded(kind.type(), object.without("metadata.managedFields")))
-            .orElse(object);
+            .orElseGet(() -> object.without("metadata.managedFields"));
   }
 
   static Tree list(List<Tree> objects) {
@@ -90,8 +88,7 @@ final class ObjectPrinter {
   }
 
   /** Returns a resource as in {@code apps/v1, Resource=deployments}. */
-  static String resource(ApiKind kind) {
-    return "%s/%s, Resource=%s"
-        .formatted(kind.resource().group(), kind.resource().version(), kind.plural());
+  static String resource(ResourceName resource) {
+    return "%s/%s, Resource=%s".formatted(resource.group(), resource.version(), resource.plural());
   }
 }

@@ -22,7 +22,7 @@ final class ObjectSelection {
    * @param name empty for all that the selectors match
    * @param source the file that names it; empty for an argument
    */
-  record Part(ApiKind kind, String namespace, String name, String source) {}
+  record Part(ObjectType type, String namespace, String name, String source) {}
 
   private final KubectlRun run;
   private final List<Part> parts = new ArrayList<>();
@@ -49,7 +49,7 @@ final class ObjectSelection {
               one ->
                   parts.add(
                       new Part(
-                          one.kind(),
+                          one.type(),
                           one.object().namespace(),
                           one.object().name(),
                           one.source())));
@@ -70,10 +70,11 @@ final class ObjectSelection {
         throw new KubectlException("resource(s) were provided, but no name was specified");
       }
       for (String type : words.getFirst().split(",", -1)) {
-        for (ApiKind kind :
+        for (ObjectType kind :
             type.equals("all")
                 ? ApiKind.BUILT_IN.stream()
                     .filter(one -> one.resource().inAll() && !isMissing(run, one))
+                    .map(ObjectType::of)
                     .toList()
                 : List.of(kind(run, type))) {
           (words.size() == 1 ? List.of("") : words.subList(1, words.size()))
@@ -103,7 +104,7 @@ final class ObjectSelection {
     add(kind(run, pair[0]), pair[1]);
   }
 
-  private void add(ApiKind kind, String name) {
+  private void add(ObjectType kind, String name) {
     boolean everywhere = run.line().flag("all-namespaces");
     if (!name.isEmpty() && hasSelector()) {
       throw new KubectlException("name cannot be provided when a selector is specified");
@@ -114,12 +115,13 @@ final class ObjectSelection {
   }
 
   /** Returns the kind that a word such as {@code po} or {@code deployments.apps} names. */
-  static ApiKind kind(KubectlRun run, String word) {
+  static ObjectType kind(KubectlRun run, String word) {
     String[] typed = word.toLowerCase(Locale.ROOT).split("\\.", 2);
     return kind(
             run,
             resource ->
                 (typed[0].equals(resource.plural())
+                        || typed[0].equals(resource.singular())
                         || typed[0].equalsIgnoreCase(resource.kind())
                         || resource.shortNames().contains(typed[0]))
                     && (typed.length == 1
@@ -132,7 +134,7 @@ final class ObjectSelection {
   }
 
   /** Returns the kind that passes a test, or throws if it is one that is not simulated. */
-  static Optional<ApiKind> kind(KubectlRun run, Predicate<ResourceName> test) {
+  static Optional<ObjectType> kind(KubectlRun run, Predicate<ResourceName> test) {
     Stream.concat(
             ResourceName.UNSIMULATED.stream(),
             ApiKind.BUILT_IN.stream().filter(kind -> isMissing(run, kind)).map(ApiKind::resource))
@@ -147,7 +149,11 @@ final class ObjectSelection {
                               + "; its guide to Kubernetes lists the kinds that it has")
                       .result());
             });
-    return ApiKind.BUILT_IN.stream().filter(kind -> test.test(kind.resource())).findFirst();
+    return ApiKind.BUILT_IN.stream()
+        .filter(kind -> test.test(kind.resource()))
+        .findFirst()
+        .map(ObjectType::of)
+        .or(() -> run.customType(test));
   }
 
   private static boolean isMissing(KubectlRun run, ApiKind kind) {
@@ -167,7 +173,7 @@ final class ObjectSelection {
     if (part.name().isEmpty() && part.source().isEmpty()) {
       String labels = run.line().text("selector");
       String fields = run.line().text("field-selector");
-      return run.list(part.kind(), part.namespace(), labels, fields)
+      return run.list(part.type(), part.namespace(), labels, fields)
           .exceptionally(
               KubectlRun.rethrow(
                   error ->
@@ -176,12 +182,17 @@ final class ObjectSelection {
                           : error.after(
                               "Unable to find \"%s\" that match label selector \"%s\", field selector \"%s\": "
                                   .formatted(
-                                      ObjectPrinter.resource(part.kind()), labels, fields))));
+                                      ObjectPrinter.resource(part.type().resource()),
+                                      labels,
+                                      fields))));
     } else if (part.name().isEmpty()) {
       throw new KubectlException("resource name may not be empty");
     }
     CompletableFuture<Tree> found =
-        run.send(ApiRequest.get(part.kind(), part.namespace(), part.name()));
+        run.send(
+                part.type()
+                    .typed(ApiRequest.get(part.type().kind(), part.namespace(), part.name())))
+            .thenApply(part.type()::typed);
     return (run.line().flag("ignore-not-found") ? KubectlRun.orEmpty(found) : found)
         .thenApply(object -> object.isEmpty() ? List.of() : List.of(object));
   }

@@ -9,7 +9,10 @@ import dev.swarmsim.kubernetes.api.ApiRequest;
 public enum Replayed {
   /** The session is from before there were users and the rare kinds, so both are rejected. */
   FIRST_FORMAT,
-  /** The session is from before Pod Security admission, so its writes skip that. */
+  /**
+   * The session is from before Pod Security admission, so its writes skip that. Its kubectl also
+   * rejected custom resources.
+   */
   WITHOUT_POD_SECURITY,
 
   /** Writes have the option {@link ApiRequest#ACKNOWLEDGED}. */

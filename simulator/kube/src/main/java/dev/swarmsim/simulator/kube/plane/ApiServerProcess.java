@@ -9,6 +9,7 @@ import dev.swarmsim.kubernetes.apiserver.ApiServer;
 import dev.swarmsim.kubernetes.apiserver.EtcdClient;
 import dev.swarmsim.kubernetes.apiserver.ImportedObjects;
 import dev.swarmsim.kubernetes.apiserver.WatchCache;
+import dev.swarmsim.kubernetes.custom.CustomType;
 import dev.swarmsim.kubernetes.etcd.StoreTransaction;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.simulator.bounded.GoRegexp;
@@ -94,6 +95,11 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
     } catch (GoRegexp.TooLargeException tooLarge) {
       return Optional.empty();
     }
+  }
+
+  /** Returns the custom resources that it serves. */
+  public List<CustomType> customTypes() {
+    return CustomType.served(server.cache().objects());
   }
 
   /** Runs a request of a client outside the cluster, as soon as the process is not paused. */

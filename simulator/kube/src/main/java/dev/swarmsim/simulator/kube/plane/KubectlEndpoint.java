@@ -1,8 +1,10 @@
 package dev.swarmsim.simulator.kube.plane;
 
 import dev.swarmsim.kubernetes.apiserver.ApiServer;
+import dev.swarmsim.kubernetes.custom.CustomType;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.kubectl.ApiEndpoint;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Connects the in-process kubectl to an {@link ApiServerProcess}. */
@@ -35,5 +37,10 @@ public record KubectlEndpoint(ApiServerProcess process) implements ApiEndpoint {
     StreamProxy.Handle handle =
         process.streams().open(node, kind, containerId, options, process.timers(), forwarding);
     return new OpenStream(handle::input, handle::close);
+  }
+
+  @Override
+  public List<CustomType> customTypes() {
+    return process.customTypes();
   }
 }

@@ -326,6 +326,10 @@ public final class KubeUnknowns {
     var doubts = new ArrayList<>(admission.ofWrite(before, write));
     if (write.isEviction() && Pods.isActive(write.before())) {
       doubts.addAll(unread.in(write.before().namespace(), ApiKind.BUDGET));
+    } else if (write.request().kind() == ApiKind.CUSTOM) {
+      doubts.add(
+          "%s %s is a custom resource, and its controller does not run here"
+              .formatted(write.request().option("kind"), write.label()));
     } else if (write.request().kind() == ApiKind.CLAIM
         && !write.before().tree("spec").equals(write.result().body().tree("spec"))) {
       doubts.addAll(absent(ApiKind.CLAIM, write.result().body()));

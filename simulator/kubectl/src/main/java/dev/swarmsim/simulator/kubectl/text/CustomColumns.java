@@ -1,15 +1,14 @@
-package dev.swarmsim.server.kube;
+package dev.swarmsim.simulator.kubectl.text;
 
 import dev.swarmsim.kubernetes.custom.CustomType;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
-import dev.swarmsim.simulator.kubectl.text.JsonPath;
 import java.time.DateTimeException;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** The table of a custom resource: its name, then its definition's columns or else its age. */
-final class CustomColumns {
+public final class CustomColumns {
   private static final Tree AGE =
       Tree.of("name", "Age", "type", "date", "jsonPath", ".metadata.creationTimestamp");
 
@@ -32,7 +31,7 @@ final class CustomColumns {
         .toList();
   }
 
-  static List<Tree> columns(CustomType type) {
+  public static List<Tree> columns(CustomType type) {
     return defined(type).stream()
         .map(
             column ->
@@ -44,7 +43,7 @@ final class CustomColumns {
         .toList();
   }
 
-  static List<Object> cells(CustomType type, Tree object, long nowNanos) {
+  public static List<Object> cells(CustomType type, Tree object, long nowNanos) {
     return defined(type).stream().map(column -> cell(column, object, nowNanos)).toList();
   }
 
