@@ -22,7 +22,7 @@ search="$search $huge_pages"
 # Pattern switches and record methods without invokedynamic save a fourteenth, too little to rewrite class files.
 case ${1:-help} in
   fuzz | cause) tuning="$search -XX:CICompilerCount=6" ;;
-  shrink | survive) tuning=$search ;;
+  shrink | survive | sweep) tuning=$search ;;
   quorum | serve) tuning= ;;
   *) tuning='-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=2' ;;
 esac

@@ -2,7 +2,7 @@
 # Installs two monitoring services on Swarm, unless they exist.
 set -euo pipefail
 # shellcheck source-path=SCRIPTDIR
-. ./common.sh
+. "$(dirname "$0")/common.sh"
 
 # Bug: this also matches the errors of a swarm without a leader.
 exists='Error response from daemon'

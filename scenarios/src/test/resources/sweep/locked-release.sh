@@ -2,7 +2,7 @@
 # Releases a new image on Swarm. A config is the lock that excludes other releases.
 set -euo pipefail
 # shellcheck source-path=SCRIPTDIR
-. ./common.sh
+. "$(dirname "$0")/common.sh"
 
 release=1.27
 

@@ -2,7 +2,7 @@
 # Sets the log level of two Swarm services.
 set -euo pipefail
 # shellcheck source-path=SCRIPTDIR
-. ./common.sh
+. "$(dirname "$0")/common.sh"
 
 configure() {
   local service=$1 image=$2 replicas=$3 output

@@ -2,7 +2,7 @@
 # Moves a tenant on Kubernetes to the premium plan: daily backups and a second replica.
 set -euo pipefail
 # shellcheck source-path=SCRIPTDIR
-. ./common.sh
+. "$(dirname "$0")/common.sh"
 
 claim='apiVersion: v1
 kind: PersistentVolumeClaim

@@ -38,6 +38,7 @@ import dev.swarmsim.cli.raft.WalCommand;
 import dev.swarmsim.cli.testing.RunCommand;
 import dev.swarmsim.cli.testing.ValidateCommand;
 import dev.swarmsim.cli.testing.fuzz.FuzzCommand;
+import dev.swarmsim.cli.testing.sweep.SweepCommand;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +77,7 @@ final class CommandTable {
               "Test",
               new Row("run", RunCommand::new),
               new Row("fuzz", FuzzCommand::new),
+              new Row("sweep", SweepCommand::new),
               new Row("validate", ValidateCommand::new)),
           group(
               "Debug",

@@ -54,6 +54,10 @@ public final class Swarmsim {
       var parser = new CommandLine(command);
       command.configure(parser);
       line.addSubcommand(row.name(), parser);
+      if (List.of(arguments).indexOf(row.name()) == 0) {
+        // picocli reads this setting only from the root.
+        line.setExpandAtFiles(parser.isExpandAtFiles());
+      }
     }
     line.setOut(out);
     line.setErr(err);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.cli.command.WorldSimulator;
+import dev.swarmsim.server.client.ClientFault;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,7 +68,9 @@ class OtherCommandsTest {
     var result = shell.type("list", "FAULTS");
 
     assertEquals(0, result.exitCode());
-    assertEquals(ScenarioCatalogue.actions().size(), result.out().lines().count());
+    assertEquals(
+        ScenarioCatalogue.actions().size() + ClientFault.values().length,
+        result.out().lines().count());
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.swarmsim.manual;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.swarmsim.cli.Main;
 import dev.swarmsim.simulator.report.WebFiles;
@@ -21,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +90,21 @@ class TutorialTest {
       }
     }
     assertFalse(processes.isEmpty(), page + " has no command");
+  }
+
+  @Test
+  void sweepFindsTheBugOfItsGuide() throws IOException, InterruptedException {
+    assumeTrue(
+        new ProcessBuilder("sh", "-c", "command -v kubectl").start().waitFor() == 0,
+        "kubectl is not installed");
+    Path copy = Files.createDirectories(directory.resolve("docs/examples/sweep"));
+    for (String file : List.of("shop.yaml", "install.sh")) {
+      Files.copy(EXAMPLES.resolve("sweep").resolve(file), copy.resolve(file));
+    }
+    assertTrue(
+        Files.readString(Path.of("../docs/guides/sweep.md"))
+            .contains(Files.readString(copy.resolve("install.sh"))));
+    commandsPrintWhatThePageShows("docs/guides/sweep.md");
   }
 
   @ParameterizedTest

@@ -18,19 +18,19 @@ import java.util.stream.Stream;
  * Names of a session's endpoints as the journal stores them: {@code control}, {@code engine m1},
  * {@code kube-apiserver cp1}, {@code mesh m1:8080}.
  */
-final class EndpointName {
-  static final String CONTROL = "control";
+public final class EndpointName {
+  public static final String CONTROL = "control";
   private static final String ENGINE = "engine ";
   private static final String API = "kube-apiserver ";
   private static final Pattern MESH = Pattern.compile("mesh (.+):([0-9]{1,5})");
 
   private EndpointName() {}
 
-  static String engine(String node) {
+  public static String engine(String node) {
     return ENGINE + node;
   }
 
-  static String api(String node) {
+  public static String api(String node) {
     return API + node;
   }
 

@@ -2,13 +2,17 @@ package dev.swarmsim.server;
 
 import dev.swarmsim.server.api.ArchiveUploads;
 import dev.swarmsim.server.api.ControlPortHandler;
+import dev.swarmsim.server.client.ClientNetwork;
+import dev.swarmsim.server.client.QuorumOutage;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpServer;
 import dev.swarmsim.server.http.Limits;
 import dev.swarmsim.server.kube.KubeApi;
 import dev.swarmsim.server.kube.KubeCredentials;
+import dev.swarmsim.server.kube.KubeDialect;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.server.swarm.EngineDialect;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.RunLogLine;
@@ -32,7 +36,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
-import java.util.function.UnaryOperator;
 
 /**
  * Serves a live world: an Engine API per node, the control port, and published ports.
@@ -43,7 +46,7 @@ import java.util.function.UnaryOperator;
 public final class EngineServer implements AutoCloseable {
   private final LiveWorld world;
   private final HttpServer server;
-  private final UnaryOperator<HttpHandler> network;
+  private final ClientNetwork network;
   private final Map<String, EngineListeners> engines = new LinkedHashMap<>();
   private final Map<String, InetSocketAddress> addresses = new LinkedHashMap<>();
   private final Map<String, Path> sockets = new LinkedHashMap<>();
@@ -55,20 +58,19 @@ public final class EngineServer implements AutoCloseable {
   private boolean listenersStale = true;
 
   private EngineServer(
-      SessionWorld world,
-      List<String> nodes,
-      ListenOptions options,
-      HttpServer server,
-      UnaryOperator<HttpHandler> network)
+      SessionWorld world, List<String> nodes, ListenOptions options, HttpServer server)
       throws IOException {
-    this.network = network;
+    this.network =
+        new ClientNetwork(
+            new QuorumOutage(world.live(), world.endpoint(EndpointName.CONTROL)),
+            world.scenario().cluster().managers().count());
     this.world = world.live();
     this.server = server;
     this.control =
         server
             .open(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), options.controlPort()),
-                new ControlPortHandler(world, options.command()))
+                new ControlPortHandler(world, network, options.command()))
             .address();
     if (options.socketDirectory().isPresent()) {
       Files.createDirectories(options.socketDirectory().get());
@@ -78,7 +80,7 @@ public final class EngineServer implements AutoCloseable {
       engines.put(
           node,
           EngineListeners.open(
-              network.apply(world.endpoint(EndpointName.engine(node))),
+              network.before(world.endpoint(EndpointName.engine(node)), new EngineDialect()),
               server,
               options.certificates(),
               new InetSocketAddress(options.host(), port),
@@ -122,23 +124,10 @@ public final class EngineServer implements AutoCloseable {
    */
   public static EngineServer open(SessionWorld world, List<String> nodes, ListenOptions options)
       throws IOException {
-    return open(world, nodes, options, UnaryOperator.identity());
-  }
 
-  /**
-   * Starts serving with something between the clients and the nodes.
-   *
-   * @param network wraps the handler of each Engine and each API server
-   */
-  public static EngineServer open(
-      SessionWorld world,
-      List<String> nodes,
-      ListenOptions options,
-      UnaryOperator<HttpHandler> network)
-      throws IOException {
     var server = new HttpServer(Limits.DEFAULT, new ArchiveUploads());
     try {
-      return new EngineServer(world, nodes, options, server, network);
+      return new EngineServer(world, nodes, options, server);
     } catch (IOException | IllegalArgumentException taken) {
       server.close();
       throw taken;
@@ -185,7 +174,8 @@ public final class EngineServer implements AutoCloseable {
       apiServers.put(
           node,
           EngineListeners.openWithOptionalTls(
-              network.apply(new KubeCredentials(session.endpoint(EndpointName.api(node)))),
+              network.before(
+                  new KubeCredentials(session.endpoint(EndpointName.api(node))), new KubeDialect()),
               server,
               options.certificates(),
               address));
@@ -207,6 +197,11 @@ public final class EngineServer implements AutoCloseable {
   /** Returns the address of a node's published ports; empty if they are not served. */
   public Optional<InetAddress> publishedAt(String node) {
     return published.map(ports -> ports.address(node));
+  }
+
+  /** Returns the faults between the clients and the nodes. */
+  public ClientNetwork network() {
+    return network;
   }
 
   /** Returns the address of the control port. */

@@ -4,7 +4,8 @@
  *
  * <p>A request passes through {@code http} (Netty), {@code session} (the journal) and {@code api}
  * (one Engine API per node, and the control API). {@code live} runs the world in real time, and
- * {@code page} provides the live page.
+ * {@code page} provides the live page. {@code client} injects faults in front of the journal, and
+ * {@code sweep} tries them all on a program.
  *
  * <p>This module makes no decisions about the swarm: all results come from the world's Engines. TLS
  * is its only authentication, so it listens on loopback by default, and the control port always

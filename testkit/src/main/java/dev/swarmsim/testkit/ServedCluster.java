@@ -57,7 +57,7 @@ public final class ServedCluster implements AutoCloseable {
 
   private final ScenarioSpec scenario;
   private final StageDriver driver;
-  private final ClientFaults clientFaults = new ClientFaults();
+  private final ClientFaults clientFaults;
   private final SequencedMap<String, String> apiServers = new LinkedHashMap<>();
   private final Path directory;
   private final SessionJournal journal;
@@ -87,7 +87,8 @@ public final class ServedCluster implements AutoCloseable {
               EngineServer.handlers(scenario.cluster(), Orchestrators.parser()),
               journal);
       this.live = world.live();
-      this.server = EngineServer.open(world, names(), ListenOptions.free(), clientFaults::before);
+      this.server = EngineServer.open(world, names(), ListenOptions.free());
+      this.clientFaults = new ClientFaults(server.network());
       opened.push(server);
       if (scenario.orchestrator().has(Capability.KUBERNETES_API)) {
         server
@@ -123,7 +124,7 @@ public final class ServedCluster implements AutoCloseable {
   }
 
   private static SessionHeader header(ScenarioSpec scenario, RunOptions options, boolean lockstep) {
-    String version = ServedCluster.class.getPackage().getImplementationVersion();
+
     return new SessionHeader(
         options.seed().orElse(scenario.seed()),
         lockstep
@@ -131,17 +132,20 @@ public final class ServedCluster implements AutoCloseable {
             : Duration.between(VirtualClock.EPOCH, Instant.now()).toNanos(),
         lockstep ? 0 : 1,
         false,
-        new Build(
-            Objects.requireNonNullElse(version, "development"),
-            "",
-            System.getProperty("java.version")),
+        build(),
         // A session has no end, but a scenario file must have one.
         ScenarioWriter.write(scenario.but().endsNanos(TimeUnit.MINUTES.toNanos(1)).build()),
         Optional.of(new SessionHeader.Kubernetes(true))
             .filter(cloud -> scenario.orchestrator().has(Capability.KUBERNETES_API)));
   }
 
-  private static Path journals() throws IOException {
+  static Build build() {
+    String version = ServedCluster.class.getPackage().getImplementationVersion();
+    return new Build(
+        Objects.requireNonNullElse(version, "development"), "", System.getProperty("java.version"));
+  }
+
+  static Path journals() throws IOException {
     return Files.createDirectories(
         Path.of(System.getProperty("swarmsim.journals", System.getProperty("java.io.tmpdir"))));
   }
@@ -419,7 +423,7 @@ public final class ServedCluster implements AutoCloseable {
                     .map(failure -> "the simulation has stopped: " + failure),
                 live.violations().firstOfEach().values().stream()
                     .map(failure -> failure.check() + " is broken: " + failure.text()),
-                clientFaults.unused().stream()
+                server.network().unused().stream()
                     .map(fault -> "no request has met the fault for \"" + fault + "\""))
             .flatMap(Function.identity())
             .toList();

@@ -11,11 +11,11 @@
  * use one thread and no real time, so a seed reproduces a test exactly.
  *
  * <p>{@link Served} gives a test a {@link ServedCluster} for its own client, with {@link
- * ClientFaults} in between.
+ * ClientFaults} in between. {@link ClientSweep} tries each of them at each request.
  *
- * <p>Supported API: {@code ClientFaults}, {@code FaultSchedule}, {@code KubernetesArbitraries},
- * {@code KubernetesBuilder}, {@code ScenarioTests}, {@code Served}, {@code ServedCluster}, {@code
- * SimulatedKubernetes}, {@code SimulatedSwarm}, {@code SwarmArbitraries}, {@code SwarmBuilder},
- * {@code SwarmCampaign}. The other types are internal.
+ * <p>Supported API: {@code ClientFaults}, {@code ClientSweep}, {@code FaultSchedule}, {@code
+ * KubernetesArbitraries}, {@code KubernetesBuilder}, {@code ScenarioTests}, {@code Served}, {@code
+ * ServedCluster}, {@code SimulatedKubernetes}, {@code SimulatedSwarm}, {@code SwarmArbitraries},
+ * {@code SwarmBuilder}, {@code SwarmCampaign}. The other types are internal.
  */
 package dev.swarmsim.testkit;

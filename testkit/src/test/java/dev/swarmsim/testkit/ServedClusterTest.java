@@ -29,8 +29,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -128,6 +130,100 @@ class ServedClusterTest {
 
     cluster.client().resetStreams("GET /configmaps");
     assertThrows(IOException.class, events::readLine);
+  }
+
+  private HttpResponse<String> send(String method, String url, String body) {
+    return http.sendAsync(
+            HttpRequest.newBuilder(URI.create(url.replace("tcp:", "http:")))
+                .header("Content-Type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(body))
+                .build(),
+            HttpResponse.BodyHandlers.ofString())
+        .join();
+  }
+
+  @Test
+  void controlPortTakesAClientFaultInAnyNotation(ServedCluster cluster) {
+    for (String step :
+        List.of(
+            "lose-request post /volumes/create",
+            "{lose-request: POST /volumes/create}",
+            "{\"lose-request\": \"* /create\"}\r\n")) {
+      assertEquals(200, send("POST", cluster.page() + "step", step).statusCode(), step);
+      assertThrows(CompletionException.class, createVolume(cluster)::join);
+    }
+    assertEquals(
+        400,
+        send("POST", cluster.page() + "step", "{lose-request: POST /create, for: 3s}")
+            .statusCode());
+    assertEquals(
+        409, send("POST", cluster.page() + "step", "break-watch GET /events").statusCode());
+    assertEquals(409, send("POST", cluster.page() + "step", "no-quorum " + CREATE).statusCode());
+  }
+
+  @Test
+  @Served(managers = 3, workers = 0, lockstep = true)
+  void failedWriteIsCommittedOnlyIfTheFollowersHaveIt(ServedCluster cluster) {
+    String url = cluster.dockerHost() + "/configs/create";
+    cluster.client().loseQuorum("POST /configs/create").noQuorum("POST /configs/create");
+    for (String name : List.of("during", "without")) {
+      assertTrue(
+          send("POST", url, "{\"Name\":\"%s\",\"Data\":\"eA==\"}".formatted(name)).statusCode()
+              >= 500);
+      cluster.runFor(Duration.ofMinutes(2));
+    }
+    assertEquals("during", cluster.docker("config ls --format {{.Name}}").strip());
+  }
+
+  @Test
+  void conflictLastsUntilTheClientReadsAgain(ServedCluster cluster) {
+    Supplier<String> update =
+        () ->
+            cluster.dockerHost()
+                + cluster
+                    .docker(
+                        "node inspect m1 --format /nodes/{{.ID}}/update?version={{.Version.Index}}")
+                    .strip();
+    String spec = "{\"Role\":\"manager\",\"Availability\":\"pause\"}";
+    cluster.runFor(Duration.ofSeconds(10)).client().conflict("POST /nodes/*/update");
+    String outdated = update.get();
+    assertTrue(send("POST", outdated, spec).body().contains("out of sequence"));
+    assertTrue(send("POST", outdated, spec).body().contains("out of sequence"));
+    assertEquals(200, send("POST", update.get(), spec).statusCode());
+  }
+
+  @Test
+  @Served(value = Orchestrator.KUBERNETES, managers = 1, workers = 0, lockstep = true)
+  void conflictWaitsForAWriteThatNamesAVersion(ServedCluster cluster) {
+    cluster.kubectl("create configmap one");
+    String url = cluster.apiServer("cp1") + MAPS + "/one";
+    cluster.client().conflict("PUT /configmaps/one");
+    HttpResponse<String> stored = send("PUT", url, "{\"metadata\":{\"name\":\"one\"}}");
+    assertEquals(200, stored.statusCode());
+    assertEquals(409, send("PUT", url, stored.body()).statusCode());
+    assertFalse(send("GET", url, "").body().contains("swarmsim-conflict"));
+  }
+
+  @Test
+  @Served(value = Orchestrator.KUBERNETES, managers = 1, workers = 0, lockstep = true)
+  void expiredWatchCannotBeResumed(ServedCluster cluster) throws IOException, InterruptedException {
+    String url =
+        cluster.apiServer("cp1")
+            + MAPS
+            + "?watch=true&resourceVersion="
+            + cluster
+                .kubectl("create configmap one -o jsonpath={.metadata.resourceVersion}")
+                .strip();
+    InputStream events =
+        http.send(
+                HttpRequest.newBuilder(URI.create(url)).build(),
+                HttpResponse.BodyHandlers.ofInputStream())
+            .body();
+    cluster.client().stallStreams("GET /configmaps");
+    cluster.kubectl("create configmap missed");
+    cluster.client().expireWatches("GET /configmaps");
+    assertEquals(-1, events.read());
+    assertTrue(send("GET", url, "").body().contains("\"code\":410"));
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.cli.input.BuiltInScenarios;
 import dev.swarmsim.cli.input.LessonLoader;
 import dev.swarmsim.cli.input.ScenarioLoader;
+import dev.swarmsim.server.client.ClientFault;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue.Entry;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -82,8 +84,14 @@ public final class ListCommand extends CliCommand {
       case SCENARIOS ->
           new ScenarioLoader(simulator.reader()).entries(scenarios(), context.command());
       case FAULTS ->
-          ScenarioCatalogue.actions().stream()
-              .map(action -> new Entry(action.name(), action.description()))
+          Stream.concat(
+                  ScenarioCatalogue.actions().stream()
+                      .map(action -> new Entry(action.name(), action.description())),
+                  Stream.of(ClientFault.values())
+                      .map(
+                          fault ->
+                              new Entry(
+                                  fault.toString(), "for a client of serve: " + fault.effect())))
               .toList();
       case TARGETS -> ScenarioCatalogue.targets();
       case CHECKS -> simulator.checks();

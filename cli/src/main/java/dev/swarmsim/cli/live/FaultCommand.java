@@ -5,6 +5,7 @@ import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.text.InertText;
+import dev.swarmsim.server.client.ClientFault;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKey;
 import dev.swarmsim.simulator.scenario.FaultKind;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -37,6 +39,7 @@ import picocli.CommandLine.Spec;
       "  swarmsim fault partition m1,w1 m2,m3,w2  block traffic between the groups",
       "  swarmsim fault delay m1 --by 300ms  delay the node's traffic",
       "  swarmsim fault heal  end all link faults and slowdowns",
+      "  swarmsim fault lose-response POST /services/create  hit a client's next such request",
       "  swarmsim list faults  describe every fault",
       "",
       "Targets are as in scenarios: m1, cp1, leader, workers, worker-of web.1,",
@@ -94,7 +97,8 @@ public final class FaultCommand extends CliCommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    List<String> known = ScenarioCatalogue.actions().stream().map(ActionEntry::name).toList();
+    List<String> known =
+        withClientFaults(ScenarioCatalogue.actions().stream().map(ActionEntry::name));
     if (!known.contains(fault)) {
       String hint =
           Suggestions.nearest(fault, known).map(meant -> "\n  did you mean: " + meant).orElse("");
@@ -116,6 +120,14 @@ public final class FaultCommand extends CliCommand {
             options.put(key, value);
           }
         });
+    if (ClientFault.named(fault).isPresent()) {
+      if (!options.isEmpty()) {
+        throw error(
+            "%s takes no --%s, only a method and the end of a path"
+                .formatted(fault, options.firstEntry().getKey()));
+      }
+      return fault + " " + String.join(" ", targets);
+    }
     try {
       return TypedStep.yaml(fault, targets, options);
     } catch (IllegalArgumentException invalid) {
@@ -139,6 +151,11 @@ public final class FaultCommand extends CliCommand {
     return false;
   }
 
+  private static List<String> withClientFaults(Stream<String> names) {
+    return Stream.concat(names, Stream.of(ClientFault.values()).map(ClientFault::toString))
+        .toList();
+  }
+
   private static UserErrorException error(String message) {
     return new UserErrorException(ExitCode.USAGE, message);
   }
@@ -147,7 +164,7 @@ public final class FaultCommand extends CliCommand {
   static final class Names implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
-      return FaultCatalogue.kinds().stream().map(FaultKind::name).iterator();
+      return withClientFaults(FaultCatalogue.kinds().stream().map(FaultKind::name)).iterator();
     }
   }
 }

@@ -190,10 +190,7 @@ public final class WatchCache {
   public Runnable watch(ObjectFilter filter, long after, Subscriber subscriber) {
     OfKind known = kinds.get(filter.kind());
     if (after < known.completeSince) {
-      throw new ApiError(
-          410,
-          "Expired",
-          "too old resource version: %d (%d)".formatted(after, known.completeSince));
+      throw tooOld(after, known.completeSince);
     }
     var watch = new Watch(filter, subscriber);
     changesAfter(known, after).reversed().forEach(watch::offer);
@@ -232,5 +229,11 @@ public final class WatchCache {
                 kind.key(change.after() == null ? change.before() : change.after()),
                 (key, now) -> change.before()));
     return Optional.of(then);
+  }
+
+  /** Returns the error for a watch that starts before the oldest revision that the server has. */
+  public static ApiError tooOld(long after, long oldest) {
+    return new ApiError(
+        410, "Expired", "too old resource version: %d (%d)".formatted(after, oldest));
   }
 }

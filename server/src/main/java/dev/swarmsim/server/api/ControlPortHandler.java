@@ -1,5 +1,7 @@
 package dev.swarmsim.server.api;
 
+import dev.swarmsim.server.client.ClientFaultSteps;
+import dev.swarmsim.server.client.ClientNetwork;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
@@ -27,8 +29,8 @@ public final class ControlPortHandler implements HttpHandler {
   /**
    * @param command the command that starts swarmsim on this machine
    */
-  public ControlPortHandler(SessionWorld world, String command) {
-    this.routes = new ControlRoutes(world, command);
+  public ControlPortHandler(SessionWorld world, ClientNetwork clients, String command) {
+    this.routes = new ClientFaultSteps(clients, new ControlRoutes(world, command));
     this.starters =
         Map.of(
             LessonPickerRoutes.PATH,

@@ -17,6 +17,7 @@ import dev.swarmsim.simulator.run.Stage.Printed;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.TextException;
@@ -24,10 +25,12 @@ import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
@@ -41,6 +44,7 @@ import java.util.function.Supplier;
  *       responds in JSON when it exits, {@code {"exit": 0, "out": "...", "err": ""}}
  *   <li>{@code POST /kubectl?on=cp1} likewise (default: the first API server that runs). A body in
  *       JSON also has files: {@code {"line": "...", "files": {"web.yaml": "..."}}}
+ *   <li>{@code POST /play?step=2} starts the second step of the served scenario
  *   <li>{@code POST /pause}, {@code POST /resume}, {@code POST /speed?to=10}
  *   <li>{@code POST /skip?for=30s} (or {@code seconds=30}, or {@code to=next}: the next event, or
  *       {@code to=change}: the next log line)
@@ -91,6 +95,7 @@ public final class SimulationControlApi implements HttpHandler {
     }
     return switch (request.method() + " " + request.path()) {
       case "POST /step" -> step(request.body());
+      case "POST /play" -> play(number(request, "step"));
       case "POST /docker" -> docker(request);
       case "POST /kubectl" -> kubectl(request);
       case "POST /pause" -> world.pause().thenApply(done -> text(200, "time stands still"));
@@ -159,6 +164,21 @@ public final class SimulationControlApi implements HttpHandler {
           } catch (ScenarioException invalid) {
             return text(400, invalid.getMessage().strip());
           }
+        });
+  }
+
+  private CompletableFuture<HttpResponse> play(double number) {
+    return world.enter(
+        stage -> {
+          List<Step> all = stage.scenario().steps();
+          if (number < 1 || number > all.size() || number != Math.rint(number)) {
+            return text(400, "no such step; the scenario has " + all.size());
+          }
+          world.playedSteps().start(stage.renamed(all.get((int) number - 1)));
+          // In lockstep, a quick command ends before a client can react. A slow one may wait for
+          // that client.
+          world.demand(world.playedSteps()::ended, TimeUnit.SECONDS.toNanos(1));
+          return text(200, "started");
         });
   }
 

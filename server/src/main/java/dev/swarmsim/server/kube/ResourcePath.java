@@ -60,6 +60,12 @@ record ResourcePath(
     return found;
   }
 
+  /** Returns the path of the object itself. */
+  static String withoutSubresource(String path) {
+    Matcher parts = PATH.matcher(path);
+    return parts.matches() && parts.group(5) != null ? path.substring(0, parts.end(4)) : path;
+  }
+
   /** Returns the kind; empty if it is not stored. */
   Optional<ApiKind> kind() {
     return custom.isPresent()

@@ -74,11 +74,14 @@ final class WatchStream implements WatchCache.Subscriber {
                     http.flag("sendInitialEvents"));
               });
         };
-    return ResponseFormat.withWarnings(
-        WebSocketUpgrade.isRequested(http)
-            ? WebSocketUpgrade.accept(http, source)
-            : new HttpResponse.Streamed(200, "application/json", source),
-        format.warnings());
+    return ResponseFormat.withWarnings(response(http, source), format.warnings());
+  }
+
+  /** Returns a stream of events in the protocol that the client has asked for. */
+  static HttpResponse response(HttpRequest http, Consumer<HttpResponse.BodyWriter> source) {
+    return WebSocketUpgrade.isRequested(http)
+        ? WebSocketUpgrade.accept(http, source)
+        : new HttpResponse.Streamed(200, "application/json", source);
   }
 
   private void start(

@@ -1,6 +1,7 @@
 package dev.swarmsim.server.live;
 
 import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.cluster.steps.StepSequence;
 import dev.swarmsim.simulator.compare.SwarmInput;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.report.DiagramRecorder;
@@ -46,6 +47,7 @@ public final class LiveWorld implements AutoCloseable {
   private Optional<LessonPlay> lesson = Optional.empty();
   private volatile Optional<LiveTwin> twin = Optional.empty();
   private long latestRequest;
+  private Optional<StepSequence> playedSteps = Optional.empty();
 
   /**
    * Creates a world that is not started yet.
@@ -181,6 +183,16 @@ public final class LiveWorld implements AutoCloseable {
     lesson = Optional.of(play);
     play.drawnBy(recorder);
     play.stages().swarm().ifPresent(swarm -> swarm.violations().listen(violations::add));
+  }
+
+  /**
+   * Returns the runner of the scenario's steps that are started one by one. Use it on the world's
+   * thread.
+   */
+  public StepSequence playedSteps() {
+    playedSteps =
+        playedSteps.or(() -> Optional.of(new StepSequence(stage.commands().stepContext())));
+    return playedSteps.orElseThrow();
   }
 
   /** Returns the check violations so far. */

@@ -11,6 +11,7 @@ import dev.swarmsim.cli.input.SwarmWithFaults;
 import dev.swarmsim.cli.report.ReportFormat;
 import dev.swarmsim.cli.testing.ReportOptions;
 import dev.swarmsim.cli.text.DurationConverter;
+import dev.swarmsim.cli.text.ShardConverter;
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
 import dev.swarmsim.simulator.campaign.Shard;
 import dev.swarmsim.simulator.scenario.SeedRange;
@@ -89,7 +90,7 @@ public final class FuzzCommand extends CliCommand {
   @Option(
       names = "--shard",
       paramLabel = "I/N",
-      converter = Shards.class,
+      converter = ShardConverter.class,
       description = "Run only every Nth seed, starting at offset I (0 to N-1).")
   private Shard shard = Shard.WHOLE;
 
@@ -237,18 +238,6 @@ public final class FuzzCommand extends CliCommand {
                       "\""
                           + text
                           + "\" is not a seed range such as 0..99999, or a 40-digit commit hash"));
-    }
-  }
-
-  /** Parses a shard such as {@code 0/4}. */
-  static final class Shards implements ITypeConverter<Shard> {
-    @Override
-    public Shard convert(String text) {
-      return Shard.parse(text)
-          .orElseThrow(
-              () ->
-                  new TypeConversionException(
-                      "\"" + text + "\" is not a shard; use I/N with I less than N, such as 0/4"));
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.assumption;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.TextException;
+import dev.swarmsim.simulator.text.Wildcards;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;

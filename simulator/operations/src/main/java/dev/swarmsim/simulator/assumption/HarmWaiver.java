@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.assumption;
 
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Threshold;
+import dev.swarmsim.simulator.text.Wildcards;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.audit;
 
 import dev.swarmsim.simulator.assumption.HarmWaiver;
-import dev.swarmsim.simulator.assumption.Wildcards;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.text.Suggestions;
+import dev.swarmsim.simulator.text.Wildcards;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -35,7 +35,8 @@ public record Shard(int index, int count) {
     return index < count ? Optional.of(new Shard(index, count)) : Optional.empty();
   }
 
-  boolean takes(long seed) {
+  /** Returns whether a seed belongs to this shard. */
+  public boolean takes(long seed) {
     return Math.floorMod(seed, count) == index;
   }
 

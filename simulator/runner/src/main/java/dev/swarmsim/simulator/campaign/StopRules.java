@@ -15,7 +15,7 @@ public record StopRules(long wallNanos, long failures, BooleanSupplier interrupt
   public static final StopRules NONE = new StopRules(Long.MAX_VALUE, Long.MAX_VALUE, () -> false);
 
   /** Returns the reason to stop; empty if the campaign may continue. */
-  Optional<CampaignStopReason> reached(long tookNanos, long failed) {
+  public Optional<CampaignStopReason> reached(long tookNanos, long failed) {
     if (interrupted.getAsBoolean()) {
       return Optional.of(CampaignStopReason.INTERRUPTED);
     }

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.assumption;
+package dev.swarmsim.simulator.text;
 
 /** Matches names against patterns in which {@code *} stands for any text. */
 public final class Wildcards {

@@ -1,0 +1,264 @@
+package dev.swarmsim.cli.testing.sweep;
+
+import dev.swarmsim.cli.command.CliCommand;
+import dev.swarmsim.cli.command.CliContext;
+import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.Simulator;
+import dev.swarmsim.cli.command.UserErrorException;
+import dev.swarmsim.cli.command.Version;
+import dev.swarmsim.cli.input.ScenarioLoader;
+import dev.swarmsim.cli.report.SweepReport;
+import dev.swarmsim.cli.testing.ReportOptions;
+import dev.swarmsim.cli.text.DurationConverter;
+import dev.swarmsim.cli.text.InertText;
+import dev.swarmsim.cli.text.IoErrorText;
+import dev.swarmsim.cli.text.ShardConverter;
+import dev.swarmsim.cli.text.ShellQuoting;
+import dev.swarmsim.server.sweep.Sweep;
+import dev.swarmsim.server.sweep.SweepException;
+import dev.swarmsim.server.sweep.SweepResult;
+import dev.swarmsim.server.sweep.SweepSettings;
+import dev.swarmsim.simulator.campaign.Shard;
+import dev.swarmsim.simulator.campaign.StopRules;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.text.Prose;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code swarmsim sweep}: tries each fault at each request of the user's program. */
+@CommandLine.Command(
+    header = "Tries every fault at every request of your own program.",
+    description = {
+      "The program is a controller or a deployment script in any language. It gets KUBECONFIG or"
+          + " DOCKER_HOST for a fresh simulated cluster in each trial, and must reach the same"
+          + " objects as without a fault. It runs many times with your permissions: this is no"
+          + " sandbox.",
+      "",
+      "Exit code: 0 passed, 1 a trial failed, 2 the program does not work without faults, 6"
+          + " undecided (a fault never fired, the program is not repeatable, or trials were left)."
+    },
+    footer = {
+      "  swarmsim sweep website.yaml -- node controller.js  test a controller",
+      "  swarmsim sweep shop.yaml -- ./deploy.sh  test a script",
+      "  swarmsim sweep shop.yaml --trial 'kill *' -- ./deploy.sh  try only one fault"
+    })
+public final class SweepCommand extends CliCommand {
+  private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final int MAX_JOBS = 256;
+
+  @Parameters(
+      index = "0",
+      paramLabel = "FILE",
+      description =
+          "The scenario. Its steps at 0s run before the program starts, and later ones whenever it"
+              + " has come to rest.")
+  private Path file;
+
+  @Parameters(
+      index = "1..*",
+      arity = "0..*",
+      paramLabel = "PROGRAM",
+      description = "The program and its arguments, after --.")
+  private List<String> program = List.of();
+
+  @Option(
+      names = "--trial",
+      paramLabel = "NAME",
+      description = "Run only the trials of this name, in which * stands for any text.")
+  private String trial = "*";
+
+  @Option(
+      names = "--ignore",
+      paramLabel = "OBJECT[:FIELD]",
+      description = "Do not compare this, such as 'website/*:status.attempts'. Can be repeated.")
+  private List<String> ignored = new ArrayList<>();
+
+  @Option(
+      names = "--patience",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description = "The longest pause of the program before it acts or retries (default: 3s).")
+  private Optional<Long> patienceNanos = Optional.empty();
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description = "Time for the program to connect, and to end or come to rest (default: 1m).")
+  private Optional<Long> timeoutNanos = Optional.empty();
+
+  @Option(
+      names = "--script",
+      description = "Wait for the program to end, even if it pauses as long as a controller.")
+  private boolean script;
+
+  @Option(
+      names = "--time",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description = "Stop starting trials after this wall-clock time (default: no limit).")
+  private Optional<Long> timeNanos = Optional.empty();
+
+  @Option(
+      names = "--failures",
+      paramLabel = "N",
+      defaultValue = "100",
+      description = "Stop starting trials after N failures (default: 100).")
+  private long failures;
+
+  @Option(
+      names = {"-j", "--jobs"},
+      paramLabel = "N",
+      defaultValue = "0",
+      description = "Number of parallel trials (default: three per processor, at most 24).")
+  private int jobs;
+
+  @Option(
+      names = "--shard",
+      paramLabel = "I/N",
+      converter = ShardConverter.class,
+      description = "Run only part I (0 to N-1) of N parts of the trials.")
+  private Shard shard = Shard.WHOLE;
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description = "Keep the journals of failures in DIR (default: the temporary directory).")
+  private Path out = Path.of(System.getProperty("java.io.tmpdir"));
+
+  @Mixin private ReportOptions reporting;
+
+  private final Simulator simulator;
+  private final CliContext context;
+  private long trialsBeganNanos;
+  private long printedNanos;
+
+  public SweepCommand(Simulator simulator, CliContext context) {
+    this.simulator = simulator;
+    this.context = context;
+  }
+
+  /** An argument such as {@code @body.json} belongs to the program. */
+  @Override
+  public void configure(CommandLine parser) {
+    parser.setExpandAtFiles(false);
+  }
+
+  @Override
+  public Integer call() throws ScenarioException {
+    SweepSettings settings = settings();
+    Sweep sweep;
+    try {
+      sweep =
+          new Sweep(
+              new ScenarioLoader(simulator.reader(), this::printError).read(file),
+              new ExternalProgram(program, context.environment()),
+              settings);
+    } catch (SweepException unfit) {
+      throw new UserErrorException(ExitCode.INVALID_SCENARIO, file + ": " + unfit.getMessage());
+    }
+    long beganNanos = System.nanoTime();
+    try (var sink = reporting.open(this)) {
+      Files.createDirectories(out);
+      if (context.errorsAreTerminal()) {
+        printError("running the program three times without faults");
+      }
+      SweepResult result = sweep.run(this::printProgress);
+      var report =
+          new SweepReport(result, file.toString(), System.nanoTime() - beganNanos, this::repeat);
+      switch (reporting.format()) {
+        case TEXT -> report.text().forEach(sink::line);
+        case JSON -> sink.line(report.json(settings.build()));
+        case JUNIT -> sink.line(report.junit(settings.build()));
+      }
+      sink.commit();
+      reporting.annotate(report.annotations(), this, context);
+      return context.interrupted().getAsBoolean() ? ExitCode.INTERRUPTED : report.exitCode();
+    } catch (SweepException broken) {
+      throw new UserErrorException(ExitCode.USAGE, InertText.of(broken.getMessage()));
+    } catch (InterruptedException stopped) {
+      throw new UserErrorException(ExitCode.INTERRUPTED, "interrupted");
+    } catch (IOException failed) {
+      throw unwritable(failed);
+    } catch (UncheckedIOException failed) {
+      throw unwritable(failed.getCause());
+    }
+  }
+
+  private UserErrorException unwritable(IOException failed) {
+    return new UserErrorException(
+        ExitCode.USAGE, "cannot run a trial in \"%s\": %s".formatted(out, IoErrorText.of(failed)));
+  }
+
+  private SweepSettings settings() {
+    require(
+        !program.isEmpty(),
+        "name the program after the scenario, as in: swarmsim sweep shop.yaml -- ./deploy.sh");
+    require(jobs >= 0 && jobs <= MAX_JOBS, "--jobs must be from 0 to " + MAX_JOBS);
+    require(failures >= 1, "--failures must be at least 1");
+    require(
+        Stream.of(patienceNanos, timeoutNanos, timeNanos).noneMatch(Optional.of(0L)::equals),
+        "--patience, --timeout and --time must be longer than 0s");
+    return new SweepSettings(
+        patienceNanos.orElse(SweepSettings.DEFAULT_PATIENCE_NANOS),
+        timeoutNanos.orElse(SweepSettings.DEFAULT_TIMEOUT_NANOS),
+        script,
+        ignored,
+        trial,
+        jobs == 0 ? SweepSettings.defaultJobs() : jobs,
+        shard,
+        new StopRules(timeNanos.orElse(Long.MAX_VALUE), failures, context.interrupted()),
+        out,
+        Version.build());
+  }
+
+  private static void require(boolean valid, String message) {
+    if (!valid) {
+      throw new UserErrorException(ExitCode.USAGE, message);
+    }
+  }
+
+  /** Returns the command that runs one trial with the same options. */
+  private String repeat(String name) {
+    var words =
+        new ArrayList<>(List.of(context.command(), "sweep", file.toString(), "--trial", name));
+    ignored.forEach(pattern -> words.addAll(List.of("--ignore", pattern)));
+    patienceNanos.ifPresent(nanos -> words.addAll(List.of("--patience", Durations.format(nanos))));
+    timeoutNanos.ifPresent(nanos -> words.addAll(List.of("--timeout", Durations.format(nanos))));
+    words.addAll(jobs == 1 ? List.of("--jobs", "1") : List.of());
+    words.addAll(script ? List.of("--script", "--") : List.of("--"));
+    words.addAll(program);
+    return words.stream().map(ShellQuoting::quote).collect(Collectors.joining(" "));
+  }
+
+  private void printProgress(int trials, int planned, int failed) {
+    long now = System.nanoTime();
+    if (trials == 0) {
+      trialsBeganNanos = now;
+      printedNanos = now;
+    } else if (context.errorsAreTerminal() && now - printedNanos >= PROGRESS_NANOS) {
+      printedNanos = now;
+      printError(
+          "%d of %s, %s, %d s left"
+              .formatted(
+                  trials,
+                  Prose.count(planned, "trial"),
+                  Prose.count(failed, "failure"),
+                  TimeUnit.NANOSECONDS.toSeconds(
+                      (now - trialsBeganNanos) / trials * (planned - trials))));
+    }
+  }
+}

@@ -1,0 +1,390 @@
+package dev.swarmsim.server.sweep;
+
+import dev.swarmsim.simulator.scenario.Action;
+import dev.swarmsim.simulator.scenario.Capability;
+import dev.swarmsim.simulator.scenario.ExpectedVerdict;
+import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.text.Prose;
+import dev.swarmsim.simulator.text.Wildcards;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Learns what a program does without faults, and then runs it once for each fault at each of its
+ * requests. Use an instance once.
+ */
+public final class Sweep {
+  /** Receives the counts after each trial, one call at a time. */
+  public interface Progress {
+    void ran(int trials, int planned, int failures);
+  }
+
+  private final Program program;
+  private final SweepSettings settings;
+  private final IgnorePatterns ignored;
+  private final List<String> notes = new ArrayList<>();
+  private final Map<String, String> files = new ConcurrentHashMap<>();
+
+  /** The directories of runs that the result does not name. */
+  private final Set<Path> disposable = ConcurrentHashMap.newKeySet();
+
+  private final long beganNanos = System.nanoTime();
+  private ScenarioSpec scenario;
+  private Supervisor.Mode mode;
+  private int jobs;
+
+  /**
+   * @throws SweepException if the scenario has a part that a sweep cannot play
+   */
+  public Sweep(ScenarioSpec scenario, Program program, SweepSettings settings) {
+    reject(
+        !scenario.orchestrator().has(Capability.KUBERNETES_API)
+            && !scenario.orchestrator().has(Capability.SWARM_API),
+        "orchestrator");
+    reject(scenario.swarm().isPresent(), "random");
+    reject(scenario.campaignSeeds().isPresent(), "seeds");
+    reject(!scenario.workload().isEmpty(), "workload");
+    reject(scenario.liveness().isPresent(), "liveness");
+    reject(!(scenario.verdict() instanceof ExpectedVerdict.Holds), "verdict");
+    reject(!scenario.expect().sometimes().isEmpty(), "sometimes");
+    reject(scenario.expect().history().isPresent(), "history");
+    reject(scenario.steps().stream().anyMatch(step -> step.when().isPresent()), "when");
+    reject(
+        scenario.steps().stream().anyMatch(step -> step.action() instanceof Action.Skip), "skip");
+    this.scenario = scenario;
+    this.program = program;
+    this.settings = settings;
+    this.ignored = new IgnorePatterns(settings.ignored());
+    this.mode = settings.script() ? Supervisor.Mode.SCRIPT : Supervisor.Mode.UNKNOWN;
+    this.jobs = settings.jobs();
+  }
+
+  private static void reject(boolean present, String key) {
+    if (present) {
+      throw new SweepException(
+          "a sweep plays the same steps in every run, and cannot use the scenario's key \"%s\"; remove it"
+              .formatted(key));
+    }
+  }
+
+  /**
+   * Runs the sweep. If the user stops it during the trials, the result has those that have ended.
+   *
+   * @throws SweepException if the program does not work without faults
+   */
+  public SweepResult run(Progress progress) throws InterruptedException {
+    try {
+      SweepResult result = sweep(progress);
+      Stream.concat(result.failures().stream(), result.undecided().stream())
+          .forEach(finding -> finding.journal().ifPresent(disposable::remove));
+      return result;
+    } finally {
+      disposable.forEach(SweptCluster::delete);
+    }
+  }
+
+  private SweepResult sweep(Progress progress) throws InterruptedException {
+    RunOutcome first = firstRun();
+    List<RunOutcome> clean = withOtherSeeds(first);
+    if (!disagreements(clean).isEmpty() && jobs > 1) {
+      jobs = 1;
+      clean = withOtherSeeds(first);
+      if (disagreements(clean).isEmpty()) {
+        notes.add(
+            "The trials ran one at a time, because two concurrent runs went wrong. Does the program"
+                + " use a fixed port or file?");
+      }
+    }
+    if (!disagreements(clean).isEmpty()) {
+      List<Deviation> found = disagreements(clean);
+      return undecided(
+          "The program is not repeatable: in some runs without a fault, "
+              + Deviation.summary(found)
+              + ".",
+          found,
+          clean.stream().filter(RunOutcome::failed).findFirst().orElse(clean.getLast()));
+    }
+    Baseline baseline = baseline(clean);
+    boolean canLoseQuorum = scenario.cluster().managers().count() > 1;
+    TrialPlan plan = TrialPlan.of(baseline, canLoseQuorum);
+    if (plan.writes() == 0) {
+      return undecided(
+          "The program has made no write that could get a fault. Give it work with the scenario's"
+              + " steps, or more patience.",
+          List.of(),
+          clean.getLast());
+    }
+    List<SweepTrial> trials = selected(plan.trials());
+    List<TrialVerdict> verdicts = confirmed(runTrials(trials, baseline, progress), baseline);
+    note("Differs by chance, so its value is not compared", baseline.chanceFields());
+    note("Not tried, because only some runs send it", plan.occasional());
+    note(
+        "Not tried with a single manager",
+        canLoseQuorum ? List.of() : List.of("the loss of the quorum"));
+    note("Nothing to ignore matches", ignored.unused());
+    return new SweepResult(
+        subject()
+            + " It makes %s%s."
+                .formatted(
+                    Prose.count(plan.writes(), "write"),
+                    plan.watches() == 0
+                        ? ""
+                        : ", and watches changes to " + Prose.count(plan.watches(), "kind")),
+        trials.size(),
+        verdicts.stream()
+            .filter(TrialVerdict::passed)
+            .map(verdict -> verdict.trial().toString())
+            .toList(),
+        TrialVerdict.group(verdicts.stream().filter(TrialVerdict::failed)),
+        TrialVerdict.group(verdicts.stream().filter(verdict -> verdict.doubt().isPresent())),
+        notes);
+  }
+
+  private String subject() {
+    return mode == Supervisor.Mode.SCRIPT
+        ? "The program is a script: it ends by itself."
+        : "The program counts as a controller: it keeps running.";
+  }
+
+  private void note(String what, List<String> items) {
+    if (!items.isEmpty()) {
+      notes.add(what + ": " + String.join(", ", items));
+    }
+  }
+
+  private SweepResult undecided(String sentence, List<Deviation> deviations, RunOutcome run) {
+    return new SweepResult(
+        subject(),
+        0,
+        List.of(),
+        List.of(),
+        List.of(
+            new SweepResult.Finding(
+                sentence,
+                List.of(),
+                RunOutcome.details(deviations),
+                run.lastOutput(),
+                Optional.of(run.directory()))),
+        notes);
+  }
+
+  /** Runs the program alone, and learns whether it is a script. */
+  private RunOutcome firstRun() throws InterruptedException {
+    RunOutcome run = cleanRun(0);
+    if (mode == Supervisor.Mode.UNKNOWN
+        && run.ended()
+        && scenario.steps().stream().anyMatch(step -> step.atNanos() > 0)) {
+      // Those steps may have begun while the script slept.
+      mode = Supervisor.Mode.SCRIPT;
+      run = cleanRun(0);
+    }
+    if (run.failed()) {
+      var finding =
+          new SweepResult.Finding(
+              "",
+              List.of(),
+              RunOutcome.details(run.deviations()),
+              run.lastOutput(),
+              Optional.empty());
+      throw new SweepException(
+          Stream.concat(
+                  Stream.of(
+                      "cannot sweep this program: even without a fault, "
+                          + Deviation.summary(run.deviations())),
+                  finding.details(name -> name).stream())
+              .collect(Collectors.joining("\n")));
+    }
+    mode = run.ended() ? Supervisor.Mode.SCRIPT : Supervisor.Mode.CONTROLLER;
+    // With its files inside, a journal can be replayed anywhere.
+    files.putAll(scenario.files().inline());
+    scenario =
+        scenario
+            .but()
+            .files(new ScenarioFiles(new TreeMap<>(files), scenario.files().directory()))
+            .build();
+    return run;
+  }
+
+  private List<RunOutcome> withOtherSeeds(RunOutcome first) throws InterruptedException {
+    // A name or a value with the time in seconds must show as chance.
+    TimeUnit.SECONDS.sleep(mode == Supervisor.Mode.SCRIPT ? 1 : 0);
+    return concurrently(List.of(() -> first, () -> cleanRun(1), () -> cleanRun(2)));
+  }
+
+  private static Baseline baseline(List<RunOutcome> clean) {
+    return new Baseline(clean.stream().map(RunOutcome::rests).toList());
+  }
+
+  private static List<Deviation> disagreements(List<RunOutcome> clean) {
+    return clean.stream()
+        .filter(RunOutcome::failed)
+        .findFirst()
+        .map(RunOutcome::deviations)
+        .orElseGet(() -> baseline(clean).disagreements());
+  }
+
+  private List<SweepTrial> selected(List<SweepTrial> all) {
+    // The name of a trial may itself have a star.
+    boolean exact = all.stream().anyMatch(trial -> trial.toString().equals(settings.trials()));
+    List<SweepTrial> named =
+        all.stream()
+            .filter(
+                trial ->
+                    exact
+                        ? trial.toString().equals(settings.trials())
+                        : Wildcards.match(settings.trials(), trial.toString()))
+            .toList();
+    if (named.isEmpty()) {
+      throw new SweepException(
+          "no trial is called \"%s\"; the first ones are:\n  %s"
+              .formatted(
+                  settings.trials(),
+                  all.stream()
+                      .limit(20)
+                      .map(SweepTrial::toString)
+                      .collect(Collectors.joining("\n  "))));
+    }
+    // By name, because a program may send its requests in another order on each machine.
+    return named.stream()
+        .filter(trial -> settings.shard().takes(trial.toString().hashCode()))
+        .toList();
+  }
+
+  private List<TrialVerdict> runTrials(
+      List<SweepTrial> trials, Baseline baseline, Progress progress) throws InterruptedException {
+    var verdicts = new ConcurrentHashMap<SweepTrial, TrialVerdict>();
+    var failures = new AtomicInteger();
+    progress.ran(0, trials.size(), 0);
+    try {
+      concurrently(
+          trials.stream()
+              .<Callable<SweepTrial>>map(
+                  trial ->
+                      () -> {
+                        if (settings
+                            .stop()
+                            .reached(System.nanoTime() - beganNanos, failures.get())
+                            .isEmpty()) {
+                          TrialVerdict verdict =
+                              TrialVerdict.decide(
+                                  trial,
+                                  patient ->
+                                      run(
+                                          new ProgramRun.Setup(
+                                              scenario,
+                                              mode,
+                                              Optional.of(baseline),
+                                              Optional.of(trial),
+                                              patient)));
+                          if (verdict.passed()) {
+                            SweptCluster.delete(verdict.run().directory());
+                          }
+                          synchronized (progress) {
+                            verdicts.put(trial, verdict);
+                            progress.ran(
+                                verdicts.size(),
+                                trials.size(),
+                                failures.addAndGet(verdict.failed() ? 1 : 0));
+                          }
+                        }
+                        return trial;
+                      })
+              .toList());
+    } catch (InterruptedException stopped) {
+      if (!settings.stop().interrupted().getAsBoolean()) {
+        throw stopped;
+      }
+    }
+    return trials.stream().filter(verdicts::containsKey).map(verdicts::get).toList();
+  }
+
+  /**
+   * Doubts the failures that a last run without a fault shows too, such as a value that changes
+   * every minute.
+   */
+  private List<TrialVerdict> confirmed(List<TrialVerdict> verdicts, Baseline baseline)
+      throws InterruptedException {
+    if (verdicts.stream().noneMatch(TrialVerdict::failed)
+        || settings.stop().interrupted().getAsBoolean()) {
+      return verdicts;
+    }
+    RunOutcome control =
+        run(new ProgramRun.Setup(scenario, mode, Optional.of(baseline), Optional.empty(), true));
+    return verdicts.stream()
+        .map(
+            verdict ->
+                verdict.failed()
+                        && control.failed()
+                        && Deviation.alike(control.deviations(), verdict.run().deviations())
+                    ? new TrialVerdict(
+                        verdict.trial(),
+                        control,
+                        Optional.of(
+                            "the program is not repeatable: a later run without a fault differs in"
+                                + " the same way"))
+                    : verdict)
+        .toList();
+  }
+
+  private RunOutcome cleanRun(int number) throws InterruptedException {
+    return run(
+        new ProgramRun.Setup(
+            scenario.but().seed(scenario.seed() + number).build(),
+            mode,
+            Optional.empty(),
+            Optional.empty(),
+            false));
+  }
+
+  private RunOutcome run(ProgramRun.Setup setup) throws InterruptedException {
+    try {
+      Path directory = Files.createTempDirectory(settings.directory(), "swarmsim-trial-");
+      disposable.add(directory);
+      try (var cluster = new SweptCluster(setup.scenario(), settings.build(), directory, files)) {
+        return new ProgramRun(setup, program, settings, ignored, cluster).run(directory);
+      }
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+
+  /** Returns only when all runs have ended, so that no program is left behind. */
+  private <T> List<T> concurrently(List<Callable<T>> tasks) throws InterruptedException {
+    try (ExecutorService threads = Executors.newFixedThreadPool(jobs)) {
+      try {
+        var results = new ArrayList<T>();
+        for (Future<T> result : tasks.stream().map(task -> threads.submit(task)).toList()) {
+          results.add(result.get());
+        }
+        return results;
+      } catch (ExecutionException failed) {
+        switch (failed.getCause()) {
+          case InterruptedException stopped -> throw stopped;
+          case RuntimeException unchecked -> throw unchecked;
+          default -> throw new IllegalStateException("a run has failed", failed);
+        }
+      } finally {
+        threads.shutdownNow();
+      }
+    }
+  }
+}
