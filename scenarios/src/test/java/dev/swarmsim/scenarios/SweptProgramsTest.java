@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,10 +44,7 @@ class SweptProgramsTest {
   void trialFailsOnlyWithTheBug(
       String scenario, String runner, String program, String trial, String sentence)
       throws IOException, InterruptedException {
-    assumeTrue(
-        new ProcessBuilder("sh", "-c", "command -v node && command -v docker").start().waitFor()
-            == 0,
-        "node or docker is not installed");
+    assumeClients();
     List<String> command =
         List.of(
             "sweep",
@@ -83,5 +81,30 @@ class SweptProgramsTest {
     new Swarmsim(new WorldSimulator(), context)
         .execute(new PrintWriter(text), new PrintWriter(text), arguments.toArray(String[]::new));
     return text.toString();
+  }
+
+  @Test
+  void lagEndsEvenIfItKeepsACorrectProgramBusy() throws IOException, InterruptedException {
+    assumeClients();
+    String report =
+        report(
+            Stream.of(
+                "sweep",
+                PROGRAMS.resolve("websites.yaml").toString(),
+                "--out",
+                directory.toString(),
+                "--trial",
+                "lag-watch websites at 2m",
+                "--",
+                "node",
+                PROGRAMS.resolve("recreator.mjs").toString()));
+    assertTrue(report.contains("1 trial: 1 passed"), report);
+  }
+
+  private static void assumeClients() throws IOException, InterruptedException {
+    assumeTrue(
+        new ProcessBuilder("sh", "-c", "command -v node && command -v docker").start().waitFor()
+            == 0,
+        "node or docker is not installed");
   }
 }

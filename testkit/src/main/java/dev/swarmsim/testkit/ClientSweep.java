@@ -126,7 +126,7 @@ public final class ClientSweep {
     return this;
   }
 
-  /** Sets the number of concurrent calls; the default is three for each processor. */
+  /** Sets the number of concurrent calls; the default is four for each processor. */
   public ClientSweep jobs(int count) {
     jobs = (int) positive(count);
     return this;

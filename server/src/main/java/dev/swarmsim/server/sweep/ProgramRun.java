@@ -90,6 +90,9 @@ final class ProgramRun {
   /** The waited time since the last change. */
   private long quietNanos;
 
+  /** The waited time for which events have been held back. */
+  private long behindNanos;
+
   /** The virtual time since the last step or write. */
   private long workedNanos;
 
@@ -163,6 +166,7 @@ final class ProgramRun {
   private void play(long fromNanos, long toNanos) throws IOException, InterruptedException {
     deadlineNanos = System.nanoTime() + settings.timeoutNanos();
     faultyStep = false;
+    behindNanos = 0;
     if (fromNanos == 0) {
       runSteps(0);
       do {
@@ -191,7 +195,7 @@ final class ProgramRun {
           return;
         }
         skip(
-            expected && gapNanos < REACTION_NANOS
+            expected && gapNanos <= LATE_REACTION_NANOS
                 ? gapNanos
                 : Math.clamp(gapNanos / 4, 2 * REACTION_NANOS, WORK_NANOS));
       }
@@ -279,7 +283,8 @@ final class ProgramRun {
     skip(clustersTurn ? waitedNanos * SPEED : waitedNanos);
     quietNanos += waitedNanos;
     observe();
-    if (cluster.ask(stage -> traffic.isBehind()) && isTimeToRelease()) {
+    behindNanos = cluster.ask(stage -> traffic.isBehind()) ? behindNanos + waitedNanos : 0;
+    if (behindNanos > 0 && isTimeToRelease()) {
       cluster.run(stage -> traffic.release());
     }
     if (traffic.hasFired() && !fired) {
@@ -356,13 +361,18 @@ final class ProgramRun {
    * it stays so during the next steps.
    */
   private boolean isTimeToRelease() {
-    return setup.trial().orElseThrow().fault() == SweepFault.BREAK_WATCH
-        || now.writes() > 10 + 2 * setup.baseline().orElseThrow().rest(rests.size()).writes()
-        || (quietNanos >= settings.patienceNanos() / 3
-            && (lastPhase
-                || setup.mode() == Supervisor.Mode.SCRIPT
-                || cluster.ask(stage -> traffic.due().isEmpty())
-                || !differences().isEmpty()));
+    if (setup.trial().orElseThrow().fault() == SweepFault.BREAK_WATCH) {
+      return true;
+    } else if (quietNanos < settings.patienceNanos() / 3) {
+      // An old view can keep a correct program busy: it recreates what the garbage collector
+      // deletes.
+      return behindNanos >= settings.patienceNanos()
+          || now.writes() > 10 + 2 * setup.baseline().orElseThrow().rest(rests.size()).writes();
+    }
+    return lastPhase
+        || setup.mode() == Supervisor.Mode.SCRIPT
+        || cluster.ask(stage -> traffic.due().isEmpty())
+        || !differences().isEmpty();
   }
 
   /** Returns whether the program has had enough time to act. */

@@ -49,9 +49,13 @@ record RunOutcome(
             .toList();
   }
 
-  /** Returns the last lines of an output. Those of stack traces would push out the errors. */
+  /**
+   * Returns the last lines of an output, without colours. Those of stack traces would push out the
+   * errors.
+   */
   static List<String> lastLines(String output) {
     return output
+        .replaceAll("\\e\\[[0-9;]*m", "")
         .lines()
         .filter(line -> !line.isBlank() && !line.matches("\\s+at .*"))
         .toList()

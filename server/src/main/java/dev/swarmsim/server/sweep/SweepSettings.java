@@ -32,9 +32,9 @@ public record SweepSettings(
   public static final long DEFAULT_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
   public static final long DEFAULT_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  /** Returns three jobs for each processor, because a trial mostly waits; at most 24. */
+  /** Returns four jobs for each processor, because a trial mostly waits; at most 24. */
   public static int defaultJobs() {
-    return Math.min(24, 3 * Runtime.getRuntime().availableProcessors());
+    return Math.min(24, 4 * Runtime.getRuntime().availableProcessors());
   }
 
   /** Returns the time that a program gets to repair a difference when a failure is repeated. */

@@ -123,7 +123,7 @@ public final class SweepCommand extends CliCommand {
       names = {"-j", "--jobs"},
       paramLabel = "N",
       defaultValue = "0",
-      description = "Number of parallel trials (default: three per processor, at most 24).")
+      description = "Number of parallel trials (default: four per processor, at most 24).")
   private int jobs;
 
   @Option(
