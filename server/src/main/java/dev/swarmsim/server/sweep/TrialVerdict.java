@@ -72,7 +72,7 @@ record TrialVerdict(SweepTrial trial, RunOutcome run, Optional<String> doubt) {
     verdicts.forEach(
         verdict ->
             groups.stream()
-                .filter(group -> group.getFirst().isLike(verdict))
+                .filter(group -> group.stream().anyMatch(verdict::isLike))
                 .findFirst()
                 .ifPresentOrElse(
                     group -> group.add(verdict),
