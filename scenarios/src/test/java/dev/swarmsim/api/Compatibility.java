@@ -56,7 +56,7 @@ final class Compatibility {
       }
     }
     // Programs can neither implement a sealed type nor lose anything by its new methods.
-    boolean sealed = promised.signatures().getFirst().is("sealed");
+    boolean sealed = promised.signatures().stream().anyMatch(signature -> signature.is("sealed"));
     for (Signature now : today.subList(1, today.size())) {
       if (added.containsKey(now.text())) {
         if (now.is("abstract") && !sealed && !isEnum(today)) {

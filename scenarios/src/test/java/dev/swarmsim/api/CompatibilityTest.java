@@ -74,10 +74,12 @@ class CompatibilityTest {
     List<String> names = changes().mapToObj(number -> "raft.T" + number).toList();
     // Through the text, as with a real release.
     release =
-        Release.parse(
-            "before",
-            ReleaseSignatures.reachableFrom(names, List.of(), before, SignatureReader.of(before))
-                .text());
+        Release.empty()
+            .next(
+                "before",
+                ReleaseSignatures.reachableFrom(
+                        names, List.of(), before, SignatureReader.of(before))
+                    .differencesFrom(Release.empty()));
     breaks = breaksIn(build("after", change -> change.get(1)));
   }
 
@@ -109,6 +111,47 @@ class CompatibilityTest {
     assertEquals(
         "raft.T0 is in core, which users of library do not receive",
         breaksIn(new MavenModules(List.of(moved, emptied))).getFirst());
+  }
+
+  @Test
+  void differencesRestoreTheWholeRelease() {
+    Release first =
+        Release.empty()
+            .next(
+                "first",
+                """
+                artifact old delivers old
+                type Dropped in old
+                  class
+                type Grown in old
+                  interface
+                  abstract void m()
+                type Moved in old
+                  enum
+                type Same in core
+                  class
+                """);
+    Release second =
+        Release.empty()
+            .next(
+                "second",
+                """
+                artifact core delivers core
+                type Grown in old
+                  interface
+                  void m()
+                type Moved in core
+                  enum
+                type Same in core
+                  class
+                """);
+
+    String differences = second.differencesFrom(first);
+
+    assertEquals(second, first.next("second", differences));
+    assertEquals(differences, second.differencesFrom(first), "the first release has changed");
+    assertEquals(
+        List.of(), Stream.of("Same", "interface", "enum").filter(differences::contains).toList());
   }
 
   private static List<String> breaksIn(MavenModules today) {

@@ -4,63 +4,104 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
- * What a release promised: the content of a file in {@code api/released}.
+ * All that a release promised. Its file in {@code api/released} has only the differences from the
+ * previous release.
  *
  * @param artifacts for each artifact, the artifacts that its users receive, including itself
  * @param types the promised types by name, nested ones included
  */
 record Release(
     String name, SortedMap<String, List<String>> artifacts, SortedMap<String, Type> types) {
+  /** Begins a line that the previous release has and this one lacks. */
+  private static final String ABSENT = "- ";
+
   /** A promised type, and the artifact that contained it. */
   record Type(String artifact, List<Signature> signatures) {}
 
-  static List<Release> in(Path directory) throws IOException {
+  static Release empty() {
+    return new Release("", new TreeMap<>(), new TreeMap<>());
+  }
+
+  /** Reads the releases of the directory {@code api}, oldest first. */
+  static List<Release> in(Path api) throws IOException {
     var releases = new ArrayList<Release>();
-    try (Stream<Path> files = Files.list(directory)) {
-      for (Path file : files.sorted().toList()) {
-        releases.add(
-            parse(file.getFileName().toString().replace(".txt", ""), Files.readString(file)));
-      }
+    Release release = empty();
+    for (String name : Files.readAllLines(api.resolve("releases.txt"))) {
+      release = release.next(name, Files.readString(file(api, name)));
+      releases.add(release);
     }
     return releases;
   }
 
-  static Release parse(String name, String text) {
-    var release = new Release(name, new TreeMap<>(), new TreeMap<>());
-    List<Signature> current = new ArrayList<>();
-    for (String line : text.lines().toList()) {
-      List<String> words = List.of(line.split(" ", -1));
-      if (line.startsWith("  ")) {
-        current.add(Signature.parse(line));
-      } else if (line.startsWith("type ")) {
-        current = new ArrayList<>();
-        release.types.put(words.get(1), new Type(words.get(3), current));
-      } else if (line.startsWith("artifact ")) {
-        release.artifacts.put(words.get(1), words.subList(3, words.size()));
-      } else if (!line.startsWith("#")) {
-        throw new IllegalArgumentException("%s: unknown line \"%s\"".formatted(name, line));
-      }
-    }
-    return release;
+  static Path file(Path api, String name) {
+    return api.resolve("released/" + name + ".txt");
   }
 
-  /** Returns the text that {@link #parse} reads. */
-  String text() {
-    var text = new StringBuilder();
+  /** Returns the release that has the given differences from this one. */
+  Release next(String nextName, String differences) {
+    var next = new Release(nextName, new TreeMap<>(artifacts), new TreeMap<>(types));
+    List<Signature> current = new ArrayList<>();
+    for (String line : differences.lines().toList()) {
+      List<String> words = List.of(line.split(" ", -1));
+      if (line.startsWith("  " + ABSENT)) {
+        current.remove(Signature.parse(line.strip().substring(ABSENT.length())));
+      } else if (line.startsWith("  ")) {
+        current.add(Signature.parse(line));
+      } else if (line.startsWith("type ")) {
+        current = new ArrayList<>(typeOrEmpty(words.get(1)).signatures());
+        next.types.put(words.get(1), new Type(words.get(3), current));
+      } else if (line.startsWith("artifact ")) {
+        next.artifacts.put(words.get(1), words.subList(3, words.size()));
+      } else if (line.startsWith(ABSENT + "type ")) {
+        next.types.remove(words.get(2));
+      } else if (line.startsWith(ABSENT + "artifact ")) {
+        next.artifacts.remove(words.get(2));
+      } else if (!line.startsWith("#")) {
+        throw new IllegalArgumentException("%s: unknown line \"%s\"".formatted(nextName, line));
+      }
+    }
+    return next;
+  }
+
+  /** Returns the text that {@link #next} reads. */
+  String differencesFrom(Release previous) {
+    var text = new StringBuilder("# Written by scripts/record-release; do not edit.\n");
+    text.append(lines(ABSENT + "artifact ", previous.artifacts.keySet(), artifacts.keySet()));
     artifacts.forEach(
-        (artifact, all) ->
-            text.append("artifact %s delivers %s\n".formatted(artifact, String.join(" ", all))));
+        (artifact, all) -> {
+          if (!all.equals(previous.artifacts.get(artifact))) {
+            text.append("artifact %s delivers %s\n".formatted(artifact, String.join(" ", all)));
+          }
+        });
+    text.append(lines(ABSENT + "type ", previous.types.keySet(), types.keySet()));
     types.forEach(
         (typeName, type) -> {
-          text.append("type %s in %s\n".formatted(typeName, type.artifact()));
-          type.signatures().forEach(signature -> text.append("  ").append(signature).append('\n'));
+          Type before = previous.typeOrEmpty(typeName);
+          String changes =
+              lines("  " + ABSENT, before.signatures(), type.signatures())
+                  + lines("  ", type.signatures(), before.signatures());
+          if (!changes.isEmpty() || !type.artifact().equals(before.artifact())) {
+            text.append("type %s in %s\n%s".formatted(typeName, type.artifact(), changes));
+          }
         });
     return text.toString();
+  }
+
+  private Type typeOrEmpty(String typeName) {
+    return types.getOrDefault(typeName, new Type("", List.of()));
+  }
+
+  private static <T> String lines(String prefix, Collection<T> items, Collection<T> except) {
+    return items.stream()
+        .filter(item -> !except.contains(item))
+        .map(item -> prefix + item + "\n")
+        .collect(Collectors.joining());
   }
 }

@@ -8,12 +8,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Derives what a built release promises. {@code scripts/api-signatures} runs it. */
+/** Derives what a built release promises. {@code scripts/record-release} runs it. */
 final class ReleaseSignatures {
   private static final Pattern CODE = Pattern.compile("(?s)```.*?```|`[^`]*`");
   private static final Pattern WORD = Pattern.compile("\\w+");
@@ -21,13 +20,16 @@ final class ReleaseSignatures {
   private ReleaseSignatures() {}
 
   /**
-   * Arguments: the checkout, then what to leave out. A word is one of its manual that only looks
-   * like a class name. A name with its package is a type that a program cannot obtain, since only a
-   * parameter of an internal type names it.
+   * Writes a release's file. Arguments: its built checkout, the directory {@code api} with the
+   * earlier releases, and its name.
    */
   public static void main(String[] arguments) throws IOException {
     Path checkout = Path.of(arguments[0]);
-    List<String> leftOut = List.of(arguments).subList(1, arguments.length);
+    Path api = Path.of(arguments[1]);
+    List<String> leftOut =
+        Files.readAllLines(api.resolve("left-out.txt")).stream()
+            .map(line -> line.replaceFirst("#.*", "").strip())
+            .toList();
     MavenModules modules = MavenModules.of(checkout);
     Set<String> words = wordsInCode(checkout);
     words.removeAll(leftOut);
@@ -37,13 +39,16 @@ final class ReleaseSignatures {
           .filter(type -> words.contains(type.substring(type.lastIndexOf('.') + 1)))
           .forEach(named::add);
     }
-    // The list of supported types is part of the manual, in the releases that have one.
-    if (Files.exists(checkout.resolve(SupportedTypes.FILE))) {
-      named.addAll(SupportedTypes.of(checkout, modules).names());
+    SupportedTypes supported = SupportedTypes.of(checkout, modules);
+    named.addAll(supported.names());
+    Release release = reachableFrom(named, leftOut, modules, SignatureReader.of(modules));
+    Release previous = Release.in(api).getLast();
+    Files.writeString(Release.file(api, arguments[2]), release.differencesFrom(previous));
+    for (String type : release.types().keySet()) {
+      if (!previous.types().containsKey(type) && !supported.contains(type)) {
+        System.out.println("promised, but not supported (see api/left-out.txt): " + type);
+      }
     }
-    System.out.println(
-        "# Written by scripts/api-signatures; do not edit. Left out: " + String.join(" ", leftOut));
-    System.out.print(reachableFrom(named, leftOut, modules, SignatureReader.of(modules)).text());
   }
 
   /** Returns the given types and all that their signatures lead to, with their nested types. */
@@ -52,7 +57,7 @@ final class ReleaseSignatures {
       Collection<String> leftOut,
       MavenModules modules,
       SignatureReader reader) {
-    var release = new Release("", new TreeMap<>(), new TreeMap<>());
+    Release release = Release.empty();
     modules
         .all()
         .forEach(

@@ -1,5 +1,6 @@
 package dev.swarmsim.api;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Compares today's classes with the signatures in {@code api/released}. */
@@ -31,7 +33,7 @@ class ReleasedApiTest {
     MavenModules modules = MavenModules.of(ROOT);
     var compatibility =
         new Compatibility(modules, SignatureReader.of(modules), type -> mayGrow(type, modules));
-    List<Release> releases = Release.in(ROOT.resolve("api/released"));
+    List<Release> releases = Release.in(ROOT.resolve("api"));
     var breaks = new ArrayList<String>();
 
     for (Release release : releases) {
@@ -46,6 +48,19 @@ class ReleasedApiTest {
             "programs written against a release would break; see api/README.md\n"
                 + String.join("\n", breaks)
                 + "\n");
+  }
+
+  @Test
+  void everyRecordedReleaseIsListed() throws IOException {
+    Path api = ROOT.resolve("api");
+    try (Stream<Path> files = Files.list(api.resolve("released"))) {
+      assertEquals(
+          files.sorted().toList(),
+          Release.in(api).stream()
+              .map(release -> Release.file(api, release.name()))
+              .sorted()
+              .toList());
+    }
   }
 
   /** Protobuf's enums grow by its own rules; other types must say so in their Javadoc. */

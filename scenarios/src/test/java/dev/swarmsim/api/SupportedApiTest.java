@@ -43,7 +43,7 @@ class SupportedApiTest {
     modules = MavenModules.of(ROOT);
     reader = SignatureReader.of(modules);
     supported = SupportedTypes.of(ROOT, modules);
-    releases = Release.in(ROOT.resolve("api/released"));
+    releases = Release.in(ROOT.resolve("api"));
   }
 
   @Test

@@ -31,23 +31,30 @@ class ReleasedExamplesTest {
 
   @TempDir private Path classes;
 
-  /** Returns each directory with a {@code pom.xml}. */
-  static List<Path> projects() throws IOException {
-    try (Stream<Path> files = Files.walk(EXAMPLES)) {
-      return files.filter(file -> file.endsWith("pom.xml")).map(Path::getParent).sorted().toList();
+  /** Returns the sources of each project, and only once if projects differ only in their pom. */
+  static List<List<String>> projects() throws IOException {
+    var projects = new ArrayList<List<String>>();
+    try (Stream<Path> releases = Files.list(EXAMPLES)) {
+      for (Path release : releases.sorted().toList()) {
+        for (String line : Files.readAllLines(release.resolve("projects.txt"))) {
+          projects.add(
+              Stream.of(line.split(" ", -1)).filter(file -> file.endsWith(".java")).toList());
+        }
+      }
     }
+    return projects.stream().distinct().toList();
   }
 
   @ParameterizedTest
   @MethodSource("projects")
-  void examplesCompile(Path project) throws IOException {
+  void examplesCompile(List<String> project) throws IOException {
     compile(project);
   }
 
   @ParameterizedTest
   @MethodSource("projects")
   @Tag("slow")
-  void examplesPass(Path project) throws IOException, ClassNotFoundException {
+  void examplesPass(List<String> project) throws IOException, ClassNotFoundException {
     List<String> tests = compile(project).stream().filter(name -> name.endsWith("Test")).toList();
     assertNotEquals(List.of(), tests);
     try (var loader =
@@ -75,16 +82,15 @@ class ReleasedExamplesTest {
   }
 
   /** Compiles a project's examples, and returns the names of their classes. */
-  private List<String> compile(Path project) throws IOException {
+  private List<String> compile(List<String> project) throws IOException {
     var arguments = new ArrayList<>(List.of("-proc:none", "-d", classes.toString()));
     var names = new ArrayList<String>();
-    try (Stream<Path> files = Files.list(project)) {
-      for (Path file : files.filter(one -> one.toString().endsWith(".java")).sorted().toList()) {
-        // fabric8 is no dependency of this build; scripts/test-library runs that example.
-        if (!Files.readString(file).contains("io.fabric8")) {
-          arguments.add(file.toString());
-          names.add(file.getFileName().toString().replace(".java", ""));
-        }
+    for (String source : project) {
+      Path file = EXAMPLES.resolve(source);
+      // fabric8 is no dependency of this build; scripts/test-library runs that example.
+      if (!Files.readString(file).contains("io.fabric8")) {
+        arguments.add(file.toString());
+        names.add(file.getFileName().toString().replace(".java", ""));
       }
     }
     var errors = new ByteArrayOutputStream();
