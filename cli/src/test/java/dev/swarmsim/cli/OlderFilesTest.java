@@ -6,9 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.WorldSimulator;
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.kube.imported.ClusterCapture;
+import dev.swarmsim.simulator.kube.imported.ClusterFile;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.text.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -292,6 +299,91 @@ class OlderFilesTest {
     assertTrue(rejected.err().contains("if it was not changed, add --same-scenarios"));
     assertEquals(ExitCode.CHECK_FAILED, output.exitCode(), output.err());
     assertTrue(output.out().startsWith("0 runs in "), output.out());
+  }
+
+  private ClusterCapture cluster(String name) throws IOException {
+    return ClusterFile.parse(Files.readString(directory.resolve(name))).capture();
+  }
+
+  @Test
+  void partialClusterFileKnowsOnlyItsSavedNamespace() throws IOException {
+    ClusterCapture cluster = cluster("7c0d0f5/partial.cluster");
+
+    assertEquals(
+        List.of("cp1", "w1", "w2"), cluster.all(ApiKind.NODE).stream().map(Tree::name).toList());
+    assertEquals(3, cluster.all(ApiKind.POD).size());
+    assertTrue(cluster.knows(ApiKind.POD, "default"));
+    assertFalse(cluster.knows(ApiKind.POD, "kube-system"));
+    assertFalse(cluster.knows(ApiKind.SERVICE, "default"));
+  }
+
+  @Test
+  void repeatedPartsOfAClusterFileAreResolved() throws IOException {
+    Tree expression =
+        Tree.of(
+            "key",
+            "example.com/rack",
+            "operator",
+            "NotIn",
+            "values",
+            Collections.nCopies(50, "r".repeat(63)));
+    Tree term = Tree.of("matchExpressions", Collections.nCopies(20, expression));
+
+    List<Tree> volumes = cluster("7c0d0f5/parts.cluster").all(ApiKind.VOLUME);
+
+    assertEquals(60, volumes.size());
+    for (Tree volume : volumes) {
+      assertEquals(
+          Collections.nCopies(20, term),
+          volume.trees("spec.nodeAffinity.required.nodeSelectorTerms"));
+    }
+  }
+
+  @Test
+  void everyAssumptionIsReadAndTheWaiverAcceptsItsHarm() {
+    var result =
+        shell.type(
+            "safe",
+            at("7c0d0f5/partial.cluster"),
+            "w2",
+            "--to=reboot",
+            "--runs=1",
+            "--format=json",
+            "--assumptions=" + at("7c0d0f5/assumptions.txt"));
+
+    assertEquals("", result.err());
+    Tree report = (Tree) Tree.fromJson(Json.parse(result.out()));
+    List<Tree> used = report.trees("usedAssumptions");
+    assertEquals(12, used.size() + report.texts("unusedAssumptions").size(), result.out());
+    assertEquals("assume operator StatefulSet replaces its pods", used.getFirst().text("line"));
+    assertTrue(used.getLast().texts("accepts").toString().contains("default/db"), result.out());
+  }
+
+  @Test
+  void savedRunKeepsItsAssumptions() throws Exception {
+    String file = at("7c0d0f5/assumed.yaml");
+
+    var scenario = Orchestrators.parser().read(file, Files.readString(Path.of(file)));
+    var result = shell.type("run", file, "--failures", "off");
+
+    var standIns = ClusterFile.of(scenario).orElseThrow().standIns();
+    assertEquals(List.of("StatefulSet"), standIns.operators());
+    assertEquals(Map.of("*", 4L), standIns.nodeGroups());
+    assertEquals(ExitCode.SUCCESS, result.exitCode(), result.out() + result.err());
+    assertTrue(result.out().contains("db-0 is not ready"), result.out());
+  }
+
+  @Test
+  void shrunkScenarioPassesOnlyWithTheFailureInItsVerdict() throws IOException {
+    Path file = directory.resolve("7c0d0f5/shrunk.yaml");
+
+    var failing = shell.type("run", file.toString(), "--failures", "off");
+    Files.writeString(file, Files.readString(file).replace("at: 5s, crash", "at: 30s, crash"));
+    var fixed = shell.type("run", file.toString(), "--failures", "off");
+
+    assertEquals(ExitCode.SUCCESS, failing.exitCode(), failing.out() + failing.err());
+    assertTrue(failing.out().contains("as the scenario expects"), failing.out());
+    assertEquals(ExitCode.CHECK_FAILED, fixed.exitCode(), fixed.out() + fixed.err());
   }
 
   @Test

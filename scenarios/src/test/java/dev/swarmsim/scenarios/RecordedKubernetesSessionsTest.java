@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Sessions of Kubernetes that a release recorded resume with every acknowledged write, and with no
  * rejected one. The tests name no generated name, version or trace hash, which another build may
- * change. {@code record.sh} beside the sessions has their commands.
+ * change. The README or {@code record.sh} beside the sessions has their commands.
  */
 @ParameterizedClass(name = "seed + {0}")
 @ValueSource(ints = {0, 1, 2})
@@ -242,6 +242,14 @@ class RecordedKubernetesSessionsTest {
     assertTrue(names("/apis/storage.k8s.io/v1/volumeattachments").contains("by-hand"));
     assertEquals(
         "1Gi", get(CORE + "persistentvolumeclaims/data").text("spec.resources.requests.storage"));
+  }
+
+  @Test
+  void sweepTrialKeepsTheWriteBeforeItsKill() throws Exception {
+    resume("7c0d0f5", "sweep");
+
+    assertEquals(" 6376a28911c1c9a1", text(get(CORE + "secrets/shop").text("data.password")));
+    assertEquals(List.of(), names("/apis/apps/v1/namespaces/default/deployments"));
   }
 
   private List<String> labels(String key) {

@@ -12,6 +12,9 @@ import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.Snapshot;
+import dev.swarmsim.raft.session.SessionAnswer;
+import dev.swarmsim.raft.session.SessionMachine;
+import dev.swarmsim.raft.session.SessionUpkeep;
 import dev.swarmsim.raft.storage.FileDisk;
 import dev.swarmsim.raft.storage.WriteAheadLog;
 import java.io.IOException;
@@ -64,6 +67,35 @@ class RecordedLogTest {
             state(1, 1, 1), Optional.empty(), List.of(command(1, 1), command(2, 1), command(3, 1)));
 
     assertReadAndContinued(Recording.CUT, expected, 53);
+  }
+
+  @Test
+  void newGroupKeepsItsResultLimitAndItsSession() throws IOException {
+    Recording.in(Path.of("src/test/resources/recorded/new-group-7c0d0f5/member")).copyTo(directory);
+    var transcript = new SessionRecorder.Transcript();
+    var machine = new SessionMachine(transcript);
+    List<Entry> entries;
+
+    try (var disk = FileDisk.open(directory)) {
+      var opened = WriteAheadLog.open(disk, "raft", WriteAheadLog.Options.DEFAULT);
+      opened.log().close();
+      entries = opened.state().entries();
+    }
+    for (Entry entry : entries) {
+      if (entry.payload() instanceof Entry.Command(var data)) {
+        machine.apply(entry.index(), data);
+      }
+    }
+    // The session's id is the index of the entry that opened it.
+    ByteString retried = machine.apply(7, SessionRecorder.command(4, 1, 1, "x").encode());
+
+    assertEquals(6, entries.size());
+    assertEquals(
+        Optional.of(new SessionUpkeep(32 << 20, 0)),
+        SessionUpkeep.decode(((Entry.Command) entries.get(2).payload()).data()));
+    assertEquals(
+        new SessionAnswer.Done(ByteString.copyFromUtf8("a")), SessionAnswer.decode(retried));
+    assertEquals("ab", transcript.text());
   }
 
   private void assertReadAndContinued(String name, DurableState expected, long cutBytes)
