@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.raft.DurableState;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -188,12 +187,11 @@ class RotProperties {
     var disk = new MemoryDisk();
     disk.put("raft/" + SegmentFormat.name(1), bytes.array());
 
-    var error =
-        Assertions.assertTimeout(
-            Duration.ofSeconds(10),
-            () -> Assertions.assertThrows(CorruptLogException.class, () -> open(disk)));
+    var error = Assertions.assertThrows(CorruptLogException.class, () -> open(disk));
 
     assertEquals(16, error.offset());
+    // Only the limit on checksummed bytes gives this reason.
+    assertTrue(error.getMessage().contains("too much behind it"), error.getMessage());
   }
 
   /** Expects the true content, or all but the last record where that is possible, or an error. */
