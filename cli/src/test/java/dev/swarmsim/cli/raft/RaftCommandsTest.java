@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -21,8 +20,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Real nodes over real sockets, in this process. */
-@Timeout(90)
+@Timeout(RaftCommandsTest.TIMEOUT_SECONDS)
 class RaftCommandsTest {
+  /** Only ends a test that hangs. */
+  static final int TIMEOUT_SECONDS = 240;
+
   @TempDir private Path directory;
   private final TestTerminal shell = new TestTerminal(FakeSimulator.held());
 
@@ -46,6 +48,10 @@ class RaftCommandsTest {
     assertEquals("ok\n", client(clients, "cas", "colour", "dark red", "blue").out());
     assertEquals("ok\n", client(clients, "delete", "colour").out());
     assertEquals(new TestTerminal.CommandResult(1, "", ""), client(clients, "get", "colour"));
+    // A quorum may have served so far while one node was starting, and status does not retry.
+    for (int port : ports.subList(3, 6)) {
+      assertEquals("", client("127.0.0.1:" + port, "get", "colour").err());
+    }
     var status = client(clients, "status");
     assertEquals(0, status.exitCode());
     assertTrue(status.out().startsWith("127.0.0.1:" + ports.get(3) + ": status 1 "), status.out());
@@ -54,7 +60,7 @@ class RaftCommandsTest {
 
     stop.set(true);
     for (var node : nodes) {
-      TestTerminal.CommandResult result = node.get(30, TimeUnit.SECONDS);
+      TestTerminal.CommandResult result = node.get();
       assertEquals(0, result.exitCode(), result.toString());
       assertTrue(result.out().contains(" listens for clients on "), result.out());
       assertTrue(result.lastLine().endsWith(" has stopped"), result.out());
@@ -73,15 +79,27 @@ class RaftCommandsTest {
     String address = "127.0.0.1:" + ports.get(1);
 
     assertEquals("ok\n", client(address, "put", "colour", "red").out());
-    assertEquals("ok\n", client(address, "add", joiner).out());
+    var added = client(address, "add", joiner);
+    assertTrue(added.out().equals("ok\n") || isRejectedRetry(added), added.toString());
     assertEquals("red\n", client("127.0.0.1:" + ports.get(3), "get", "colour").out());
     var untrusted = client(address, "remove", "9");
+    for (int i = 0; i < 10 && isRejectedRetry(untrusted); i++) {
+      untrusted = client(address, "remove", "9");
+    }
     assertEquals(2, untrusted.exitCode());
     assertTrue(untrusted.err().contains("unknown or ineligible member"), untrusted.err());
 
     stop.set(true);
-    assertEquals(0, first.get(30, TimeUnit.SECONDS).exitCode());
-    assertEquals(0, second.get(30, TimeUnit.SECONDS).exitCode());
+    assertEquals(0, first.get().exitCode());
+    assertEquals(0, second.get().exitCode());
+  }
+
+  /**
+   * The client sends a change again after a second without a response. If the retry is rejected,
+   * the first attempt may have succeeded, so the outcome is unknown.
+   */
+  private static boolean isRejectedRetry(TestTerminal.CommandResult result) {
+    return result.exitCode() == 1 && result.err().contains("unknown or ineligible member");
   }
 
   private CompletableFuture<TestTerminal.CommandResult> node(
@@ -114,7 +132,7 @@ class RaftCommandsTest {
     assertEquals("oval\n", client("127.0.0.1:" + ports.get(3), "get", "shape").out());
 
     stop.set(true);
-    TestTerminal.CommandResult result = node.get(30, TimeUnit.SECONDS);
+    TestTerminal.CommandResult result = node.get();
     assertTrue(
         result.out().startsWith("node 1 continues as the only member, with all entries up to "),
         result.out());
@@ -168,7 +186,7 @@ class RaftCommandsTest {
 
   private TestTerminal.CommandResult client(String nodes, String... words) {
     List<String> line = new ArrayList<>(List.of("raft-client", "--nodes", nodes));
-    line.addAll(List.of("--timeout-seconds", "30"));
+    line.addAll(List.of("--timeout-seconds", Integer.toString(TIMEOUT_SECONDS)));
     line.addAll(List.of(words));
     return shell.type(line.toArray(String[]::new));
   }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a store whose nodes and clients use certificates, over real sockets in this process. */
-@Timeout(90)
+@Timeout(240)
 class RaftTlsTest {
   private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 

@@ -36,6 +36,11 @@ public final class KeyValueClient implements AutoCloseable {
     client = tls.map(builder::tls).orElse(builder).build();
   }
 
+  /** Wraps a client that uses {@link LineProtocol}. */
+  KeyValueClient(RaftClient client) {
+    this.client = client;
+  }
+
   /** Returns the value of a key. The read sees every write that completed before this call. */
   public Optional<String> get(String key) {
     return LineCodec.split(await(client.query(line("get", key)))).stream().skip(1).findFirst();

@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.RealTime;
 import dev.swarmsim.raft.host.LoopbackPorts;
 import dev.swarmsim.raft.host.RaftServer;
 import dev.swarmsim.raft.host.RaftServerOptions;
@@ -25,7 +26,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The limits of the client port, against clients that hold on to what they get. */
-@Timeout(120)
+@Timeout(RealTime.TIMEOUT_SECONDS)
 class ClientPortTest {
   private static final int MAX_BYTES = 8 << 20;
   private static final int MAX_CONNECTIONS = 50;
@@ -88,7 +88,10 @@ class ClientPortTest {
 
   @Test
   void clientThatClosesEndsItsSession() throws Exception {
-    assertEquals(0, server.read(sessions::openSessions).get());
+    // A client that closes waits only a second for the response.
+    while (server.read(sessions::openSessions).get() > 0) {
+      assertFalse(Thread.interrupted(), "the session is still open");
+    }
     assertEquals(0, server.read(sessions::cachedResultBytes).get());
   }
 
@@ -260,8 +263,8 @@ class ClientPortTest {
 
   private RaftClient client() {
     return RaftClient.builder("test", List.of(self.name()))
-        .timeout(Duration.ofMinutes(1))
-        .attemptTimeout(Duration.ofSeconds(30))
+        .timeout(RealTime.TIMEOUT)
+        .attemptTimeout(RealTime.TIMEOUT)
         .build();
   }
 }

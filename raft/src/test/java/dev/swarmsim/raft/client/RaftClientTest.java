@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.raft.RealTime;
 import dev.swarmsim.raft.host.LocalGroup;
 import dev.swarmsim.raft.host.LoopbackPorts;
 import dev.swarmsim.raft.kv.KeyValueMachine;
 import dev.swarmsim.raft.session.SessionMachine;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The client over real sockets. Its retries under faults are tested in the Raft testkit. */
-@Timeout(60)
+@Timeout(RealTime.TIMEOUT_SECONDS)
 class RaftClientTest {
   private final List<KeyValueMachine> stores = new ArrayList<>();
   private final List<String> addresses = new ArrayList<>();
@@ -43,7 +43,7 @@ class RaftClientTest {
     start(3, 10);
     try (var client = client("local")) {
       assertEquals("ok", client.submit(text("append a 1")).get().toStringUtf8());
-      group.awaitLeader(30, TimeUnit.SECONDS).close();
+      group.awaitLeader(RealTime.TIMEOUT_SECONDS, TimeUnit.SECONDS).close();
       client.submit(text("append a 2")).get();
 
       assertEquals("value 12", client.query(text("get a")).get().toStringUtf8());
@@ -137,8 +137,8 @@ class RaftClientTest {
   /** Its attempts are long, so that a busy machine causes no retry. */
   private RaftClient client(String cluster) {
     return RaftClient.builder(cluster, addresses)
-        .timeout(Duration.ofMinutes(1))
-        .attemptTimeout(Duration.ofSeconds(30))
+        .timeout(RealTime.TIMEOUT)
+        .attemptTimeout(RealTime.TIMEOUT)
         .build();
   }
 

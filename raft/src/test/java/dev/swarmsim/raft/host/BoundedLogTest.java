@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import dev.swarmsim.raft.Effect;
+import dev.swarmsim.raft.RealTime;
 import dev.swarmsim.raft.metrics.MicrometerMetrics;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The limits of the log and the repair of a snapshot, on real threads and files. */
-@Timeout(60)
+@Timeout(RealTime.TIMEOUT_SECONDS)
 class BoundedLogTest {
   private static final int CACHE_BYTES = 4000;
   private static final int SNAPSHOT_INDEX = 20;

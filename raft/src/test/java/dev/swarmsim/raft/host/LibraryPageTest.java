@@ -1,9 +1,10 @@
 package dev.swarmsim.raft.host;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import dev.swarmsim.raft.RealTime;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.URL;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
@@ -30,7 +32,7 @@ class LibraryPageTest {
   @TempDir private Path directory;
 
   @Test
-  @Timeout(60)
+  @Timeout(RealTime.TIMEOUT_SECONDS)
   void exampleMembersReturnIncreasingNumbers() throws Exception {
     String example = examples().getFirst().replace("/var/lib/tickets", directory.toString());
     for (int id = 1; id <= 3; id++) {
@@ -44,10 +46,7 @@ class LibraryPageTest {
       for (int id = 1; id <= 3; id++) {
         members.add((RaftServer) start.invoke(null, id));
       }
-      ByteString result =
-          awaitLeader(members).propose(ByteString.copyFromUtf8("Ada")).get(20, TimeUnit.SECONDS);
-
-      assertEquals("Ada has number 1", result.toStringUtf8());
+      assertFirstNumber(members);
     } finally {
       members.forEach(RaftServer::close);
     }
@@ -68,6 +67,28 @@ class LibraryPageTest {
         }
         """
             .formatted(examples().getLast()));
+  }
+
+  /**
+   * With the example's election timeout, a stall changes the leader. Each proposal with an unknown
+   * outcome may then have taken a number.
+   */
+  private static void assertFirstNumber(List<RaftServer> members) throws InterruptedException {
+    List<String> possible = new ArrayList<>(List.of("Ada has number 1"));
+    while (true) {
+      try {
+        String result =
+            awaitLeader(members).propose(ByteString.copyFromUtf8("Ada")).get().toStringUtf8();
+        assertTrue(possible.contains(result), result);
+        return;
+      } catch (ExecutionException e) {
+        if (e.getCause() instanceof RaftException.OutcomeUnknown) {
+          possible.add("Ada has number " + (possible.size() + 1));
+        } else {
+          assertInstanceOf(RaftException.NotLeader.class, e.getCause());
+        }
+      }
+    }
   }
 
   private static List<String> examples() throws IOException {

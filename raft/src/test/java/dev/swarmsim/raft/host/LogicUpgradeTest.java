@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.MembershipChange;
+import dev.swarmsim.raft.RealTime;
 import dev.swarmsim.raft.session.SessionAnswer;
 import dev.swarmsim.raft.session.SessionCommand;
 import dev.swarmsim.raft.session.SessionMachine;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Sessions end only once all members support that. A member without sessions reports version 0, as
  * one of 0.2.0 does; {@code MixedReleaseRun} uses that release itself.
  */
-@Timeout(60)
+@Timeout(RealTime.TIMEOUT_SECONDS)
 class LogicUpgradeTest {
   @TempDir private Path directory;
   private final OptionsGroup group = new OptionsGroup();

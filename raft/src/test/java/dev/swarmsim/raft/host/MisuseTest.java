@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.RealTime;
 import dev.swarmsim.raft.storage.DiskException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Misuse of the library's API is reported to the caller and harms no other member. */
-@Timeout(60)
+@Timeout(RealTime.TIMEOUT_SECONDS)
 class MisuseTest {
   private static final MemberId ONE = new MemberId(1);
 
@@ -27,8 +28,8 @@ class MisuseTest {
 
   @Test
   void nullArgumentIsRejectedAndTheMemberKeepsRunning() throws Exception {
-    try (var group = LocalGroup.start(1, Optional.empty(), ListMachine::new)) {
-      RaftServer member = group.awaitLeader(20, TimeUnit.SECONDS);
+    try (var group = LocalGroup.start(1, Optional.of(directory), ListMachine::new)) {
+      RaftServer member = group.awaitLeader(RealTime.TIMEOUT_SECONDS, TimeUnit.SECONDS);
 
       assertThrows(NullPointerException.class, () -> member.propose(null));
       assertThrows(NullPointerException.class, () -> member.read(null));

@@ -3,7 +3,7 @@ package dev.swarmsim.raft.host;
 import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
-import dev.swarmsim.raft.RaftConfig;
+import dev.swarmsim.raft.RealTime;
 import dev.swarmsim.raft.transport.TcpWiring;
 import java.util.Queue;
 import java.util.ResourceBundle;
@@ -26,13 +26,11 @@ final class OptionsGroup implements AutoCloseable {
               .toList());
   private final SortedMap<Long, RaftServer> running = new TreeMap<>();
 
-  /**
-   * Returns options with which only member 1 leads. It never steps down, and the others wait 1,000
-   * election timeouts of 300 ms, which is longer than a test may take.
-   */
+  /** Returns options with which only member 1 leads. */
   RaftServerOptions.Builder options(long id, Storage storage) {
     return RaftServerOptions.founder(new MemberId(id), "test", founders, storage)
-        .raft(RaftConfig.local().but().electionRank(id == 1 ? 0 : 1000).checkQuorum(false).build())
+        .raft(RealTime.fixedLeader(new MemberId(id)))
+        .links(RealTime.LINKS)
         .logger(new Lines());
   }
 

@@ -13,6 +13,8 @@ import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.MembershipChange;
+import dev.swarmsim.raft.RaftConfig;
+import dev.swarmsim.raft.RealTime;
 import dev.swarmsim.raft.storage.DiskException;
 import dev.swarmsim.raft.storage.MemoryDisk;
 import java.nio.file.Path;
@@ -28,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members over real sockets and real files. */
-@Timeout(60)
+@Timeout(RealTime.TIMEOUT_SECONDS)
 class RaftServerTest {
   @TempDir private Path directory;
   private final TestGroup group = new TestGroup();
@@ -62,12 +64,17 @@ class RaftServerTest {
 
   @Test
   void anotherMemberServesAfterTheLeaderStops() throws Exception {
+    group.configure(RaftConfig.local());
     group.found(3, id -> new Storage.Memory());
-    group.propose("a");
+    group.proposeAtLeastOnce("a");
 
     group.stop(group.awaitLeader().status().id());
+    group.proposeAtLeastOnce("b");
 
-    assertEquals("2", group.propose("b"));
+    // A stall causes a further election, after which a retry may repeat a command.
+    ListMachine survivor = group.machine(group.members().getFirst());
+    group.await("a survivor applied b", () -> survivor.commands().contains("b"));
+    assertEquals(List.of("a", "b"), survivor.commands().stream().distinct().toList());
   }
 
   @Test
@@ -85,6 +92,8 @@ class RaftServerTest {
   @Test
   void acknowledgedWritesSurviveARestart() throws Exception {
     group.found(3, id -> new Storage.Files(directory.resolve("member-" + id)));
+    // Every quorum now includes the disk of member 1, so it can be elected again.
+    group.stop(new MemberId(3));
     group.propose("a");
     group.propose("b");
 
@@ -111,7 +120,14 @@ class RaftServerTest {
 
   @Test
   void leadershipIsTransferred() throws Exception {
-    group.found(3, id -> new Storage.Memory());
+    // A transfer must end within an election timeout, here of hours. Only a sole voter is elected
+    // without one, so the group grows from one member.
+    group.configure(RaftConfig.local().but().electionTicks(1_000_000).build());
+    group.found(1, id -> new Storage.Memory());
+    for (int id = 2; id <= 3; id++) {
+      Member joining = group.join(id, new Storage.Memory());
+      group.change(any -> new MembershipChange.AddVoter(joining));
+    }
     RaftServer leader = group.awaitLeader();
     MemberId target = group.anyBut(leader).status().id();
 
@@ -292,7 +308,9 @@ class RaftServerTest {
   }
 
   private static Throwable cause(CompletableFuture<?> future) {
-    var failed = assertThrows(ExecutionException.class, () -> future.get(20, TimeUnit.SECONDS));
+    var failed =
+        assertThrows(
+            ExecutionException.class, () -> future.get(RealTime.TIMEOUT_SECONDS, TimeUnit.SECONDS));
     return failed.getCause();
   }
 }

@@ -9,17 +9,17 @@ import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.RealTime;
 import dev.swarmsim.raft.storage.DiskException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A survivor of a lost quorum continues alone. Uses real sockets and files. */
-@Timeout(120)
+@Timeout(RealTime.TIMEOUT_SECONDS)
 class RescueTest {
   @TempDir Path directory;
 
@@ -27,10 +27,13 @@ class RescueTest {
   void rescuedSurvivorKeepsAllAcknowledgedWrites() throws Exception {
     Member self;
     Storage storage;
-    try (var group = LocalGroup.start(3, Optional.of(directory), ListMachine::new)) {
-      RaftServer leader = group.awaitLeader(60, TimeUnit.SECONDS);
+    try (var group = new TestGroup()) {
+      group.found(3, id -> new Storage.Files(directory.resolve("member-" + id)));
+      // Every quorum now includes the survivor's disk, however slow it is.
+      group.stop(new MemberId(3));
+      RaftServer leader = group.awaitLeader();
       for (String command : List.of("a", "b", "c")) {
-        leader.propose(ByteString.copyFromUtf8(command)).get(60, TimeUnit.SECONDS);
+        leader.propose(ByteString.copyFromUtf8(command)).get();
       }
       self = leader.status().configuration().member(leader.status().id()).orElseThrow();
       storage = new Storage.Files(directory.resolve("member-" + self.id()));
@@ -43,16 +46,15 @@ class RescueTest {
 
     assertEquals(new LogPosition(first.index() + 1, first.term() + 1), again);
     var machine = new ListMachine();
-    var settings = RaftSettings.joiner(self, "local", storage);
+    var settings = RaftSettings.joiner(self, TestGroup.CLUSTER, storage);
     try (var alone = RaftServer.start(settings, machine)) {
       while (!alone.status().leads()) {
         TimeUnit.MILLISECONDS.sleep(1);
       }
-      alone.propose(ByteString.copyFromUtf8("d")).get(60, TimeUnit.SECONDS);
+      alone.propose(ByteString.copyFromUtf8("d")).get();
 
       assertEquals(Configuration.of(List.of(self)), alone.status().configuration());
-      assertEquals(
-          List.of("a", "b", "c", "d"), alone.read(machine::commands).get(60, TimeUnit.SECONDS));
+      assertEquals(List.of("a", "b", "c", "d"), alone.read(machine::commands).get());
     }
   }
 

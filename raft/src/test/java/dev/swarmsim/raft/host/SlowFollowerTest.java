@@ -10,6 +10,7 @@ import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.MembershipChange;
 import dev.swarmsim.raft.Message;
 import dev.swarmsim.raft.RaftConfig;
+import dev.swarmsim.raft.RealTime;
 import dev.swarmsim.raft.transport.NettyTransport;
 import dev.swarmsim.raft.transport.RaftCodec;
 import dev.swarmsim.raft.transport.RaftEnvelope;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A leader sends its data once to a follower whose disk is slow, and again if it was lost. */
-@Timeout(60)
+@Timeout(RealTime.TIMEOUT_SECONDS)
 class SlowFollowerTest {
   private static final int COMMANDS = 60;
 
@@ -82,6 +83,7 @@ class SlowFollowerTest {
             .raft(RaftConfig.local().but().maxMessageBytes(400).snapshotChunkBytes(50).build())
             .logCacheBytes(source == Source.HEAP ? 1 << 20 : 3000)
             .snapshotEveryEntries(source == Source.SNAPSHOT ? COMMANDS : 1000)
+            .links(RealTime.LINKS)
             .metrics(metrics);
     group.start(options, new ListMachine());
     for (int i = 0; i < COMMANDS; i++) {
@@ -114,7 +116,11 @@ class SlowFollowerTest {
       transport =
           new NettyTransport<>(
               tcp.wiring(),
-              NettyTransport.Settings.of(learner.address(), "test"),
+              new NettyTransport.Settings(
+                  learner.address(),
+                  "test",
+                  RealTime.LINKS,
+                  NettyTransport.Settings.DEFAULT_MAX_FRAME_BYTES),
               new RaftCodec(),
               this,
               caughtUp::completeExceptionally);

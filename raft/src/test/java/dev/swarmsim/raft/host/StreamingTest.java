@@ -9,6 +9,7 @@ import com.google.protobuf.ByteString;
 import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.RealTime;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Streamed snapshots on real threads and files. Latches hold the snapshot thread, so nothing
  * depends on time.
  */
-@Timeout(60)
+@Timeout(RealTime.TIMEOUT_SECONDS)
 class StreamingTest {
   private static final ByteString COMMAND = ByteString.copyFromUtf8("any");
 

@@ -6,6 +6,8 @@ import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.MembershipChange;
+import dev.swarmsim.raft.RaftConfig;
+import dev.swarmsim.raft.RealTime;
 import dev.swarmsim.raft.transport.TcpWiring;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,15 +21,21 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 
-/** Members over TCP that a test starts, stops and waits for. */
+/** Members over TCP that a test starts, stops and waits for. By default, only member 1 leads. */
 final class TestGroup implements AutoCloseable {
   static final String CLUSTER = "test";
-  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
+  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(RealTime.TIMEOUT_SECONDS);
 
   private final TcpWiring wiring = new TcpWiring();
-  private final SortedMap<MemberId, RaftSettings> settings = new TreeMap<>();
+  private final SortedMap<MemberId, RaftServerOptions> settings = new TreeMap<>();
   private final SortedMap<MemberId, RaftServer> running = new TreeMap<>();
   private final SortedMap<MemberId, ListMachine> machines = new TreeMap<>();
+  private Function<MemberId, RaftConfig> config = RealTime::fixedLeader;
+
+  /** Sets the parameters of the members that are founded or join later. */
+  void configure(RaftConfig all) {
+    config = id -> all;
+  }
 
   Configuration found(int size, LongFunction<Storage> storage) throws IOException {
     return found(size, storage, RaftSettings.DEFAULT_SNAPSHOT_EVERY_ENTRIES);
@@ -41,12 +49,13 @@ final class TestGroup implements AutoCloseable {
     }
     Configuration founders = Configuration.of(members);
     for (Member member : members) {
-      RaftSettings initialMembers =
-          RaftSettings.founder(member.id(), CLUSTER, founders, storage.apply(member.id().value()));
       start(
-          initialMembers
-              .withSnapshotEveryEntries(snapshotEvery)
-              .withRaft(initialMembers.raft().but().entriesForSlowFollowers(0).build()));
+          RaftServerOptions.founder(
+                  member.id(), CLUSTER, founders, storage.apply(member.id().value()))
+              .snapshotEveryEntries(snapshotEvery)
+              .raft(config.apply(member.id()).but().entriesForSlowFollowers(0).build())
+              .links(RealTime.LINKS)
+              .build());
     }
     return founders;
   }
@@ -54,11 +63,15 @@ final class TestGroup implements AutoCloseable {
   /** Starts a member that waits to be added. */
   Member join(int id, Storage storage) throws IOException {
     Member joining = member(id);
-    start(RaftSettings.joiner(joining, CLUSTER, storage));
+    start(
+        RaftServerOptions.joiner(joining, CLUSTER, storage)
+            .raft(config.apply(joining.id()))
+            .links(RealTime.LINKS)
+            .build());
     return joining;
   }
 
-  private void start(RaftSettings requested) {
+  private void start(RaftServerOptions requested) {
     var machine = new ListMachine();
     settings.put(requested.id(), requested);
     machines.put(requested.id(), machine);
@@ -111,8 +124,14 @@ final class TestGroup implements AutoCloseable {
   }
 
   RaftServer awaitLeader() throws InterruptedException {
-    await("a member leads", () -> leader().isPresent());
-    return leader().orElseThrow();
+    while (true) {
+      await("a member leads", () -> leader().isPresent());
+      // It may have stepped down since.
+      Optional<RaftServer> leader = leader();
+      if (leader.isPresent()) {
+        return leader.get();
+      }
+    }
   }
 
   /** Proposes until a member accepts. Only for groups in which no leader steps down. */
@@ -122,6 +141,20 @@ final class TestGroup implements AutoCloseable {
         return awaitLeader().propose(ByteString.copyFromUtf8(command)).get().toStringUtf8();
       } catch (ExecutionException e) {
         if (!(e.getCause() instanceof RaftException.NotLeader)) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /** Proposes until a leader acknowledges the command, also after an unknown outcome. */
+  void proposeAtLeastOnce(String command) throws InterruptedException, ExecutionException {
+    while (true) {
+      try {
+        propose(command);
+        return;
+      } catch (ExecutionException e) {
+        if (!(e.getCause() instanceof RaftException.OutcomeUnknown)) {
           throw e;
         }
       }
@@ -162,7 +195,7 @@ final class TestGroup implements AutoCloseable {
     long end = System.nanoTime() + TIMEOUT_NANOS;
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() > end) {
-        throw new AssertionError("not within 30 s: " + what);
+        throw new AssertionError("not in time: " + what);
       }
       TimeUnit.MILLISECONDS.sleep(2);
     }

@@ -15,6 +15,7 @@ import dev.swarmsim.raft.MembershipChange;
 import dev.swarmsim.raft.Message;
 import dev.swarmsim.raft.RaftConfig;
 import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.raft.RealTime;
 import dev.swarmsim.raft.Snapshot;
 import dev.swarmsim.raft.transport.LoopAlarm;
 import dev.swarmsim.raft.transport.NettyTransport;
@@ -56,7 +57,7 @@ class WholeSnapshotPeerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "1234", "a state of several chunks"})
-  @Timeout(60)
+  @Timeout(RealTime.TIMEOUT_SECONDS)
   void oldLeaderSendsItsSnapshotToANewMember(String state) throws Exception {
     var members = new Configuration(List.of(OLD), List.of(), List.of(NEW));
     var snapshot = new Snapshot(new LogPosition(5, 1), members, ByteString.copyFromUtf8(state));
@@ -77,7 +78,7 @@ class WholeSnapshotPeerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "1234", "a state of several chunks"})
-  @Timeout(60)
+  @Timeout(RealTime.TIMEOUT_SECONDS)
   void newLeaderSendsItsSnapshotToAnOldMember(String state) throws Exception {
     var written = new CompletableFuture<Void>();
     var metrics =

@@ -1,5 +1,6 @@
 package dev.swarmsim.raft.kv;
 
+import static dev.swarmsim.raft.RealTime.TIMEOUT_MILLIS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -8,8 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.RaftConfig;
+import dev.swarmsim.raft.RealTime;
+import dev.swarmsim.raft.client.RaftClient;
 import dev.swarmsim.raft.client.RaftClientException;
 import dev.swarmsim.raft.host.LoopbackPorts;
+import dev.swarmsim.raft.host.RaftServerOptions;
 import dev.swarmsim.raft.host.RaftSettings;
 import dev.swarmsim.raft.host.Storage;
 import java.io.IOException;
@@ -19,36 +24,52 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Nodes in this process, over real sockets. */
-@Timeout(60)
+@Timeout(RealTime.TIMEOUT_SECONDS)
 class KeyValueNodeTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
   private final SortedMap<String, KeyValueNode> nodes = new TreeMap<>();
   private KeyValueClient client;
 
   @BeforeEach
-  void start() throws IOException {
+  void start() {
+    start(RealTime::fixedLeader);
+  }
+
+  private void start(Function<MemberId, RaftConfig> config) {
     List<String> texts = new ArrayList<>();
     for (int id = 1; id <= 3; id++) {
       texts.add(id + "=" + LoopbackPorts.freeAddress() + "/" + LoopbackPorts.freeAddress());
     }
     Configuration members = KeyValueMembers.parse(texts);
     for (Member member : members.voters()) {
-      var settings = RaftSettings.founder(member.id(), "kv", members, new Storage.Memory());
-      nodes.put(member.name(), KeyValueNode.start(settings.toOptions(), member.name()));
+      var options =
+          RaftServerOptions.founder(member.id(), "kv", members, new Storage.Memory())
+              .raft(config.apply(member.id()))
+              .links(RealTime.LINKS);
+      nodes.put(member.name(), KeyValueNode.start(options.build(), member.name()));
     }
-    client = new KeyValueClient(List.copyOf(nodes.keySet()), TIMEOUT);
+    // Long attempts, because a membership change that is sent twice has an unknown outcome.
+    client =
+        new KeyValueClient(
+            RaftClient.builder("", List.copyOf(nodes.keySet()))
+                .protocol(new LineProtocol())
+                .timeout(RealTime.TIMEOUT)
+                .attemptTimeout(RealTime.TIMEOUT)
+                .build());
   }
 
   @AfterEach
   void stop() {
     client.close();
     nodes.values().forEach(KeyValueNode::close);
+    nodes.clear();
   }
 
   @Test
@@ -66,6 +87,8 @@ class KeyValueNodeTest {
 
   @Test
   void clientFindsTheNextLeader() {
+    stop();
+    start(id -> RaftConfig.local());
     client.put("a", "1");
 
     nodes.remove(leader()).close();
@@ -77,13 +100,13 @@ class KeyValueNodeTest {
   @Test
   void repeatedLineIsAppliedOnce() throws IOException {
     client.put("a", "");
-    try (var line = LineConnection.open(leader(), 5000)) {
-      String session = line.request("open", 5000).replace("session ", "");
+    try (var line = LineConnection.open(leader(), TIMEOUT_MILLIS)) {
+      String session = line.request("open", TIMEOUT_MILLIS).replace("session ", "");
       String append = "in %s 1 1 append a x".formatted(session);
 
-      assertEquals("ok", line.request(append, 5000));
-      assertEquals("ok", line.request(append, 5000));
-      assertEquals("value x", line.request("get a", 5000));
+      assertEquals("ok", line.request(append, TIMEOUT_MILLIS));
+      assertEquals("ok", line.request(append, TIMEOUT_MILLIS));
+      assertEquals("value x", line.request("get a", TIMEOUT_MILLIS));
     }
   }
 
@@ -93,27 +116,33 @@ class KeyValueNodeTest {
     String leader = leader();
     String follower =
         nodes.keySet().stream().filter(node -> !node.equals(leader)).findFirst().orElseThrow();
-    try (var line = LineConnection.open(follower, 5000)) {
-      assertEquals("value 1", line.request("get a", 5000));
-      assertEquals("moved " + leader, line.request("put a 2", 5000));
+    // The write needed only one follower. This client retries until ours knows the leader too.
+    try (var reader = new KeyValueClient(List.of(follower), RealTime.TIMEOUT)) {
+      assertEquals(Optional.of("1"), reader.get("a"));
+    }
+    try (var line = LineConnection.open(follower, TIMEOUT_MILLIS)) {
+      assertEquals("value 1", line.request("get a", TIMEOUT_MILLIS));
+      assertEquals("moved " + leader, line.request("put a 2", TIMEOUT_MILLIS));
     }
   }
 
   @Test
   void invalidRequestGetsAnErrorMessage() throws IOException {
-    try (var line = LineConnection.open(nodes.firstKey(), 5000)) {
-      assertTrue(line.request("fetch a", 5000).startsWith("error \"fetch\" with 1 arguments"));
-      assertTrue(line.request("in 1 2", 5000).startsWith("error usage: in SESSION"));
-      assertEquals("error \"x\" is not a number", line.request("in x 1 1 delete a", 5000));
-      assertTrue(line.request("in 1 1 2 delete a", 5000).startsWith("error 1 <= lowest"));
-      assertTrue(line.request("status", 5000).startsWith("status "));
+    try (var line = LineConnection.open(nodes.firstKey(), TIMEOUT_MILLIS)) {
+      assertTrue(
+          line.request("fetch a", TIMEOUT_MILLIS).startsWith("error \"fetch\" with 1 arguments"));
+      assertTrue(line.request("in 1 2", TIMEOUT_MILLIS).startsWith("error usage: in SESSION"));
+      assertEquals(
+          "error \"x\" is not a number", line.request("in x 1 1 delete a", TIMEOUT_MILLIS));
+      assertTrue(line.request("in 1 1 2 delete a", TIMEOUT_MILLIS).startsWith("error 1 <= lowest"));
+      assertTrue(line.request("status", TIMEOUT_MILLIS).startsWith("status "));
     }
   }
 
   @Test
   void overlongLineGetsAnErrorMessage() throws IOException {
-    try (var line = LineConnection.open(nodes.firstKey(), 5000)) {
-      String result = line.request("put a " + "x".repeat(2 << 20), 5000);
+    try (var line = LineConnection.open(nodes.firstKey(), TIMEOUT_MILLIS)) {
+      String result = line.request("put a " + "x".repeat(2 << 20), TIMEOUT_MILLIS);
 
       assertEquals("error a line is longer than 1048576 bytes", result);
     }
@@ -127,13 +156,15 @@ class KeyValueNodeTest {
     nodes.remove(lost).close();
     String text = "4=%s/%s".formatted(LoopbackPorts.freeAddress(), LoopbackPorts.freeAddress());
     Member newcomer = KeyValueMembers.member(text);
-    var settings = RaftSettings.joiner(newcomer, "kv", new Storage.Memory());
+    var settings =
+        RaftSettings.joiner(newcomer, "kv", new Storage.Memory())
+            .withRaft(RealTime.fixedLeader(newcomer.id()));
     nodes.put(newcomer.name(), KeyValueNode.start(settings.toOptions(), newcomer.name()));
 
     client.removeMember(lostId.toString());
     client.addMember(text);
 
-    try (var other = new KeyValueClient(List.of(newcomer.name()), TIMEOUT)) {
+    try (var other = new KeyValueClient(List.of(newcomer.name()), RealTime.TIMEOUT)) {
       assertEquals(Optional.of("1"), other.get("a"));
     }
     var again =
@@ -171,9 +202,14 @@ class KeyValueNodeTest {
   }
 
   private String leader() {
-    return nodes.keySet().stream()
-        .filter(node -> nodes.get(node).status().leads())
-        .findFirst()
-        .orElseThrow();
+    while (true) {
+      for (String node : nodes.keySet()) {
+        if (nodes.get(node).status().leads()) {
+          return node;
+        }
+      }
+      // Returns when the election has ended.
+      var unused = client.get("a");
+    }
   }
 }

@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.RealTime;
 import dev.swarmsim.raft.host.LoopbackPorts;
 import dev.swarmsim.raft.host.RaftServer;
 import dev.swarmsim.raft.host.RaftServerOptions;
@@ -24,7 +25,7 @@ import java.util.logging.StreamHandler;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(RealTime.TIMEOUT_SECONDS)
 class MicrometerMetricsTest {
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final Member self = new Member(new MemberId(1), LoopbackPorts.freeAddress(), "");
@@ -63,7 +64,9 @@ class MicrometerMetricsTest {
     logger.addHandler(handler);
     var both = Configuration.of(List.of(self, other));
     var stranger =
-        RaftServerOptions.founder(other.id(), "other", both, new Storage.Memory()).build();
+        RaftServerOptions.founder(other.id(), "other", both, new Storage.Memory())
+            .links(RealTime.LINKS)
+            .build();
     try (RaftServer first = start(both);
         RaftServer second = RaftServer.start(stranger, new KeyValueMachine())) {
       String expected =
@@ -79,7 +82,9 @@ class MicrometerMetricsTest {
   }
 
   private RaftServer start(Configuration members) {
-    var options = RaftServerOptions.founder(self.id(), "metrics", members, new Storage.Memory());
+    var options =
+        RaftServerOptions.founder(self.id(), "metrics", members, new Storage.Memory())
+            .links(RealTime.LINKS);
     return RaftServer.start(
         options.metrics(new MicrometerMetrics(registry, Tags.of("member", "1"))).build(),
         new KeyValueMachine());

@@ -1,5 +1,6 @@
 package dev.swarmsim.raft.transport;
 
+import dev.swarmsim.raft.RealTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -8,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Records a transport's events, from any thread. */
 final class Recorder implements Transport.Listener<String> {
-  private static final long TIMEOUT_SECONDS = 30;
+  private static final long TIMEOUT_SECONDS = RealTime.TIMEOUT_SECONDS;
 
   private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
 

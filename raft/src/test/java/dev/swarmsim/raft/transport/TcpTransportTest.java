@@ -3,6 +3,7 @@ package dev.swarmsim.raft.transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.raft.RealTime;
 import dev.swarmsim.raft.host.LoopbackPorts;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
@@ -131,7 +132,7 @@ class TcpTransportTest {
     HostPort at = HostPort.parse(a.address);
 
     try (var socket = new Socket(at.host(), at.port())) {
-      socket.setSoTimeout((int) TimeUnit.SECONDS.toMillis(30));
+      socket.setSoTimeout(RealTime.TIMEOUT_MILLIS);
       socket.getOutputStream().write(new byte[] {0x7F, 0, 0, 0});
       byte[] reply = socket.getInputStream().readAllBytes();
 
@@ -203,7 +204,7 @@ class TcpTransportTest {
 
   /** A message may be lost on a connection that has just died: it is repeated, as Raft does. */
   private static void sendUntil(Node from, Node to, String message) throws InterruptedException {
-    for (int attempt = 0; attempt < 300; attempt++) {
+    for (int attempt = 0; attempt < RealTime.TIMEOUT_MILLIS / 100; attempt++) {
       from.transport.send(to.address, message);
       if (to.recorder.within(100, TimeUnit.MILLISECONDS, message)) {
         return;
@@ -213,7 +214,7 @@ class TcpTransportTest {
   }
 
   private <T> T onLoop(Node node, Callable<T> question) throws Exception {
-    return node.wiring.loop().submit(question).get(30, TimeUnit.SECONDS);
+    return node.wiring.loop().submit(question).get(RealTime.TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   private Node open(String address, String cluster) throws InterruptedException {
@@ -222,7 +223,8 @@ class TcpTransportTest {
     var transport =
         new NettyTransport<>(
             wiring,
-            NettyTransport.Settings.of(address, cluster),
+            new NettyTransport.Settings(
+                address, cluster, RealTime.LINKS, NettyTransport.Settings.DEFAULT_MAX_FRAME_BYTES),
             new TextCodec(),
             recorder,
             failure -> failures.received("", failure.getMessage()));

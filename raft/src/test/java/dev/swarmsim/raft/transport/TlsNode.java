@@ -1,19 +1,12 @@
 package dev.swarmsim.raft.transport;
 
+import dev.swarmsim.raft.RealTime;
 import dev.swarmsim.raft.host.LoopbackPorts;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** A transport over real sockets that records its events. */
 record TlsNode(String address, Wiring wiring, NettyTransport<String> transport, Recorder recorder) {
-  /** A handshake may take its time on a busy machine. */
-  private static final LinkConfig PATIENT =
-      new LinkConfig(
-          TimeUnit.SECONDS.toNanos(30),
-          TimeUnit.SECONDS.toNanos(30),
-          TimeUnit.MILLISECONDS.toNanos(100),
-          TimeUnit.SECONDS.toNanos(3),
-          4096);
 
   static TlsNode on(TcpWiring tcp) throws Exception {
     String address = LoopbackPorts.freeAddress();
@@ -23,7 +16,7 @@ record TlsNode(String address, Wiring wiring, NettyTransport<String> transport, 
         new NettyTransport<>(
             wiring,
             new NettyTransport.Settings(
-                address, "c", PATIENT, NettyTransport.Settings.DEFAULT_MAX_FRAME_BYTES),
+                address, "c", RealTime.LINKS, NettyTransport.Settings.DEFAULT_MAX_FRAME_BYTES),
             new TextCodec(),
             recorder,
             failure -> recorder.received("", "FAILURE " + failure));
@@ -35,14 +28,17 @@ record TlsNode(String address, Wiring wiring, NettyTransport<String> transport, 
     return wiring
         .loop()
         .submit(() -> transport.lastError(peer.address).orElse("none"))
-        .get(30, TimeUnit.SECONDS);
+        .get(RealTime.TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   /** Waits until the node has rejected a peer. */
   String rejection() throws Exception {
-    for (int attempt = 0; attempt < 3000; attempt++) {
+    for (int attempt = 0; attempt < RealTime.TIMEOUT_MILLIS / 10; attempt++) {
       Optional<String> error =
-          wiring.loop().submit(transport::lastRejection).get(30, TimeUnit.SECONDS);
+          wiring
+              .loop()
+              .submit(transport::lastRejection)
+              .get(RealTime.TIMEOUT_SECONDS, TimeUnit.SECONDS);
       if (error.isPresent()) {
         return error.get();
       }

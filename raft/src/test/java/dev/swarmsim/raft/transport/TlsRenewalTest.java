@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.raft.RealTime;
 import io.netty.pkitesting.X509Bundle;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,7 +109,7 @@ class TlsRenewalTest {
 
   /** A message may be lost while a link backs off: it is repeated, as Raft does. */
   private void sendUntilReceived(String message) throws InterruptedException {
-    for (int attempt = 0; attempt < 300; attempt++) {
+    for (int attempt = 0; attempt < RealTime.TIMEOUT_MILLIS / 100; attempt++) {
       a.transport().send(b.address(), message);
       if (b.recorder().within(100, TimeUnit.MILLISECONDS, message)) {
         return;

@@ -25,7 +25,9 @@ final class RaftCluster implements AutoCloseable {
           .snapshotChunkBytes(64)
           .build();
 
-  private static final int LOOKS = 3000;
+  /** Four minutes in steps of 10 ms: only a group that hangs reaches it. */
+  private static final int LOOKS = 24_000;
+
   private static final int LOOKS_BEFORE_REPEAT = 20;
 
   private final TreeMap<MemberId, RaftMember> running = new TreeMap<>();

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeoutException;
  * Loopback TCP, files and real time. Each member has a thread for its loop and one for its disk.
  */
 final class TcpPlatform implements ClusterPlatform {
-  private static final int TIMEOUT_SECONDS = 60;
+  private static final int TIMEOUT_SECONDS = 240;
 
   private final TreeMap<MemberId, String> addresses = new TreeMap<>();
   private final TreeMap<MemberId, Home> homes = new TreeMap<>();
@@ -78,7 +78,7 @@ final class TcpPlatform implements ClusterPlatform {
     try {
       return awaited.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException | ExecutionException | TimeoutException e) {
-      throw new AssertionError("not done within a minute; failures so far: " + failures, e);
+      throw new AssertionError("not done in time; failures so far: " + failures, e);
     }
   }
 
