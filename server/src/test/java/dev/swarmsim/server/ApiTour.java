@@ -13,7 +13,7 @@ import java.util.Map;
  * responses.
  */
 final class ApiTour implements AutoCloseable {
-  private static final double SPEED = 20;
+
   private static final String RICH =
       """
       {"Name":"rich","Labels":{"team":"a"},
@@ -70,7 +70,7 @@ final class ApiTour implements AutoCloseable {
 
   /** Calls all operations, and returns the exchanges in order. */
   static List<Exchange> exchanges() {
-    return exchanges(ServedSwarm.swarm(3, 2, 2, SPEED));
+    return exchanges(ServedSwarm.swarm(3, 2, 2, 0).inLockstep());
   }
 
   /** Runs the tour on this swarm, and closes it. */
@@ -194,7 +194,7 @@ final class ApiTour implements AutoCloseable {
     get("m1", "/services/nosuch/logs?stdout=1");
     get("m1", "/tasks/nosuch/logs?stdout=1");
     get("m1", "/tasks/" + firstId("/tasks") + "/logs?stdout=1&tail=5");
-    get("m1", "/events?since=0&until=" + java.time.Instant.now().getEpochSecond());
+    get("m1", pastEvents());
   }
 
   /** Calls the read operations on a swarm in use. */
@@ -245,7 +245,7 @@ final class ApiTour implements AutoCloseable {
     ask("DELETE", "m1", "/services/all", "");
     ask("DELETE", "w1", "/services/all", "");
     post("m1", "/networks/prune", "");
-    get("m3", "/events?since=0&until=" + java.time.Instant.now().getEpochSecond());
+    get("m3", pastEvents());
   }
 
   private void nodes() {
@@ -281,6 +281,8 @@ final class ApiTour implements AutoCloseable {
     get("m1", "/swarm/unlockkey");
     get("w1", "/swarm/unlockkey");
     post("m1", "/swarm/unlock", "{\"UnlockKey\":\"SWMKEY-1-x\"}");
+    // m3 must have stored the unlock key before it restarts.
+    swarm.pass(2);
     swarm.step("{kill: m3}");
     swarm.pass(2);
     swarm.step("{restart: m3}");
@@ -332,6 +334,16 @@ final class ApiTour implements AutoCloseable {
 
   private String networkId() {
     return String.valueOf(object(get("m1", "/networks/back")).get("Id"));
+  }
+
+  /**
+   * Returns the path for the events so far, except those of containers: the specification does not
+   * describe their fields {@code status}, {@code id} and {@code from}.
+   */
+  String pastEvents() {
+    var types = List.of("config", "image", "network", "node", "secret", "service", "volume");
+    return "/events?since=0&until=%s&filters=%s"
+        .formatted(swarm.epochSeconds(), encoded(Json.compact(Map.of("type", types))));
   }
 
   /** Lets virtual time pass. */

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Request forms and response details that clients other than the docker command rely on. */
 class ClientConventionsApiTest {
-  private final ServedSwarm swarm = ServedSwarm.swarm(1, 1, 0, 100);
+  private final ServedSwarm swarm = ServedSwarm.swarm(1, 1, 0, 0).inLockstep();
 
   @AfterEach
   void end() {

@@ -191,7 +191,7 @@ final class ContainerTour {
     post("/containers/prune");
     post("/volumes/prune?filters=%7B%22all%22%3A%5B%22true%22%5D%7D");
     delete("/volumes/nosuch");
-    get("/events?since=0&until=" + java.time.Instant.now().getEpochSecond());
+    get(tour.pastEvents());
   }
 
   private void assertRejected(String operation) {

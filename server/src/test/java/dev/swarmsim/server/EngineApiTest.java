@@ -28,7 +28,7 @@ class EngineApiTest {
 
   @BeforeAll
   static void serve() {
-    swarm = ServedSwarm.swarm(3, 2, 1, 100);
+    swarm = ServedSwarm.swarm(3, 2, 1, 0).inLockstep();
   }
 
   @AfterAll

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.time.VirtualClock;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -13,9 +12,8 @@ import org.junit.jupiter.api.Test;
 
 /** Filters select what a list shows, and limit what a prune removes. */
 class FiltersApiTest {
-  private static final double SPEED = 20;
 
-  private final ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, SPEED);
+  private final ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, 0).inLockstep();
 
   @AfterEach
   void end() {
@@ -108,12 +106,9 @@ class FiltersApiTest {
   }
 
   private String events(String filters) {
-    return swarm.get("m1", "/events?since=1&until=" + now() + "&filters=" + coded(filters)).body();
-  }
-
-  /** By the clock of the world, in seconds since 1970. */
-  private long now() {
-    return VirtualClock.EPOCH.plusNanos(swarm.world().nowNanos()).getEpochSecond();
+    return swarm
+        .get("m1", "/events?since=1&until=" + swarm.epochSeconds() + "&filters=" + coded(filters))
+        .body();
   }
 
   private void container(String name, String labels) {

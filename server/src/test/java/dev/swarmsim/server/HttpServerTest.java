@@ -83,7 +83,7 @@ class HttpServerTest {
     listen(SHORT_TIMEOUT);
 
     try (var socket = new Socket(address.getAddress(), address.getPort())) {
-      socket.setSoTimeout(10_000);
+      socket.setSoTimeout(HangGuard.MILLIS);
       boolean open = true;
       for (int i = 0; open && i < 40; i++) {
         try {
@@ -102,7 +102,7 @@ class HttpServerTest {
     listen(SHORT_TIMEOUT);
 
     try (var socket = new Socket(address.getAddress(), address.getPort())) {
-      socket.setSoTimeout(10_000);
+      socket.setSoTimeout(HangGuard.MILLIS);
 
       assertEquals(-1, socket.getInputStream().read());
     }
@@ -110,7 +110,7 @@ class HttpServerTest {
 
   private String say(String text) throws IOException {
     try (var socket = new Socket(address.getAddress(), address.getPort())) {
-      socket.setSoTimeout(10_000);
+      socket.setSoTimeout(HangGuard.MILLIS);
       socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
       InputStream in = socket.getInputStream();
       var response = new StringBuilder();

@@ -9,12 +9,11 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Every request gets a response, whatever fails on the world's thread. */
-@Timeout(60)
+@Timeout(HangGuard.SECONDS)
 class LiveFaultsTest {
   @Test
   void bodyNestedTooDeeplyIsRejectedAndTheNextRequestIsServed() {
@@ -72,9 +71,7 @@ class LiveFaultsTest {
       looked.join();
 
       var failure =
-          assertThrows(
-              ExecutionException.class,
-              () -> swarm.world().enter(stage -> "here").get(10, TimeUnit.SECONDS));
+          assertThrows(ExecutionException.class, () -> swarm.world().enter(stage -> "here").get());
 
       assertEquals(fault, failure.getCause());
       assertTrue(swarm.get("m1", "/info").body().contains("an onlooker fell"));

@@ -33,11 +33,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** A served swarm on free ports, and a client for it. Virtual time passes only on request. */
+/** A served swarm on free ports, and a client for it. */
 final class ServedSwarm implements AutoCloseable {
   static final Build BUILD = new Build("test", "1a2b3c4", "test");
-
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -147,6 +145,20 @@ final class ServedSwarm implements AutoCloseable {
 
   static ScenarioParser reader() {
     return new ScenarioReader(Checks.names(), line -> Optional.empty()).parser();
+  }
+
+  /**
+   * Lets virtual time pass for each request to a swarm of speed 0. At any other speed, a stall of
+   * the test lets virtual time pass between two requests.
+   */
+  ServedSwarm inLockstep() {
+    world.runInLockstep();
+    return this;
+  }
+
+  /** Returns the virtual time in seconds since 1970. */
+  long epochSeconds() {
+    return VirtualClock.EPOCH.plusNanos(world.nowNanos()).getEpochSecond();
   }
 
   /** Returns the served world. */
@@ -267,7 +279,7 @@ final class ServedSwarm implements AutoCloseable {
             URI.create(
                 "http://%s:%d%s"
                     .formatted(address.getAddress().getHostAddress(), address.getPort(), path)))
-        .timeout(TIMEOUT)
+        .timeout(HangGuard.TIMEOUT)
         .header("X-Registry-Auth", "c2VjcmV0")
         .method(method, HttpRequest.BodyPublishers.ofString(body))
         .build();

@@ -340,7 +340,7 @@ class StandaloneContainersApiTest {
 
   @Test
   void execReadsClientInputAndReportsItsExitCode() throws IOException {
-    String id = create("entered", ",'Cmd':['sleep','1000']");
+    String id = create("entered", ",'Cmd':['sleep','1d']");
     swarm.post("n1", "/containers/" + id + "/start", "");
     String command =
         "{'AttachStdin':true,'AttachStdout':true,'AttachStderr':true,'Cmd':['sh']}"
@@ -482,7 +482,7 @@ class StandaloneContainersApiTest {
 
     Raw(String request, String... headers) throws IOException {
       socket = new Socket(swarm.address("n1").getAddress(), swarm.address("n1").getPort());
-      socket.setSoTimeout(30_000);
+      socket.setSoTimeout(HangGuard.MILLIS);
       in = socket.getInputStream();
       String more = headers.length == 0 ? "" : String.join("\r\n", headers) + "\r\n";
       socket

@@ -104,7 +104,8 @@ class TranslatedSessionTest {
   @Test
   void sessionIsTranslatedToAWorldWithOtherIds() throws Exception {
     Path journal = directory.resolve("session.jsonl");
-    try (ServedSwarm swarm = ServedSwarm.recorded(3, 1, 20, ListenOptions.free(), journal)) {
+    try (ServedSwarm swarm =
+        ServedSwarm.recorded(3, 1, 0, ListenOptions.free(), journal).inLockstep()) {
       String service = id(swarm.post("m1", "/services/create", WEB).body());
       swarm.control("POST", "/skip?for=20s");
       String version = value(swarm.get("m1", "/services/web").body(), "Index");
@@ -140,7 +141,8 @@ class TranslatedSessionTest {
   @Test
   void changesWithoutAQuorumAreReplayedAndTheLastUpdateStays() throws Exception {
     Path journal = directory.resolve("session.jsonl");
-    try (ServedSwarm swarm = ServedSwarm.recorded(3, 2, 5, ListenOptions.free(), journal)) {
+    try (ServedSwarm swarm =
+        ServedSwarm.recorded(3, 2, 0, ListenOptions.free(), journal).inLockstep()) {
       swarm.control("POST", "/skip?for=20s");
       String service = id(swarm.post("m1", "/services/create", WEB).body());
       for (int replicas : List.of(3, 5)) {

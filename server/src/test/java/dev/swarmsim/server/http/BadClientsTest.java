@@ -3,6 +3,7 @@ package dev.swarmsim.server.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.server.HangGuard;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,21 +28,24 @@ import org.junit.jupiter.api.Test;
  * given back: the server takes them from an allocator that counts to the byte.
  */
 class BadClientsTest {
-  private static final Limits LIMITS =
-      new Limits(1_000, 500, 200, 100_000, Duration.ofMillis(1_500), 150);
-  private static final int TIMEOUT_MILLIS = 20_000;
+  private static final int CONNECTIONS = 150;
   private static final byte[] PIECE = new byte[10_000];
 
   private final UnpooledByteBufAllocator buffers = new UnpooledByteBufAllocator(false);
-  private final HttpServer server =
-      new HttpServer(LIMITS, Optional.of(buffers), ListeningSockets.best());
   private final AtomicInteger requests = new AtomicInteger();
   private final AtomicInteger closed = new AtomicInteger();
   private final List<HttpResponse.BodyWriter> streams = new CopyOnWriteArrayList<>();
+  private HttpServer server;
   private InetSocketAddress address;
 
   @BeforeEach
   void listen() throws IOException {
+    listen(Duration.ofHours(1));
+  }
+
+  private void listen(Duration timeout) throws IOException {
+    var limits = new Limits(1_000, 500, 200, 100_000, timeout, CONNECTIONS);
+    server = new HttpServer(limits, Optional.of(buffers), ListeningSockets.best());
     address =
         server
             .open(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), this::response)
@@ -111,14 +115,17 @@ class BadClientsTest {
 
   @Test
   void clientThatSendsWithoutReadingIsThrottled() throws IOException {
-    try (Socket client = send("GET /large HTTP/1.1\r\nHost: x\r\n\r\n".repeat(500))) {
-      eventually(() -> requests.get() > 0, "it is served");
-      int max = 50;
+    server.close();
+    listen(Duration.ofMillis(1_500));
 
-      eventually(() -> isClosed(client), "it is cut off");
-
-      assertTrue(requests.get() < max, requests + " requests");
+    // After a stall, this timeout may close a connection before its first request.
+    for (int i = 0; i < 10 && requests.get() == 0; i++) {
+      try (Socket client = send("GET /large HTTP/1.1\r\nHost: x\r\n\r\n".repeat(500))) {
+        eventually(() -> isClosed(client), "it is cut off");
+      }
     }
+
+    assertTrue(requests.get() > 0 && requests.get() < 50, requests + " requests");
   }
 
   @Test
@@ -138,9 +145,9 @@ class BadClientsTest {
       clients.add(send("GET /stream HTTP/1.1\r\nHost: x\r\n\r\n"));
     }
 
-    eventually(() -> streams.size() >= LIMITS.connections(), "those within the limit follow");
+    eventually(() -> streams.size() >= CONNECTIONS, "those within the limit follow");
     // Two threads may each accept one concurrently.
-    assertTrue(streams.size() <= LIMITS.connections() + 1, streams.size() + " follow");
+    assertTrue(streams.size() <= CONNECTIONS + 1, streams.size() + " follow");
     for (Socket client : clients) {
       client.close();
     }
@@ -193,7 +200,7 @@ class BadClientsTest {
 
   private Socket send(String text) throws IOException {
     var socket = new Socket(address.getAddress(), address.getPort());
-    socket.setSoTimeout(TIMEOUT_MILLIS);
+    socket.setSoTimeout(HangGuard.MILLIS);
     try {
       socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
     } catch (IOException reset) {
@@ -203,7 +210,8 @@ class BadClientsTest {
   }
 
   private String say(String text) throws IOException {
-    for (int tries = 0; tries < 100; tries++) {
+    long deadline = System.nanoTime() + HangGuard.TIMEOUT.toNanos();
+    while (System.nanoTime() < deadline) {
       try (Socket socket = send(text)) {
         String response = rest(socket);
         if (!response.isEmpty()) {
@@ -239,7 +247,7 @@ class BadClientsTest {
   }
 
   private static void eventually(BooleanSupplier holds, String what) {
-    long deadline = System.nanoTime() + Duration.ofMillis(TIMEOUT_MILLIS).toNanos();
+    long deadline = System.nanoTime() + HangGuard.TIMEOUT.toNanos();
     while (!holds.getAsBoolean()) {
       assertTrue(System.nanoTime() < deadline, "not in time: " + what);
       try {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.swarmsim.server.HangGuard;
 import io.netty.channel.epoll.Epoll;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that close their side of an upgraded connection, as {@code docker run -i} does. */
 class HalfClosedClientsTest {
-  private static final int TIMEOUT_SECONDS = 20;
 
   @TempDir private Path directory;
   private final CompletableFuture<String> received = new CompletableFuture<>();
@@ -62,7 +62,7 @@ class HalfClosedClientsTest {
 
       asked(UnixDomainSocketAddress.of(path));
 
-      assertEquals("it all", received.get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
+      assertEquals("it all", received.get(HangGuard.SECONDS, TimeUnit.SECONDS));
     }
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.server.HangGuard;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.http.HttpServer;
@@ -156,6 +157,9 @@ class KubeApiTest {
   private static HttpResponse.Complete send(String method, String path, String type, String body) {
     var request = new HttpRequest(method, path, Map.of(), Map.of("content-type", type), body);
     return (HttpResponse.Complete)
-        new KubeApi(world, "cp1").handle(request).orTimeout(30, TimeUnit.SECONDS).join();
+        new KubeApi(world, "cp1")
+            .handle(request)
+            .orTimeout(HangGuard.SECONDS, TimeUnit.SECONDS)
+            .join();
   }
 }
