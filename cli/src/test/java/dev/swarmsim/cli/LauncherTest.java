@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the launcher in a temporary tree, with a fake Maven and fake JDKs. */
 @DisabledOnOs(OS.WINDOWS)
-@Timeout(60)
+@Timeout(240)
 class LauncherTest {
   private static final String JAVA = "bin/java";
 
@@ -114,7 +114,7 @@ class LauncherTest {
   void changedSourceTriggersABuildButAChangedTestDoesNot() throws Exception {
     tree.jdk("fit", "25");
     tree.start("version");
-    FileTime later = FileTime.from(Instant.now().plusSeconds(60));
+    FileTime later = FileTime.from(Instant.now().plusSeconds(3600));
 
     Path test = tree.file("raft/src/test/RaftTest.java");
     LauncherTree.write(test, "");

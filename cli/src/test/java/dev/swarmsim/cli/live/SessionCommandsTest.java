@@ -30,6 +30,9 @@ class SessionCommandsTest {
   private final List<TestTerminal.CommandResult> results = new ArrayList<>();
   private String input = "";
 
+  /** Off by default: any command prints that it waits if a paused cluster responds late. */
+  private boolean interruptsWaiting;
+
   @Test
   void sessionIsReplayedOffline() throws IOException {
     Path session = directory.resolve("session");
@@ -82,6 +85,7 @@ class SessionCommandsTest {
   @Test
   @Tag("slow")
   void commandSaysThatItWaitsForAPausedCluster() throws IOException {
+    interruptsWaiting = true;
     served(
         List.of(),
         new String[] {"live", "pause"},
@@ -466,9 +470,11 @@ class SessionCommandsTest {
         output.err());
   }
 
-  /** Serves a swarm, types the commands at it one after the other, and presses ctrl-C. */
+  /**
+   * Serves a swarm in lockstep, types the commands at it one after the other, and presses ctrl-C.
+   */
   private TestTerminal.CommandResult served(Path session, String[]... commands) throws IOException {
-    return served(List.of("--record", session.toString()), commands);
+    return served(List.of("--lockstep", "--record", session.toString()), commands);
   }
 
   /** Returns whether the swarm accepts requests, which it does only after replaying its journal. */
@@ -497,11 +503,11 @@ class SessionCommandsTest {
                   }
                   var words = new ArrayList<>(List.of(commands[number]));
                   words.addAll(1, List.of("--control", "127.0.0.1:" + control));
-                  results.add(
-                      new TestTerminal(new WorldSimulator())
-                          .typing(input)
-                          .interruptedAfterError("the cluster is paused")
-                          .type(words.toArray(String[]::new)));
+                  var client = new TestTerminal(new WorldSimulator()).typing(input);
+                  if (interruptsWaiting) {
+                    client.interruptedAfterError("the cluster is paused");
+                  }
+                  results.add(client.type(words.toArray(String[]::new)));
                   return false;
                 });
     var words = new ArrayList<>(List.of("serve", "--port", "0", "--control-port", "" + control));
