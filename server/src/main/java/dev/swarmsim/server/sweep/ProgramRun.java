@@ -25,29 +25,11 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Plays the scenario once with the program, and decides when each phase has come to rest.
- *
- * <p>It has three clocks. <em>Waited time</em> is real time, but passes more slowly while the
- * program computes, so that a busy machine does not look like a program at rest. The cluster's
- * virtual time follows it, {@link #SPEED} times as fast while the cluster has work. The scenario's
- * time, which its expectations use, jumps from one phase to the next.
+ * Plays the scenario once with the program, each phase until {@link Waiting} finds it at rest. The
+ * scenario's time, which its expectations use, jumps from one phase to the next.
  */
 final class ProgramRun {
-  private static final int SPEED = 20;
-  private static final int BUSY_DIVISOR = 4;
-  private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
-  /** The virtual time in which an orchestrator reacts to a change. */
-  private static final long REACTION_NANOS = TimeUnit.SECONDS.toNanos(10);
-
-  /** The same with a margin for its periodic work, and for its recovery from an outage. */
-  private static final long LATE_REACTION_NANOS = TimeUnit.MINUTES.toNanos(1);
-
-  /**
-   * The virtual time that an orchestrator gets for unfinished work: more than Kubernetes takes to
-   * evict a pod.
-   */
-  private static final long WORK_NANOS = TimeUnit.MINUTES.toNanos(6);
+  private static final String RESTLESS = "never comes to rest";
 
   /**
    * What to run.
@@ -68,33 +50,16 @@ final class ProgramRun {
   private final SweptCluster cluster;
   private final ProgramTraffic traffic;
   private final Supervisor supervisor;
+  private final Waiting waiting;
   private final ProgramOutput output = new ProgramOutput();
   private final EventQueue scenarioTime = new EventQueue();
   private final Ledger expectations = new Ledger();
   private final List<Rest> rests = new ArrayList<>();
   private final List<Deviation> deviations = new ArrayList<>();
   private Optional<String> doubt = Optional.empty();
-  private boolean slow;
   private boolean fired;
-
-  // The present phase.
-  private Rest now = new Rest(0, List.of(), Set.of(), List.of(), Set.of(), 0);
-  private boolean disturbed;
   private boolean lastPhase;
-
-  /** Whether a step was a fault, whose effects may begin only after minutes. */
-  private boolean faultyStep;
-
-  private long deadlineNanos;
-
-  /** The waited time since the last change. */
-  private long quietNanos;
-
-  /** The waited time for which events have been held back. */
-  private long behindNanos;
-
-  /** The virtual time since the last step or write. */
-  private long workedNanos;
+  private Rest now = new Rest(0, List.of(), Set.of(), List.of(), Set.of(), 0);
 
   ProgramRun(
       Setup setup,
@@ -109,8 +74,20 @@ final class ProgramRun {
     this.traffic =
         new ProgramTraffic(
             cluster, setup.trial(), call -> setup.baseline().orElseThrow().names().of(call));
+    this.waiting =
+        new Waiting(
+            setup.mode(),
+            settings.patienceNanos(),
+            settings.timeoutNanos(),
+            setup.patient() || setup.baseline().isEmpty());
     this.supervisor =
-        new Supervisor(program, setup.mode(), settings.timeoutNanos(), cluster, traffic, output);
+        new Supervisor(
+            program,
+            setup.mode(),
+            cluster,
+            traffic,
+            output,
+            () -> waiting.programStarted(System.nanoTime()));
   }
 
   /**
@@ -157,47 +134,46 @@ final class ProgramRun {
         deviations,
         traffic.hasFired() || cluster.ask(stage -> traffic.isBehind()),
         doubt,
-        slow,
+        waiting.wasSlow(),
         supervisor.isDone(),
         RunOutcome.lastLines(output.text()),
         directory);
   }
 
   private void play(long fromNanos, long toNanos) throws IOException, InterruptedException {
-    deadlineNanos = System.nanoTime() + settings.timeoutNanos();
-    faultyStep = false;
-    behindNanos = 0;
+    boolean hasFault = setup.trial().filter(trial -> trial.phaseNanos() == fromNanos).isPresent();
+    waiting.phaseBegan(System.nanoTime(), hasFault);
     if (fromNanos == 0) {
       runSteps(0);
       do {
-        skip(REACTION_NANOS);
-      } while (isWorking());
+        skip(Waiting.REACTION_NANOS);
+      } while (waiting.hasWork(clusterState()));
     }
     long endNanos = cluster.ask(SimStage::nowNanos) + toNanos - fromNanos;
     cluster.run(stage -> traffic.beginPhase(fromNanos));
-    disturbed = cluster.ask(stage -> traffic.due().isPresent());
     if (fromNanos > 0) {
       runSteps(fromNanos);
     } else if (deviations.isEmpty()) {
       testExpectations(0);
+      // The prepared objects are no change by the program.
+      now = read();
       supervisor.start();
     }
-    quietNanos = 0;
+    waiting.stepsEnded();
     while (deviations.isEmpty()) {
       tick();
-      if (isQuiet()) {
+      if (deviations.isEmpty() && isQuiet()) {
         long gapNanos = endNanos - cluster.ask(SimStage::nowNanos);
-        boolean expected = setup.baseline().isPresent() && differences().isEmpty() && !faultyStep;
-        if (gapNanos <= 0 && (expected || (workedNanos >= LATE_REACTION_NANOS && !isWorking()))) {
-          deviations.addAll(differences());
+        List<Deviation> differences = differences();
+        boolean matches = setup.baseline().isPresent() && differences.isEmpty();
+        long skipNanos = waiting.nextSkipNanos(gapNanos, matches, clusterState());
+        if (skipNanos == 0) {
+          deviations.addAll(differences);
           rests.add(now);
           testExpectations(toNanos);
           return;
         }
-        skip(
-            expected && gapNanos <= LATE_REACTION_NANOS
-                ? gapNanos
-                : Math.clamp(gapNanos / 4, 2 * REACTION_NANOS, WORK_NANOS));
+        skip(skipNanos);
       }
     }
   }
@@ -215,18 +191,14 @@ final class ProgramRun {
     while (cluster.ask(traffic::isInOutage) && deviations.isEmpty()) {
       tick();
     }
-    quietNanos = 0;
-    workedNanos = 0;
-    faultyStep |= step.action() instanceof Fault;
+    waiting.stepBegan(step.action() instanceof Fault);
     // A real command takes time to start, in which the cluster establishes a new definition.
-    skip(TICK_NANOS);
+    skip(Waiting.TICK_NANOS);
     cluster.startStep(index);
     StepSequence sequence = cluster.ask(stage -> cluster.live().playedSteps());
     while (!cluster.ask(stage -> sequence.ended())
         && deviations.isEmpty()
-        && (quietNanos < longestPauseNanos()
-            || isWorking()
-            || (!supervisor.isRunning() && workedNanos < WORK_NANOS))) {
+        && waiting.awaitsStep(clusterState())) {
       tick();
     }
     Optional<String> error =
@@ -266,65 +238,66 @@ final class ProgramRun {
 
   /** Lets a little time pass, and looks at the program and the cluster. */
   private void tick() throws IOException, InterruptedException {
-    if (supervisor.isRunning()) {
-      TimeUnit.NANOSECONDS.sleep(TICK_NANOS);
+    if (supervisor.state().isRunning()) {
+      TimeUnit.NANOSECONDS.sleep(Waiting.TICK_NANOS);
     }
     if (settings.stop().interrupted().getAsBoolean()) {
       throw new InterruptedException();
     }
-    boolean scriptRan = setup.mode() != Supervisor.Mode.CONTROLLER && supervisor.isRunning();
+    // Read before the program's state, so that a pause of this thread cannot make the program late.
+    long nowNanos = System.nanoTime();
     supervisor.supervise().ifPresent(deviations::add);
-    long waitedNanos = supervisor.wasBusy() ? TICK_NANOS / BUSY_DIVISOR : TICK_NANOS;
-    boolean inOutage = cluster.ask(traffic::isInOutage);
-    workedNanos = inOutage ? 0 : workedNanos;
-    // Otherwise the cluster waits for the program, and the timeout of a step must not come early.
-    boolean clustersTurn =
-        !supervisor.isStarting() && (workedNanos < REACTION_NANOS || isWorking());
-    skip(clustersTurn ? waitedNanos * SPEED : waitedNanos);
-    quietNanos += waitedNanos;
-    observe();
-    behindNanos = cluster.ask(stage -> traffic.isBehind()) ? behindNanos + waitedNanos : 0;
-    if (behindNanos > 0 && isTimeToRelease()) {
+    skip(waiting.beginTick(nowNanos, supervisor.state(), supervisor.wasBusy(), clusterState()));
+
+    Rest before = now;
+    now = read();
+    Waiting.ClusterState state = clusterState();
+    boolean changed = !now.objects().equals(before.objects());
+    Optional<Waiting.Timeout> timeout =
+        waiting.endTick(nowNanos, writeSince(before), changed, state);
+    limitWrites();
+    if (timeout.isPresent() && deviations.isEmpty()) {
+      report(timeout.get(), before);
+    }
+    if (state.watchBehind() && isTimeToRelease()) {
       cluster.run(stage -> traffic.release());
     }
     if (traffic.hasFired() && !fired) {
       fired = true;
-      disturbed = true;
-      quietNanos = 0;
-      deadlineNanos = System.nanoTime() + settings.timeoutNanos();
-    } else if (supervisor.isStarting() || (scriptRan && supervisor.isDone()) || inOutage) {
-      quietNanos = 0;
+      waiting.faultFired(System.nanoTime());
     }
     if (!deviations.isEmpty()) {
       deviations.addAll(differences());
     }
   }
 
-  private void observe() {
-    Rest before = now;
-    now =
-        cluster.ask(
-            stage -> {
-              List<ObservedObject> objects = ignored.without(cluster.observer().objects());
-              if (!objects.equals(before.objects())) {
-                traffic.objectsChanged();
-              }
-              return traffic.rest(objects);
-            });
-    boolean changed = !now.objects().equals(before.objects());
-    boolean wrote = now.writes() > before.writes();
-    if (wrote && (changed || setup.mode() == Supervisor.Mode.SCRIPT)) {
-      workedNanos = 0;
+  private Rest read() {
+    return cluster.ask(
+        stage -> {
+          List<ObservedObject> objects = ignored.without(cluster.observer().objects());
+          if (!objects.equals(now.objects())) {
+            traffic.objectsChanged();
+          }
+          return traffic.rest(objects);
+        });
+  }
+
+  private Waiting.ClusterState clusterState() {
+    return cluster.ask(
+        stage ->
+            new Waiting.ClusterState(
+                cluster.observer().isWorking(), traffic.isInOutage(stage), traffic.isBehind()));
+  }
+
+  private Waiting.Write writeSince(Rest before) {
+    boolean sent = traffic.sentWrite();
+    if (now.writes() > before.writes()) {
+      return Waiting.Write.ACCEPTED;
     }
-    // Later changes without a write are those of containers that keep failing.
-    if (changed
-        && (workedNanos < WORK_NANOS || !cluster.ask(stage -> cluster.observer().isWorking()))) {
-      slow |= quietNanos > settings.patienceNanos() * 2 / 3;
-      quietNanos = 0;
-    }
-    if (setup.mode() == Supervisor.Mode.SCRIPT && supervisor.isRunning()) {
-      deadlineNanos = System.nanoTime() + settings.timeoutNanos();
-    }
+    return sent ? Waiting.Write.SENT : Waiting.Write.NONE;
+  }
+
+  private void limitWrites() {
     int maxWrites =
         Math.min(
             ProgramTraffic.MAX_WRITES,
@@ -333,7 +306,8 @@ final class ProgramRun {
                 .map(clean -> 100 + 10 * clean.rest(rests.size()).writes())
                 .orElse(Integer.MAX_VALUE));
     if (now.writes() >= maxWrites) {
-      restless(
+      stuck(
+          RESTLESS,
           "it has made %d writes or more, lately to %s"
               .formatted(
                   maxWrites,
@@ -342,69 +316,62 @@ final class ProgramRun {
                       .filter(call -> !call.isWatch())
                       .toList()
                       .getLast()));
-    } else if (quietNanos == 0 && System.nanoTime() - deadlineNanos > 0) {
-      restless(
-          "after the timeout of %s it still changes the cluster"
-              .formatted(Durations.format(settings.timeoutNanos())));
-      new Baseline(List.of(List.of(before)))
-          .compare(List.of(now))
-          .forEach(change -> restless("last change: " + change.detail()));
     }
   }
 
-  private void restless(String detail) {
-    deviations.add(new Deviation(Deviation.Kind.STUCK, "never comes to rest", detail));
+  private void report(Waiting.Timeout timeout, Rest before) {
+    String limit = "the timeout of " + Durations.format(settings.timeoutNanos());
+    switch (timeout) {
+      case CONNECTION ->
+          stuck(
+              "never connects",
+              "it sent no request within %s; it must take its server from KUBECONFIG or DOCKER_HOST"
+                  .formatted(limit));
+      case END_OF_SCRIPT -> stuck("hangs", "it did not end within " + limit);
+      case REST_OF_PROGRAM ->
+          restless(RESTLESS, "after " + limit + " it still changes the cluster", before);
+      case REST_OF_CLUSTER ->
+          restless(
+              "runs on a cluster that keeps changing",
+              "after " + limit + " objects still change without a write; ignore them",
+              before);
+    }
   }
 
-  /**
-   * A watch stays behind until the program has acted on its old view. If that does no visible harm,
-   * it stays so during the next steps.
-   */
+  private void restless(String how, String detail, Rest before) {
+    stuck(how, detail);
+    new Baseline(List.of(List.of(before)))
+        .compare(List.of(now))
+        .forEach(change -> stuck(how, "last change: " + change.detail()));
+  }
+
+  private void stuck(String how, String detail) {
+    deviations.add(new Deviation(Deviation.Kind.STUCK, how, detail));
+  }
+
   private boolean isTimeToRelease() {
-    if (setup.trial().orElseThrow().fault() == SweepFault.BREAK_WATCH) {
-      return true;
-    } else if (quietNanos < settings.patienceNanos() / 3) {
-      // An old view can keep a correct program busy: it recreates what the garbage collector
-      // deletes.
-      return behindNanos >= settings.patienceNanos()
-          || now.writes() > 10 + 2 * setup.baseline().orElseThrow().rest(rests.size()).writes();
-    }
-    return lastPhase
-        || setup.mode() == Supervisor.Mode.SCRIPT
-        || cluster.ask(stage -> traffic.due().isEmpty())
-        || !differences().isEmpty();
+    return setup.trial().orElseThrow().fault() == SweepFault.BREAK_WATCH
+        || waiting.releasesWatch(
+            now.writes() > 10 + 2 * cleanRest().writes(),
+            () ->
+                !lastPhase
+                    && cluster.ask(stage -> traffic.due().isPresent())
+                    && differences().isEmpty());
   }
 
-  /** Returns whether the program has had enough time to act. */
   private boolean isQuiet() {
-    if (!deviations.isEmpty()
-        || (setup.mode() == Supervisor.Mode.SCRIPT && supervisor.isRunning())) {
-      return false;
-    } else if (setup.baseline().isEmpty()) {
-      // A program without a watch may be a script that sleeps, or may poll slowly.
-      boolean unsure =
-          setup.mode() == Supervisor.Mode.UNKNOWN
-              && supervisor.isRunning()
-              && now.watches().isEmpty();
-      return quietNanos >= (unsure ? settings.longPatienceNanos() : settings.patienceNanos());
-    } else if (quietNanos < 2 * TICK_NANOS) {
-      return false;
-    } else if (!differences().isEmpty()) {
-      return quietNanos >= longestPauseNanos();
+    if (setup.baseline().isEmpty()) {
+      return waiting.isQuietInCleanRun(!now.watches().isEmpty());
     }
-    // With the right objects, only a retry after the fault can still do harm.
-    boolean asUsual =
-        !disturbed
-            && !cluster.ask(stage -> traffic.isBehind())
-            && now.watches().containsAll(setup.baseline().get().rest(rests.size()).watches());
-    return quietNanos
-        >= (!asUsual ? settings.patienceNanos() : lastPhase ? settings.patienceNanos() / 3 : 0);
+    boolean watchesAsUsual =
+        !cluster.ask(stage -> traffic.isBehind())
+            && now.watches().containsAll(cleanRest().watches());
+    return waiting.isQuietInTrial(() -> !differences().isEmpty(), watchesAsUsual, lastPhase);
   }
 
-  private long longestPauseNanos() {
-    return setup.patient() || setup.baseline().isEmpty()
-        ? settings.longPatienceNanos()
-        : settings.patienceNanos();
+  /** Returns how the present phase ends without a fault. */
+  private Rest cleanRest() {
+    return setup.baseline().orElseThrow().rest(rests.size());
   }
 
   private List<Deviation> differences() {
@@ -414,13 +381,8 @@ final class ProgramRun {
         .orElse(List.of());
   }
 
-  private boolean isWorking() {
-    return workedNanos < WORK_NANOS
-        && (faultyStep || cluster.ask(stage -> cluster.observer().isWorking()));
-  }
-
   private void skip(long nanos) {
     cluster.live().skip(nanos).join();
-    workedNanos += nanos;
+    waiting.clusterAdvanced(nanos);
   }
 }

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -50,6 +51,7 @@ final class ProgramTraffic {
   private final Set<Rest.Request> delivering = new LinkedHashSet<>();
   private final Set<ObjectName> deletedVolumes = new HashSet<>();
   private final AtomicInteger accepted = new AtomicInteger();
+  private final AtomicBoolean sentWrite = new AtomicBoolean();
   private Map<String, ObjectName> volumes = Map.of();
   private long phaseNanos;
   private int usefulWrites;
@@ -182,6 +184,7 @@ final class ProgramTraffic {
   }
 
   private boolean recordWrite(ApiCall call, HttpRequest request) {
+    sentWrite.set(true);
     noteVolumes();
     // Equal requests for an object without a name each create another one.
     boolean unnamed =
@@ -223,6 +226,11 @@ final class ProgramTraffic {
             stream -> cluster.network().inject(trial.orElseThrow().fault().onNetwork(), stream));
     holding = false;
     fired = true;
+  }
+
+  /** Returns whether the program has sent any write since the last call. Any thread may ask. */
+  boolean sentWrite() {
+    return sentWrite.getAndSet(false);
   }
 
   /** Returns whether the fault has had its effect. Any thread may ask. */

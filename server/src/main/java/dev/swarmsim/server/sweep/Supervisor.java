@@ -1,7 +1,5 @@
 package dev.swarmsim.server.sweep;
 
-import dev.swarmsim.raft.transport.Connection;
-import dev.swarmsim.simulator.text.Durations;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -26,38 +24,49 @@ final class Supervisor implements AutoCloseable {
     UNKNOWN
   }
 
+  /** How far the program's latest start has come. */
+  enum State {
+    /** It runs, but has not yet sent a request. */
+    STARTING,
+    CONNECTED,
+    STOPPED;
+
+    boolean isRunning() {
+      return this != STOPPED;
+    }
+  }
+
   private final Program program;
   private final Mode mode;
-  private final long timeoutNanos;
   private final SweptCluster cluster;
   private final ProgramTraffic traffic;
   private final ProgramOutput output;
+  private final Runnable onStart;
   private Optional<Program.Running> running = Optional.empty();
   private ProgramTraffic.Connection connection;
-  private long startedNanos;
   private int starts;
   private boolean done;
 
   Supervisor(
       Program program,
       Mode mode,
-      long timeoutNanos,
       SweptCluster cluster,
       ProgramTraffic traffic,
-      ProgramOutput output) {
+      ProgramOutput output,
+      Runnable onStart) {
     this.program = program;
     this.mode = mode;
-    this.timeoutNanos = timeoutNanos;
     this.cluster = cluster;
     this.traffic = traffic;
     this.output = output;
+    this.onStart = onStart;
   }
 
   void start() throws IOException {
     connection = traffic.new Connection();
-    startedNanos = System.nanoTime();
     starts++;
     running = Optional.of(program.start(cluster.listen(connection), output::print));
+    onStart.run();
   }
 
   /**
@@ -68,7 +77,6 @@ final class Supervisor implements AutoCloseable {
       return Optional.empty();
     }
     OptionalInt exit = running.get().exitCode();
-    boolean late = System.nanoTime() - startedNanos > timeoutNanos;
     if (output.isEndless()) {
       return stuck(
           "prints without end",
@@ -78,14 +86,6 @@ final class Supervisor implements AutoCloseable {
       restart("killed");
     } else if (exit.isPresent()) {
       return ended(exit.getAsInt());
-    } else if (late && !connection.isUsed()) {
-      return stuck(
-          "never connects",
-          "it sent no request within the timeout of %s; it must take its server from KUBECONFIG or DOCKER_HOST"
-              .formatted(Durations.format(timeoutNanos)));
-    } else if (late && mode == Mode.SCRIPT) {
-      return stuck(
-          "hangs", "it did not end within the timeout of " + Durations.format(timeoutNanos));
     }
     return Optional.empty();
   }
@@ -126,13 +126,11 @@ final class Supervisor implements AutoCloseable {
     return Optional.of(new Deviation(Deviation.Kind.STUCK, how, detail));
   }
 
-  boolean isRunning() {
-    return running.isPresent();
-  }
-
-  /** Returns whether it runs, but has not yet sent a request. */
-  boolean isStarting() {
-    return isRunning() && !connection.isUsed();
+  State state() {
+    if (running.isEmpty()) {
+      return State.STOPPED;
+    }
+    return connection.isUsed() ? State.CONNECTED : State.STARTING;
   }
 
   /** Returns whether it has ended with success. */

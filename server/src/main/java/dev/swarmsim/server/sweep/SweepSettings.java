@@ -36,9 +36,4 @@ public record SweepSettings(
   public static int defaultJobs() {
     return Math.min(24, 4 * Runtime.getRuntime().availableProcessors());
   }
-
-  /** Returns the time that a program gets to repair a difference when a failure is repeated. */
-  long longPatienceNanos() {
-    return 3 * patienceNanos;
-  }
 }

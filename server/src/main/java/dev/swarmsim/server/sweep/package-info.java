@@ -5,8 +5,9 @@
  * <p>A {@code ProgramRun} plays the scenario once: it has a fresh {@code SweptCluster}, a {@code
  * Supervisor} that starts the {@code Program} again when it fails, and the {@code ProgramTraffic}
  * between them, which injects the fault of a {@code SweepTrial}. The scenario's steps divide a run
- * into phases, and each phase ends in a {@code Rest}. The rests of the runs without faults become
- * the {@code Baseline}, which plans the trials and finds a {@code Deviation} in their rests.
+ * into phases, and each phase ends in a {@code Rest} when {@code Waiting} decides so. The rests of
+ * the runs without faults become the {@code Baseline}, which plans the trials and finds a {@code
+ * Deviation} in their rests.
  *
  * <p>The program runs in real time, so a run is not deterministic; its journal is. Internal: not a
  * supported API.

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -24,7 +25,7 @@ final class ProcessTree implements Program.Running {
   private final Thread reader;
 
   /** The processor time of each process that has been a descendant and still runs. */
-  private Map<ProcessHandle, Duration> known = Map.of();
+  private Map<ProcessHandle, Optional<Duration>> known = Map.of();
 
   /**
    * @param mark an entry that only these processes have in their environment
@@ -68,14 +69,13 @@ final class ProcessTree implements Program.Running {
 
   @Override
   public boolean wasBusy() {
-    Map<ProcessHandle, Duration> before = known;
+    Map<ProcessHandle, Optional<Duration>> before = known;
     known =
         processes()
             .collect(
-                Collectors.toMap(
-                    process -> process,
-                    process -> process.info().totalCpuDuration().orElse(Duration.ZERO)));
-    return !known.equals(before);
+                Collectors.toMap(process -> process, process -> process.info().totalCpuDuration()));
+    // On macOS, the JDK does not know the processor time of another process.
+    return !known.equals(before) || known.containsValue(Optional.empty());
   }
 
   @Override

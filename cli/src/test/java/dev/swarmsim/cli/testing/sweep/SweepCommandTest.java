@@ -66,8 +66,21 @@ class SweepCommandTest {
     assertRejects("cannot start \"./missing\"", "--", "./missing");
     assertRejects("it ends with exit code 3", "--", "sh", "-c", "exit 3");
     assertRejects("it ended without a request", "--", "true");
-    assertRejects(
-        "no request within the timeout of 200ms", "--timeout", "200ms", "--", "sleep", "600");
+  }
+
+  /** Preparing the cluster takes longer than this timeout on any machine. */
+  @Test
+  void idleProgramIsNotBlamedForThePreparedObjects() throws IOException {
+    Files.writeString(
+        scenario,
+        "steps: [{at: 0s, on: m1, docker: service create --name web --replicas 3 nginx}]\n",
+        StandardOpenOption.APPEND);
+
+    var result = sweep("--timeout", "1ms", "--", "sleep", "600");
+
+    assertEquals(ExitCode.USAGE, result.exitCode());
+    assertTrue(result.err().contains("no request within the timeout of 1ms"), result.err());
+    assertFalse(result.err().contains("last change"), result.err());
   }
 
   @Test
