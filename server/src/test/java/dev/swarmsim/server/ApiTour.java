@@ -336,14 +336,9 @@ final class ApiTour implements AutoCloseable {
     return String.valueOf(object(get("m1", "/networks/back")).get("Id"));
   }
 
-  /**
-   * Returns the path for the events so far, except those of containers: the specification does not
-   * describe their fields {@code status}, {@code id} and {@code from}.
-   */
+  /** Returns the path for the events so far. */
   String pastEvents() {
-    var types = List.of("config", "image", "network", "node", "secret", "service", "volume");
-    return "/events?since=0&until=%s&filters=%s"
-        .formatted(swarm.epochSeconds(), encoded(Json.compact(Map.of("type", types))));
+    return "/events?since=0&until=" + swarm.epochSeconds();
   }
 
   /** Lets virtual time pass. */
