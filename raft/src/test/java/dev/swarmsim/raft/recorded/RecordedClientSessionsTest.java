@@ -7,6 +7,7 @@ import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.RealTime;
 import dev.swarmsim.raft.host.LoopbackPorts;
 import dev.swarmsim.raft.host.RaftMetrics;
 import dev.swarmsim.raft.host.RaftServer;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A member continues from a streamed snapshot and a log with client sessions that a release wrote.
  * {@link SessionRecorder} and {@link EndedSessionRecorder} have the commands.
  */
-@Timeout(60)
+@Timeout(RealTime.TIMEOUT_SECONDS)
 class RecordedClientSessionsTest {
   private static final Path RECORDED = Path.of("src/test/resources/recorded");
 

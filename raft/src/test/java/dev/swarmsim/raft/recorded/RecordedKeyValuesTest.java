@@ -7,6 +7,7 @@ import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.RealTime;
 import dev.swarmsim.raft.host.LoopbackPorts;
 import dev.swarmsim.raft.host.RaftException;
 import dev.swarmsim.raft.host.RaftMetrics;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A key-value store of three members continues from the files of an earlier version. */
-@Timeout(60)
+@Timeout(RealTime.TIMEOUT_SECONDS)
 class RecordedKeyValuesTest {
   private static final String CLUSTER = "swarmsim-raft-node";
   private static final long RETRY_MILLIS = 20;
@@ -123,7 +124,9 @@ class RecordedKeyValuesTest {
         try {
           return request.apply(members.get((int) leader.value() - 1)).get();
         } catch (ExecutionException e) {
-          if (!(e.getCause() instanceof RaftException.NotLeader)) {
+          // A stall can change the leader during a put, which is safe to repeat.
+          if (!(e.getCause() instanceof RaftException.NotLeader
+              || e.getCause() instanceof RaftException.OutcomeUnknown)) {
             throw e;
           }
           MemberId elected = leaders.poll(RETRY_MILLIS, TimeUnit.MILLISECONDS);
