@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.cli.command.WorldSimulator;
 import dev.swarmsim.cli.input.BuiltInScenarios;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +16,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 class HelpTest {
   private static final int WIDEST = 80;
   private final TestTerminal shell = new TestTerminal(FakeSimulator.held()).calling("./swarmsim");
+
+  private static final Map<List<String>, String> PRINTED = new HashMap<>();
+
+  /** Returns the output of a command that several tests read. */
+  private String printed(String... arguments) {
+    return PRINTED.computeIfAbsent(List.of(arguments), words -> shell.type(arguments).out());
+  }
 
   static List<String> commands() {
     return needed();
@@ -38,7 +47,7 @@ class HelpTest {
 
   @Test
   void helpAllHasTheCommandsAndExitCodes() {
-    String help = shell.type("help", "all").out();
+    String help = printed("help", "all");
 
     Golden.check("help-all.txt", help);
     assertTrue(help.lines().allMatch(line -> line.length() <= WIDEST), help);
@@ -57,9 +66,14 @@ class HelpTest {
   @ParameterizedTest
   @MethodSource("commands")
   void helpAllListsEveryCommandWithItsSummary(String command) {
-    String summary = shell.type(command, "--help").out().lines().findFirst().orElseThrow();
+    String summary = printed(command, "--help").lines().findFirst().orElseThrow();
 
-    String line = shell.type("help", "all").line("  " + command + " ");
+    String line =
+        printed("help", "all")
+            .lines()
+            .filter(one -> one.startsWith("  " + command + " "))
+            .findFirst()
+            .orElse("");
 
     assertTrue(summary.endsWith(".") && line.endsWith(summary), line);
     assertTrue(line.length() <= WIDEST, line);
@@ -68,7 +82,7 @@ class HelpTest {
   @ParameterizedTest
   @MethodSource("commands")
   void everyCommandShowsAnExampleBeforeItsOptions(String command) {
-    String help = shell.type(command, "--help").out();
+    String help = printed(command, "--help");
 
     int example = help.indexOf("\n  ./swarmsim " + command);
     assertTrue(example > 0, help);
@@ -115,7 +129,7 @@ class HelpTest {
   @ParameterizedTest
   @MethodSource("commands")
   void helpFitsATerminal(String command) {
-    String help = shell.type(command, "--help").out();
+    String help = printed(command, "--help");
 
     assertTrue(help.lines().allMatch(line -> line.length() <= WIDEST), help);
   }
@@ -123,7 +137,7 @@ class HelpTest {
   @ParameterizedTest
   @MethodSource("commands")
   void helpOfACommandAndItsHelpOptionAreTheSame(String command) {
-    assertEquals(shell.type(command, "--help").out(), shell.type("help", command).out());
+    assertEquals(printed(command, "--help"), shell.type("help", command).out());
   }
 
   @Test

@@ -15,6 +15,7 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.swarm.rehearsal.TestSwarms;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.time.VirtualClock;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,11 @@ import java.util.function.Consumer;
 
 /** Builds small clusters of Kubernetes, and imports them. */
 public final class TestClusters {
+  private record Saved(SortedMap<ApiKind, List<Tree>> objects, long nanos) {}
+
+  /** Tests that import the same manifests share one run. */
+  private static final Map<String, Saved> SAVED = new HashMap<>();
+
   private TestClusters() {}
 
   /**
@@ -118,9 +124,7 @@ public final class TestClusters {
             .text());
   }
 
-  /** Like {@link #imported}, with the private values. */
-  public static ClusterFile withValues(
-      String manifests, Consumer<SortedMap<ApiKind, List<Tree>>> edit) {
+  private static Saved save(String manifests) {
     KubeRehearsal live = open(cluster(manifests));
     ObjectCache stored = live.state().objects();
     var objects = new TreeMap<ApiKind, List<Tree>>();
@@ -135,6 +139,14 @@ public final class TestClusters {
                                 .without("metadata.resourceVersion")
                                 .without("metadata.managedFields"))
                     .toList()));
+    return new Saved(objects, live.nowNanos());
+  }
+
+  /** Like {@link #imported}, with the private values. */
+  public static ClusterFile withValues(
+      String manifests, Consumer<SortedMap<ApiKind, List<Tree>>> edit) {
+    Saved saved = SAVED.computeIfAbsent(manifests, TestClusters::save);
+    var objects = new TreeMap<>(saved.objects());
     edit.accept(objects);
     var unread = new TreeMap<ApiKind, String>();
     ImportedKinds.ALL.stream()
@@ -142,7 +154,7 @@ public final class TestClusters {
         .forEach(kind -> unread.put(kind, "it is forbidden"));
     return ClusterFile.of(
         new ClusterCapture(
-            VirtualClock.EPOCH.plusSeconds(Prose.seconds(live.nowNanos())),
+            VirtualClock.EPOCH.plusSeconds(Prose.seconds(saved.nanos())),
             "v1.34.3",
             HiddenValues.NONE,
             objects,
