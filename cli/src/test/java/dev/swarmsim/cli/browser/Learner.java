@@ -53,6 +53,11 @@ final class Learner {
   private final Browser browser;
   private int screenshots;
 
+  /** The screens on which each scene is checked, the present one first. */
+  private List<Browser.Screen> screens = List.of();
+
+  private Object checked = "";
+
   /** With reduced motion, the picture jumps from stop to stop, so no test waits for playback. */
   Learner(Browser browser) {
     this.browser = browser;
@@ -61,17 +66,53 @@ final class Learner {
         Map.of("features", List.of(Map.of("name", "prefers-reduced-motion", "value", "reduce"))));
   }
 
+  /** Checks the following scenes on each of these screens. */
+  void useScreens(List<Browser.Screen> all) {
+    screens = all;
+    browser.resize(all.getFirst());
+  }
+
+  /** Runs a check on each screen, and stays on the last, so that the moves alternate too. */
+  void onEachScreen(Runnable check) {
+    awaitDrawing();
+    check.run();
+    for (int i = 1; i < screens.size(); i++) {
+      browser.resize(screens.get(i));
+      browser.await("document.documentElement.clientHeight === " + screens.get(i).height());
+      awaitDrawing();
+      check.run();
+    }
+    screens = screens.reversed();
+  }
+
+  private void awaitDrawing() {
+    browser.eval("new Promise(drawn => requestAnimationFrame(() => requestAnimationFrame(drawn)))");
+  }
+
   /** Waits until the lesson needs the learner, checks that scene, and returns its name. */
   String scene() {
     var scene =
         (String)
             browser.await(
                 "document.querySelector('.lesson:not([data-scene=playing])')?.dataset.scene");
-    browser.eval("new Promise(drawn => requestAnimationFrame(() => requestAnimationFrame(drawn)))");
+    Object position = browser.eval(POSITION);
+    if (position.equals(checked)) {
+      awaitDrawing();
+      check(scene);
+    } else {
+      onEachScreen(() -> check(scene));
+    }
+    checked = position;
+    return scene;
+  }
+
+  private void check(String scene) {
     Optional.ofNullable(System.getProperty("swarmsim.screenshots"))
         .ifPresent(directory -> screenshot(directory, scene));
-    assertEquals(List.of(), browser.eval(FLAWS), () -> browser.text(".lesson"));
-    return scene;
+    assertEquals(
+        List.of(),
+        browser.eval(FLAWS),
+        () -> browser.eval("innerWidth") + " pixels wide: " + browser.text(".lesson"));
   }
 
   private void screenshot(String directory, String scene) {

@@ -33,21 +33,17 @@ class LessonInBrowserTest {
   private static final Map<String, String> MENU_ITEMS =
       Map.of("crash", "Crash", "restart", "Restart", "kill", "Kill");
 
+  /** These need nothing of a phone's layout that the others do not, and take long. */
   private static final List<String> DESKTOP_ONLY =
       List.of("visitors-time-out", "database-restarts", "one-task-missing");
 
   private static ServedPage page;
   private static Learner learner;
 
-  static Stream<Arguments> screensAndLessons() {
-    return Stream.of(Learner.DESKTOP, Browser.PHONE)
-        .flatMap(
-            screen ->
-                Course.names().stream()
-                    .filter(name -> name.matches(System.getProperty("swarmsim.lessons", ".*")))
-                    // These need nothing of a phone's layout that the others do not, and take long.
-                    .filter(name -> screen.equals(Learner.DESKTOP) || !DESKTOP_ONLY.contains(name))
-                    .map(name -> Arguments.of(name, screen, 42)));
+  static Stream<Arguments> lessons() {
+    return Course.names().stream()
+        .filter(name -> name.matches(System.getProperty("swarmsim.lessons", ".*")))
+        .map(name -> Arguments.of(name, 42));
   }
 
   @AfterAll
@@ -58,16 +54,18 @@ class LessonInBrowserTest {
   }
 
   @ParameterizedTest
-  @MethodSource("screensAndLessons")
-  void lessonSurvivesAWrongGuessAndActionInEachStep(String name, Browser.Screen screen, long seed)
-      throws Exception {
-    Browser browser = start(name, screen, seed);
+  @MethodSource("lessons")
+  void lessonSurvivesAWrongGuessAndActionInEachStep(String name, long seed) throws Exception {
+    Browser browser =
+        DESKTOP_ONLY.contains(name)
+            ? start(name, seed, Learner.DESKTOP)
+            : start(name, seed, Browser.PHONE, Learner.DESKTOP);
     List<ScriptStep> steps = read(play -> play.lesson().steps());
 
     for (ScriptStep step : steps) {
       play(step);
       if (step.equals(steps.getFirst())) {
-        assertEquals(List.of(), browser.accessibilityFindings());
+        learner.onEachScreen(() -> assertEquals(List.of(), browser.accessibilityFindings()));
       }
       learner.move("next");
     }
@@ -82,7 +80,7 @@ class LessonInBrowserTest {
   @ParameterizedTest
   @ValueSource(longs = 42)
   void stepsAreRetriedAndThePickerShowsTheProgress(long seed) throws Exception {
-    Browser browser = start("one-commit", Learner.DESKTOP, seed);
+    Browser browser = start("one-commit", seed, Learner.DESKTOP);
     learner.read();
     assertEquals(List.of(), browser.accessibilityFindings());
     learner.guess(0);
@@ -108,7 +106,7 @@ class LessonInBrowserTest {
   @ParameterizedTest
   @ValueSource(longs = 42)
   void leavingALessonGivesTheFreePageBack(long seed) throws Exception {
-    Browser browser = start("quorum-loss", Learner.DESKTOP, seed);
+    Browser browser = start("quorum-loss", seed, Learner.DESKTOP);
     learner.read();
     learner.guess(0);
     browser.click("[data-node=m1]");
@@ -131,13 +129,13 @@ class LessonInBrowserTest {
     assertEquals(List.of(), browser.problems());
   }
 
-  private static Browser start(String name, Browser.Screen screen, long seed) throws Exception {
+  private static Browser start(String name, long seed, Browser.Screen... screens) throws Exception {
     if (page == null) {
-      page = new ServedPage("managers: 1", seed, screen);
+      page = new ServedPage("managers: 1", seed, Learner.DESKTOP);
       learner = new Learner(page.browser);
     }
     Browser browser = page.browser;
-    browser.resize(screen);
+    learner.useScreens(List.of(screens));
     Object before = browser.eval("page.player.feed.state.world");
     browser.eval("localStorage.clear(); document.querySelector('dialog[open]')?.close()");
     browser.clickText("Lessons");

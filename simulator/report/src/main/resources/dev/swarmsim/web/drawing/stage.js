@@ -282,7 +282,8 @@ export class Stage {
     const elements = marked.flatMap(target => [...this.element.querySelectorAll(`[data-target="${CSS.escape(target)}"]`)]).filter(element => element.checkVisibility());
     for (const element of this.element.querySelectorAll(".highlighted")) element.classList.toggle("highlighted", elements.includes(element));
     for (const element of elements) element.classList.add("highlighted");
-    if (elements.length && this.#room.matches(".scrolls") && differs(this.#floor, marked)) elements[0].scrollIntoView({block: "nearest", inline: "nearest"});
+    const scrolls = elements.length > 0 && this.#room.matches(".scrolls");
+    if (differs(this.#floor, marked, scrolls && this.#room.offsetWidth) && scrolls) elements[0].scrollIntoView({block: "nearest", inline: "nearest"});
   }
 
   /**

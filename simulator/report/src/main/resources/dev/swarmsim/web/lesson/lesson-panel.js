@@ -3,7 +3,7 @@
 /** @import {Answer} from "../course/progress.js" */
 import {reviewOf, rich} from "../course/review.js";
 import {CLIENTS} from "../orchestrators/table.js";
-import {arrange, html, spoken} from "../ui/dom.js";
+import {arrange, differs, html, spoken} from "../ui/dom.js";
 import {clockText, plural} from "../ui/format.js";
 import {glyph} from "../ui/icons.js";
 import {evidenceView} from "./lesson-evidence.js";
@@ -51,6 +51,8 @@ export class LessonPanel {
   constructor(element, move) {
     this.#element = element;
     this.#move = move;
+    // At another width, as on a phone that was turned, the lines wrap differently.
+    new ResizeObserver(() => differs(this.#body, element.offsetWidth) && this.#reveal(false)).observe(element);
   }
 
   clear() {
