@@ -377,6 +377,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik</artifactId>
       <scope>test</scope>
@@ -764,8 +769,8 @@
       </properties>
     </profile>
     <profile>
-      <!-- Adds the hook that fixes the seeds of properties to each module with tests. -->
-      <id>test-seeds</id>
+      <!-- Adds two hooks to each module with tests: one fixes the seeds of properties, and one measures each class. -->
+      <id>test-hooks</id>
       <activation>
         <file>
           <exists>${basedir}/src/test/java</exists>
@@ -783,6 +788,7 @@
                   <compileSourceRoots>
                     <root>${project.build.testSourceDirectory}</root>
                     <root>${swarmsim.root}/.mvn/test-seeds/src/java</root>
+                    <root>${swarmsim.root}/.mvn/test-costs/src/java</root>
                   </compileSourceRoots>
                 </configuration>
               </execution>
@@ -794,7 +800,7 @@
             <artifactId>maven-resources-plugin</artifactId>
             <executions>
               <execution>
-                <id>test-seeds</id>
+                <id>test-hooks</id>
                 <phase>process-test-resources</phase>
                 <goals>
                   <goal>copy-resources</goal>
@@ -804,6 +810,9 @@
                   <resources>
                     <resource>
                       <directory>${swarmsim.root}/.mvn/test-seeds/src/resources</directory>
+                    </resource>
+                    <resource>
+                      <directory>${swarmsim.root}/.mvn/test-costs/src/resources</directory>
                     </resource>
                   </resources>
                 </configuration>

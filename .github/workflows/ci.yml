@@ -26,4 +26,6 @@ jobs:
         uses: actions/upload-artifact@v6
         with:
           name: test-reports
-          path: '**/target/surefire-reports/'
+          path: |
+            **/target/surefire-reports/
+            target/*.log

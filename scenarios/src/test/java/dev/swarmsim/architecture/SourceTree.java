@@ -48,7 +48,8 @@ final class SourceTree {
 
   /** Every Java source, main and test, in order of path. Includes the optional benchmark. */
   static List<Path> javaSources() {
-    return Stream.concat(MODULES.stream(), Stream.of("raft-bench", ".mvn/test-seeds"))
+    return Stream.concat(
+            MODULES.stream(), Stream.of("raft-bench", ".mvn/test-seeds", ".mvn/test-costs"))
         .flatMap(SourceTree::javaSources)
         .sorted()
         .toList();
