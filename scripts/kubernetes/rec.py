@@ -5,7 +5,7 @@
     rec.py CASE.sh... --out DIR --kubeconfig FILE --control CMD
 
 With --control, CMD stands in for lab.py: it is called with `up OPTIONS` (the `# lab:` line of the case; it must
-return when a fresh cluster is reachable through FILE), `crash NODE`, `start NODE`, `idle SECONDS` and `down`.
+return when a fresh cluster is reachable through FILE), `crash NODE`, `start NODE` and `down`.
 """
 import argparse, json, os, re, shlex, subprocess, sys, tempfile, time
 from pathlib import Path

@@ -1,18 +1,17 @@
 package dev.swarmsim.manual;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.swarmsim.cli.Main;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +23,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RecordedKubernetesTest {
   private static final Path SCRIPTS = Path.of("../scripts/kubernetes");
 
-  @TempDir private Path directory;
+  @TempDir private static Path directory;
+  private static ResidentProgram program;
+
+  @BeforeAll
+  static void start() throws IOException {
+    program = new ResidentProgram(directory.resolve("swarmsim"));
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    program.close();
+  }
 
   static List<String> cases() throws IOException {
     try (Stream<Path> files = Files.list(SCRIPTS.resolve("cases"))) {
@@ -55,26 +65,11 @@ class RecordedKubernetesTest {
   }
 
   private void assertPasses(ProcessBuilder check) throws IOException, InterruptedException {
-    check.environment().put("SWARMSIM", launcher().toString());
+    check.environment().put("SWARMSIM", directory.resolve("swarmsim").toString());
 
     Process process = check.redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
     assertEquals(0, process.waitFor(), output);
-  }
-
-  /** Writes a script that starts swarmsim from the class path of the tests. */
-  private Path launcher() throws IOException {
-    String classPath =
-        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-            .map(entry -> Path.of(entry).toAbsolutePath().toString())
-            .collect(Collectors.joining(File.pathSeparator));
-    Path script =
-        Files.writeString(
-            directory.resolve("swarmsim"),
-            "#!/bin/sh\nexec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '%s' %s \"$@\"\n"
-                .formatted(System.getProperty("java.home"), classPath, Main.class.getName()));
-    assertTrue(script.toFile().setExecutable(true));
-    return script;
   }
 }
