@@ -85,8 +85,13 @@ final class SentEntries {
     if (message instanceof Message.HeartbeatReply reply) {
       sent.repliedRound = Math.max(sent.repliedRound, reply.round());
     }
+    if (!(message instanceof Message.AppendRejected rejected)) {
+      return false;
+    }
     // Replies keep their order, so a rejection before that round's reply is about earlier appends.
-    return message instanceof Message.AppendRejected && sent.repliedRound >= sent.roundBefore;
+    // Until the next round's reply, so is that of a probe beyond the entries.
+    return sent.repliedRound > sent.roundBefore
+        || (sent.repliedRound == sent.roundBefore && rejected.previous() <= sent.through);
   }
 
   /** Lets all entries pass again. */
