@@ -23,6 +23,7 @@ FNR == 1 { quoted = failing = 0 }
 !quoted && sub(/^ *<[^<]*<!\[CDATA\[/, "") { quoted = 1 }
 quoted {
   if (sub(/\]\]><\/[a-zA-Z-]*>$/, "")) quoted = 0
+  gsub(/\]\]><!\[CDATA\[/, "")
   if (failing) print
 }
 
