@@ -8,16 +8,20 @@ import dev.swarmsim.simulator.cluster.WorkloadStatus;
 import dev.swarmsim.simulator.cluster.WorkloadStatus.Line;
 import dev.swarmsim.simulator.cluster.quorum.Quorum;
 import dev.swarmsim.simulator.cluster.quorum.QuorumTracker;
+import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.text.Prose;
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * Adds lines to a printed log that say when the quorum is lost and back ({@link Quorum}), and when
- * a service is short of tasks and whole again ({@link WorkloadStatus}).
+ * Adds lines to a printed log that say when the quorum is lost and back ({@link Quorum}), when
+ * writes fail in spite of it, and when a service is short of tasks and whole again ({@link
+ * WorkloadStatus}).
  *
  * <p>They state what is the case on the machines, which the managers learn later or never. They are
  * not part of the run's own log, so {@code shows:}, reports and recordings do not have them. All
@@ -25,6 +29,7 @@ import java.util.Optional;
  */
 public final class StatusLog implements ClusterObserver {
   private final Sink sink;
+  private SimCluster cluster;
   private ClusterView look;
   private String member;
   private QuorumTracker tracker;
@@ -32,6 +37,12 @@ public final class StatusLog implements ClusterObserver {
 
   /** The quorum as it was reported lost, until it is reported back. */
   private Optional<Quorum> lost = Optional.empty();
+
+  /** What stopped writes at the latest event. */
+  private Optional<FactReason> obstacle = Optional.empty();
+
+  /** The obstacles that were reported since the cluster was last writable. */
+  private final Set<FactReason.Kind> blocked = EnumSet.noneOf(FactReason.Kind.class);
 
   private Optional<WorkloadStatus> services = Optional.empty();
 
@@ -50,6 +61,7 @@ public final class StatusLog implements ClusterObserver {
 
   @Override
   public void attached(SimCluster cluster) {
+    this.cluster = cluster;
     this.look = cluster.view();
     this.tracker = new QuorumTracker(look);
     this.member = cluster.orchestrator().words().member();
@@ -99,12 +111,26 @@ public final class StatusLog implements ClusterObserver {
       }
       timeNanos = nowNanos;
     }
+    obstacle = cluster.writeObstacle();
   }
 
   private void report() {
     reportQuorum(tracker.quorum());
+    reportWrites();
     services.ifPresent(
         status -> status.changes(timeNanos).forEach(line -> sink.status(timeNanos, line)));
+  }
+
+  private void reportWrites() {
+    if (obstacle.isEmpty()) {
+      if (!blocked.isEmpty()) {
+        sink.status(timeNanos, new Line(true, "writable again"));
+      }
+      blocked.clear();
+    } else if (obstacle.get().blocksDespiteQuorum() && blocked.add(obstacle.get().kind())) {
+      String why = obstacle.get().clause(cluster.orchestrator().words());
+      sink.status(timeNanos, new Line(false, "not writable: " + why));
+    }
   }
 
   private void reportQuorum(Quorum now) {

@@ -103,7 +103,7 @@ final class Metrics {
     out.single(
         "swarmsim_quorum_writable",
         "gauge",
-        "Whether a majority of voters is running and connected.",
-        quorum.writable() ? 1 : 0);
+        "Whether a write would commit now.",
+        stage.facts().writable() ? 1 : 0);
   }
 }

@@ -3,6 +3,7 @@ package dev.swarmsim.server.classroom;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.cluster.quorum.Quorum;
+import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.NodeView;
 import dev.swarmsim.simulator.text.json.JsonObject;
@@ -40,7 +41,7 @@ final class SeatOverview {
     boolean writable = quorum.writable();
     List<NodeView> nodes = stage.nodes();
     JsonObject json =
-        status(quorum, writable)
+        status(quorum, stage.cluster().writeObstacle())
             .put("tasks", nodes.stream().mapToInt(node -> node.running().size()).sum())
             .put(
                 "nodes",
@@ -71,13 +72,16 @@ final class SeatOverview {
     return writable && node.name().equals(quorum.leaderName()) ? "leader" : "up";
   }
 
-  private static JsonObject status(Quorum quorum, boolean writable) {
+  private static JsonObject status(Quorum quorum, Optional<FactReason> obstacle) {
     String managers = "%d of %d managers".formatted(quorum.reach().size(), quorum.voters().size());
     if (quorum.up().isEmpty()) {
       return status("bad", "No manager is running");
     }
-    if (!writable) {
+    if (!quorum.writable()) {
       return status("bad", "No quorum: " + managers);
+    }
+    if (obstacle.filter(FactReason::blocksDespiteQuorum).isPresent()) {
+      return status("bad", "Writes fail: " + managers);
     }
     if (quorum.leader().isEmpty()) {
       return status("tight", "No leader yet: " + managers);

@@ -153,7 +153,7 @@ public final class LiveState {
         .orElse("");
   }
 
-  private static Map<String, Object> quorum(Quorum quorum) {
+  private Map<String, Object> quorum(Quorum quorum) {
     return new JsonObject()
         .put("voters", quorum.voters())
         .put("together", quorum.reach())
@@ -161,7 +161,7 @@ public final class LiveState {
         .put("needed", quorum.need())
         .put("tolerance", quorum.tolerance())
         .put("leader", leader(quorum))
-        .put("writable", quorum.writable())
+        .put("writable", stage.facts().writable())
         .build();
   }
 

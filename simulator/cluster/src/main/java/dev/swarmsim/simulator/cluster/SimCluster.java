@@ -4,6 +4,8 @@ import dev.swarmsim.simulator.cluster.diagram.DiagramCanvas;
 import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
 import dev.swarmsim.simulator.cluster.metrics.Exposition;
 import dev.swarmsim.simulator.cluster.metrics.MemberMetrics;
+import dev.swarmsim.simulator.cluster.reason.FactReason;
+import dev.swarmsim.simulator.cluster.reason.Writability;
 import dev.swarmsim.simulator.explain.Reasons;
 import dev.swarmsim.simulator.machine.Bootstrap;
 import dev.swarmsim.simulator.machine.CommandClient;
@@ -46,6 +48,11 @@ public interface SimCluster {
 
   /** Returns what a scenario's conditions read. */
   Facts facts();
+
+  /** Returns why {@link Facts#writable} is false; empty if it is true. See {@link Writability}. */
+  default Optional<FactReason> writeObstacle() {
+    return facts().writable() ? Optional.empty() : Optional.of(FactReason.Kind.NO_LEADER.of());
+  }
 
   /**
    * Returns the names of the checks that run. They report to {@link Infrastructure#checkFailed}.

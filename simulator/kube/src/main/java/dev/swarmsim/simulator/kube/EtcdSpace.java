@@ -31,6 +31,13 @@ public record EtcdSpace(KubeSoftware cluster) {
         .isPresent();
   }
 
+  /** Returns whether the alarm is raised, or the next write raises it on whichever member. */
+  boolean rejectsWrites() {
+    return isAlarmed()
+        || cluster.liveMembers().stream()
+            .allMatch(name -> file(name).sizeBytes() >= file(name).quotaBytes());
+  }
+
   public DatabaseFile file(String controlPlane) {
     return cluster.etcd().file(controlPlane);
   }

@@ -157,8 +157,7 @@ record KubeFacts(KubeSoftware cluster, Infrastructure infrastructure) implements
 
   @Override
   public boolean writable() {
-    return withRole(Effect.Role.LEADER).anyMatch(name -> reachableFrom(name) >= quorum(managers()))
-        && !new EtcdSpace(cluster).isAlarmed();
+    return cluster.writeObstacle().isEmpty();
   }
 
   @Override

@@ -7,6 +7,8 @@ import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.cluster.reason.FactReason;
+import dev.swarmsim.simulator.cluster.reason.Writability;
 import dev.swarmsim.simulator.host.TaskBehaviours;
 import dev.swarmsim.simulator.kube.check.KubeRule;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
@@ -305,6 +307,16 @@ public final class KubeSoftware implements MachineSoftware, GroupLinks {
   /** Returns whether an assumed autoscaler may be about to add a node. */
   public boolean isGrowing() {
     return autoscaler.filter(AssumedNodeAutoscaler::isBusy).isPresent();
+  }
+
+  /** Returns what stops a client's write; empty if nothing does. */
+  public Optional<FactReason> writeObstacle() {
+    return Writability.obstacle(new KubeWritePath(this));
+  }
+
+  /** Returns whether etcd commits the writes that reach it. */
+  public boolean commits() {
+    return writeObstacle().filter(found -> found.kind() != FactReason.Kind.NO_API_SERVER).isEmpty();
   }
 
   /** Returns what conditions read. */

@@ -53,7 +53,16 @@ public final class DiskFaultState {
 
   /** Returns whether a fault slows the disk or its machine. */
   public boolean isSlow() {
-    return machineSlowness * ownSlowness > 1;
+    return slowdown() > 1;
+  }
+
+  double slowdown() {
+    return machineSlowness * ownSlowness;
+  }
+
+  /** Returns whether the next write, or its sync, gets an error. */
+  public boolean failsNextCall() {
+    return failingWrites > 0 || failingSyncs > 0 || failingCalls > 0;
   }
 
   private void notifyIfRecovered() {
@@ -148,7 +157,7 @@ public final class DiskFaultState {
   // ---- Called by the disk
 
   double factor() {
-    double factor = machineSlowness * ownSlowness;
+    double factor = slowdown();
     if (factor > 1) {
       slowed++;
     }

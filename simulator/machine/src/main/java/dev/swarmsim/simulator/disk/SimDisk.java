@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.disk;
 import dev.swarmsim.raft.storage.Disk;
 import dev.swarmsim.raft.storage.DiskException;
 import dev.swarmsim.raft.storage.DiskFile;
+import dev.swarmsim.simulator.time.MeanDuration;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -30,6 +31,10 @@ public final class SimDisk implements Disk {
   private final ToLongFunction<RandomGenerator> latency;
   private final RandomGenerator latencyRandom;
   private long lastSyncNanos;
+
+  /** The mean latency without faults; -1 until it is needed. */
+  private long usualSyncNanos = -1;
+
   private final DiskFaultState faults = new DiskFaultState();
   private final DiskPower power = new DiskPower();
   private long syncs;
@@ -60,6 +65,14 @@ public final class SimDisk implements Disk {
   public long syncNanos() {
     lastSyncNanos = (long) (latency.applyAsLong(latencyRandom) * faults.factor());
     return lastSyncNanos;
+  }
+
+  /** Returns the mean latency of a sync under the present faults. It draws nothing. */
+  public long meanSyncNanos() {
+    if (usualSyncNanos < 0) {
+      usualSyncNanos = MeanDuration.of(latency);
+    }
+    return (long) (usualSyncNanos * faults.slowdown());
   }
 
   /** Returns the latency that was drawn last. */

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.net;
 
+import dev.swarmsim.simulator.time.MeanDuration;
 import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -28,6 +29,9 @@ final class Link {
   private LinkDelay delay;
   private Optional<LinkDelay> extraDelay = Optional.empty();
   private double slowness = 1.0;
+
+  /** The mean of its delays; -1 until it is needed, and after a change. */
+  private long meanNanos = -1;
 
   /** Whether messages are held up: it is cut, filtered or both. */
   boolean blocked;
@@ -70,10 +74,12 @@ final class Link {
 
   void delay(LinkDelay changed) {
     delay = changed;
+    meanNanos = -1;
   }
 
   void extraDelay(Optional<LinkDelay> changed) {
     extraDelay = changed;
+    meanNanos = -1;
     if (changed.isPresent()) {
       extraDelays = orNew(extraDelays, "extra-delay");
     }
@@ -81,6 +87,7 @@ final class Link {
 
   void slowness(double factor) {
     slowness = factor;
+    meanNanos = -1;
   }
 
   DatagramFaultState datagrams() {
@@ -108,6 +115,14 @@ final class Link {
       delayed++;
     }
     return usual + extra;
+  }
+
+  long meanNanos() {
+    if (meanNanos < 0) {
+      meanNanos =
+          MeanDuration.of(random -> (long) (delay.draw(random) * slowness) + drawExtra(random));
+    }
+    return meanNanos;
   }
 
   private long drawExtra(RandomGenerator random) {

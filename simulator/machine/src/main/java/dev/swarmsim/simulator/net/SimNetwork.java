@@ -173,6 +173,11 @@ public final class SimNetwork {
     return link(from, to).sampleDelay(random);
   }
 
+  /** Returns the mean one-way delay of a link under the present faults. It draws nothing. */
+  public long meanDelayNanos(String from, String to) {
+    return link(from, to).meanNanos();
+  }
+
   /** Sets an additional delay for later flushes in one direction. */
   public void extraDelay(String from, String to, LinkDelay extra) {
     link(from, to).extraDelay(Optional.of(extra));

@@ -62,6 +62,7 @@ final class ComparedSide implements DiagramRows.StateListener {
   private final Map<String, Long> running = new HashMap<>();
 
   private final OutageCauses causes;
+  private Optional<String> blocked = Optional.empty();
   private boolean leaderless;
   private boolean hadLeader;
   private boolean hadPort;
@@ -112,7 +113,8 @@ final class ComparedSide implements DiagramRows.StateListener {
     if (failingPercent == 0) {
       causes.requestsRecovered();
     }
-    withoutWrites.set(nowNanos, leaderless ? 1 : 0, causes.ofWrites());
+    withoutWrites.set(
+        nowNanos, leaderless || blocked.isPresent() ? 1 : 0, blocked.orElseGet(causes::ofWrites));
     shortOfReplicas.set(
         nowNanos, lacking.isEmpty() ? 0 : 1, lacking.isEmpty() ? "" : causes.ofReplicas());
     failing.set(
@@ -128,7 +130,10 @@ final class ComparedSide implements DiagramRows.StateListener {
     hadLeader |= !leader.isEmpty();
     leaderless = hadLeader && leader.isEmpty();
     causes.quorum(Objects.equals(quorum.get("writable"), true), !leader.isEmpty());
-    if (!leader.isEmpty()) {
+    blocked = Optional.ofNullable(quorum.get("blocked")).map(clause -> "while " + clause);
+    if (blocked.isPresent()) {
+      say("quorum", "writes fail " + blocked.get(), true);
+    } else if (!leader.isEmpty()) {
       say(
           "quorum",
           leader + " leads, and writes work",

@@ -4,6 +4,7 @@ import dev.swarmsim.simulator.cluster.ClusterView;
 import dev.swarmsim.simulator.cluster.NodeStates;
 import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
 import dev.swarmsim.simulator.cluster.diagram.DiagramWorkloads;
+import dev.swarmsim.simulator.disk.DiskFaultState;
 import dev.swarmsim.simulator.net.LinkId;
 import dev.swarmsim.simulator.net.LinkSet;
 import dev.swarmsim.simulator.run.WorldChange;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -88,6 +90,31 @@ final class DiagramMachines {
     if (slowLinks() != slow) {
       writeSlowLinks();
     }
+  }
+
+  /** Writes the faults of the disks that hold a Raft log. */
+  void readDisks(List<String> voters) {
+    var faulty = new TreeMap<String, String>();
+    for (String name : voters) {
+      // A joining manager may have advertised an address instead of its name.
+      if (last.machines().containsKey(name)) {
+        diskFault(name).ifPresent(word -> faulty.put(name, word));
+      }
+    }
+    rows.retain("disk", faulty.keySet());
+    faulty.forEach((name, word) -> rows.set("disk", name, word));
+  }
+
+  private Optional<String> diskFault(String name) {
+    DiskFaultState disk = look.faults().infrastructure().machine(name).disk().faults();
+    if (disk.stalled()) {
+      return Optional.of("stalled");
+    } else if (disk.failsNextCall()) {
+      return Optional.of("failing");
+    } else if (disk.limited()) {
+      return Optional.of("full");
+    }
+    return disk.isSlow() ? Optional.of("slow") : Optional.empty();
   }
 
   private void writeSlowLinks() {

@@ -167,15 +167,17 @@ final class DiagramMembers {
     };
   }
 
-  /** Writes the quorum; without a Raft group there is no row. */
-  void write(Quorum quorum) {
+  /**
+   * Writes the quorum; without a Raft group there is no row.
+   *
+   * @param blocked why writes fail in spite of it, as a clause
+   */
+  void write(Quorum quorum, Optional<String> blocked) {
     if (quorum.voters().isEmpty()) {
       rows.remove("quorum", "");
       return;
     }
-    rows.set(
-        "quorum",
-        "",
+    JsonObject row =
         new JsonObject()
             .put("voters", quorum.voters())
             .put("need", quorum.need())
@@ -188,8 +190,9 @@ final class DiagramMembers {
             .put(
                 "rivalIsOtherGroup",
                 quorum.rival().filter(rival -> rival.group() != quorum.group()).isPresent())
-            .put("stale", quorum.stale())
-            .build());
+            .put("stale", quorum.stale());
+    blocked.ifPresent(clause -> row.put("blocked", clause));
+    rows.set("quorum", "", row.build());
   }
 
   private String host(MemberId id) {

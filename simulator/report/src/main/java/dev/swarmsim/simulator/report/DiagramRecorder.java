@@ -14,6 +14,7 @@ import dev.swarmsim.simulator.cluster.diagram.DiagramWorkloads;
 import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
 import dev.swarmsim.simulator.cluster.quorum.Quorum;
 import dev.swarmsim.simulator.cluster.quorum.QuorumTracker;
+import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.run.FaultBegan;
@@ -46,12 +47,14 @@ public final class DiagramRecorder implements ClusterObserver {
   private final DiagramWorkloads workloads;
   private final DiagramCommands commands;
   private final DiagramFaults faults;
+  private SimCluster cluster;
   private ClusterView look;
   private ObjectDrawing store = ObjectDrawing.NONE;
   private DiagramMachines machines;
   private DiagramLogs logs;
   private DiagramVisitors visitors;
   private QuorumTracker tracker;
+  private Optional<FactReason> blocked = Optional.empty();
   private long lines;
   private boolean hidesErrors;
 
@@ -170,9 +173,8 @@ public final class DiagramRecorder implements ClusterObserver {
   private void pollMachines() {
     rows.advanceTo(look.nowNanos());
     machines.poll();
-    if (tracker.poll()) {
-      members.write(tracker.quorum());
-    }
+    writeQuorum(tracker.poll());
+    machines.readDisks(tracker.quorum().voters());
     members.removeStopped(look);
     store.poll();
     workloads.flush();
@@ -180,6 +182,7 @@ public final class DiagramRecorder implements ClusterObserver {
 
   @Override
   public void attached(SimCluster cluster) {
+    this.cluster = cluster;
     look = cluster.view();
     rows.advanceTo(look.nowNanos());
     machines = new DiagramMachines(rows, look, workloads);
@@ -189,11 +192,23 @@ public final class DiagramRecorder implements ClusterObserver {
     visitors = new DiagramVisitors(rows, look, store, machines);
     tracker = new QuorumTracker(look);
     machines.changed(look.machines());
-    members.write(tracker.quorum());
+    writeQuorum(true);
     for (String node : look.names()) {
       look.member(node).ifPresent(raft -> update(node, look.group(node), raft));
     }
     poll();
+  }
+
+  /**
+   * Writes the quorum if it has changed, or if something else has begun or ceased to stop writes.
+   */
+  private void writeQuorum(boolean changed) {
+    Optional<FactReason> now = cluster.writeObstacle().filter(FactReason::blocksDespiteQuorum);
+    if (changed || !now.equals(blocked)) {
+      blocked = now;
+      members.write(
+          tracker.quorum(), now.map(reason -> reason.clause(cluster.orchestrator().words())));
+    }
   }
 
   private void update(String node, String group, RaftNode raft) {
@@ -217,7 +232,7 @@ public final class DiagramRecorder implements ClusterObserver {
     rows.advanceTo(step.timeNanos());
     update(step.node(), group, step.raft());
     if (tracker.stepped(group, step)) {
-      members.write(tracker.quorum());
+      writeQuorum(true);
     }
     if (step.roleChange().isPresent()) {
       store.roleChanged();
@@ -259,9 +274,7 @@ public final class DiagramRecorder implements ClusterObserver {
     store.machinesChanged();
     machines.changed(change);
     members.removeStopped(look);
-    if (tracker.update()) {
-      members.write(tracker.quorum());
-    }
+    writeQuorum(tracker.update());
     workloads.flush();
     visitors.unsettle();
   }
@@ -274,6 +287,8 @@ public final class DiagramRecorder implements ClusterObserver {
         return;
       }
       machines.readSlowLinks();
+      machines.readDisks(tracker.quorum().voters());
+      writeQuorum(false);
       faults.logged(line);
     }
     if (line.kind() == RunLogLine.Kind.COMMAND && !line.node().isEmpty()) {

@@ -102,6 +102,8 @@ public final class StillPicture {
     }
     if (quorum.get("writable").equals(false)) {
       return "No quorum: nothing can be changed.";
+    } else if (quorum.containsKey("blocked")) {
+      return "Writes fail: nothing can be changed.";
     }
     return quorum.get("leader").equals("")
         ? "No leader is elected yet."
@@ -112,7 +114,9 @@ public final class StillPicture {
     if (quorum.isEmpty()) {
       return "soft";
     }
-    if (quorum.get("writable").equals(false) || !quorum.get("rival").equals("")) {
+    if (quorum.get("writable").equals(false)
+        || quorum.containsKey("blocked")
+        || !quorum.get("rival").equals("")) {
       return "bad";
     }
     return quorum.get("leader").equals("") || of("reach").size() < of("voters").size()

@@ -39,7 +39,8 @@ export class ControlLine {
       }
       return [name, button];
     }));
-    const trouble = !quorum.writable ? "No quorum." : !quorum.leader ? "No leader yet." : orchestrator.controlTrouble(frame)?.[1];
+    const trouble = !quorum.writable ? "No quorum." : quorum.blocked ? `${capital(quorum.blocked)}.`
+      : !quorum.leader ? "No leader yet." : orchestrator.controlTrouble(frame)?.[1];
     setText(this.#title, `${capital(words.manager)}s`);
     setText(this.#state, `${trouble ?? "Working."} ${quorum.reach.length} of ${quorum.voters.length} present, ${quorum.need} needed.`);
     arrange(this.element, [this.#title, ...this.#buttons.values(), this.#state, this.#command]);

@@ -149,7 +149,7 @@ export class Floor {
     this.#visitors.element.hidden = !layers.has("visitors");
     this.#operator.element.hidden = this.#operator.bubble.hidden = !layers.has("operator");
     this.element.classList.toggle("no-visitors", shy && !frame.workloads.length);
-    this.element.classList.toggle("no-operator", shy && !frame.workloads.length && !frame.command && frame.quorum?.writable !== false);
+    this.element.classList.toggle("no-operator", shy && !frame.workloads.length && !frame.command && frame.quorum?.writable !== false && !frame.quorum?.blocked);
     return [arrangement, size];
   }
 

@@ -65,13 +65,14 @@ export class MachineCard {
     this.#raft.hidden = !manager || !layers.has("raft");
     this.#need = member?.need ?? 0;
     setText(this.#term, member ? `term ${member.term}` : "");
-    if (!differs(this.element, manager, word, look, notes, badge, title)) return;
+    if (!differs(this.element, manager, word, look, notes, badge, title, machine.disk)) return;
     this.element.className = `machine ${manager ? "manager" : "worker"} ${word === title ? "follower" : look}`;
     this.button.title = glossary[word] && (explainsRoles || !roles) ? `${name} is a ${word}. ${glossary[word]}` : `${name}: ${word}`;
     setChildren(this.button, spoken(manager ? `${title} ` : "node "), html("b", {}, clipped(name, 3)), " ",
       html("small", {class: word === words.worker && !notes.length && "plain"},
         look === "off" && glyph("power"), word.endsWith("leader") && glyph("crown"), html("span", {}, [word, ...notes].join(" · "))),
-      badge && badge !== state && html("span", {class: "badge"}, " ", badge));
+      badge && badge !== state && html("span", {class: "badge"}, " ", badge),
+      machine.disk && html("span", {class: "badge"}, ` disk ${machine.disk}`));
   }
 
   /**

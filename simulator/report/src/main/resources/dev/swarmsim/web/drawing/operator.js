@@ -35,7 +35,7 @@ export class Operator {
    */
   draw(frame, spoilers) {
     const {command, quorum, t} = frame;
-    const [tone, text] = !spoilers || !quorum ? ["none", ""] : !quorum.writable || !frame.orchestrator.hasApi(frame) ? ["bad", "can change nothing"]
+    const [tone, text] = !spoilers || !quorum ? ["none", ""] : !quorum.writable || quorum.blocked ? ["bad", "can change nothing"]
       : quorum.leader ? ["good", "can make changes"] : ["tight", "waits for a leader"];
     if (differs(this.#state, tone)) {
       this.element.className = `actor operator tone-${tone}`;

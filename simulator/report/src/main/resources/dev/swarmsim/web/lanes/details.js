@@ -71,6 +71,7 @@ const KINDS = {
       title(quorum.writable ? "Quorum" : "No quorum"),
       remark(spanText(span)),
       line(`Up and connected: ${quorum.reach.join(", ") || "none"}. Needed: ${quorum.need} of ${quorum.voters.join(", ")}.`),
+      ...quorum.blocked ? [line(`Writes fail: ${quorum.blocked}.`)] : [],
     ];
   },
   fault(run, key) {

@@ -42,6 +42,7 @@ function quorumLook(quorum, words) {
   if (!quorum) return ["none", words.unformed];
   if (quorum.rival) return ["bad", "two leaders"];
   if (!quorum.writable) return ["bad", "no quorum"];
+  if (quorum.blocked) return ["bad", "writes fail"];
   return quorum.leader ? ["good", `${quorum.leader} leads`] : ["tight", "no leader"];
 }
 

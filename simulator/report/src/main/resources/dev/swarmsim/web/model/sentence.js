@@ -46,7 +46,9 @@ export function servedPercent({visits}) {
 export function sentenceOf(state) {
   const {quorum, orchestrator} = state;
   if (!quorum) return {tone: "none", headline: orchestrator.unformed[0], detail: orchestrator.unformed[1]};
+  /** @type {Sentence} */
   const [tone, headline, detail] = quorum.rival ? twoLeaders(state, quorum) : !quorum.writable ? noQuorum(state, quorum)
+    : quorum.blocked ? ["bad", `Nothing can be changed: ${quorum.blocked}.`, hasWorkloads(state) ? "Running containers keep running." : ""]
     : quorum.leader ? orchestrator.controlTrouble(state) ?? working(state, quorum) : noLeader(state, quorum);
   const stale = quorum.stale.map(name => ` ${name} does not know yet that it has lost its quorum.`).join("");
   return {tone, headline, detail: detail + stale};

@@ -65,6 +65,7 @@ function machinesAt(recording, quorum, t) {
       processes: recording.value("processes", name, t) ?? [],
       cut: recording.value("cut", name, t) ?? [],
       slow: recording.value("slow", name, t) ?? [],
+      disk: recording.value("disk", name, t) ?? "",
       side: null,
       cutOff: false,
       units: [],

@@ -188,6 +188,7 @@ class Story {
     if (!before) return;
     const count = `${now.reach.length} of ${plural(now.voters.length, this.#words.voter)}, ${now.need} needed`;
     if (before.writable !== now.writable) this.#tell(t, now.writable ? "good" : "bad", `The quorum is ${now.writable ? "back" : "lost"}: ${count}`);
+    if (now.blocked && !before.blocked) this.#tell(t, "bad", `Writes fail: ${now.blocked}`);
     if (now.leader && (now.leader !== before.leader && now.leader !== before.rival && !before.stale.includes(now.leader))) {
       this.#tell(t, "good", `${now.leader} is elected leader${this.#words.ofGroup} for term ${now.term}`);
     }

@@ -24,7 +24,8 @@
  * @property {number} need
  * @property {string[]} up
  * @property {string[]} reach
- * @property {boolean} writable
+ * @property {boolean} writable whether enough voters are up and connected
+ * @property {string} [blocked] why writes fail nevertheless, as a clause; see Writability.java
  * @property {string} leader empty for none
  * @property {number} term
  * @property {string} rival empty for none
@@ -65,6 +66,7 @@
  * @property {boolean} spared whether it is lost together with so many that its units stay
  * @property {string[]} cut the machines that it cannot send to
  * @property {string[]} slow
+ * @property {"" | "stalled" | "failing" | "full" | "slow"} disk the fault of the disk with its Raft log
  * @property {number | null} side its side of a partition of the managers
  * @property {boolean} cutOff whether it reaches no other manager
  * @property {Unit[]} units

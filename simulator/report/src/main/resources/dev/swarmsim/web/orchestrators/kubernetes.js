@@ -159,7 +159,6 @@ export const KUBERNETES = {
   explainsRoles: false,
   takesCommands: ({processes}) => processes.every(({name, state}) => name !== "kube-apiserver" || state === "up"),
   serverOf,
-  hasApi: state => !!serverOf(state),
   workerState: ({status, cutOff, availability}) => !status ? "no node" : cutOff ? "cut off"
     : status === "down" ? "NotReady" : availability !== "active" ? availability : "worker",
   strayName: (workload, slot) => [workload, slot].filter(Boolean).join("-"),

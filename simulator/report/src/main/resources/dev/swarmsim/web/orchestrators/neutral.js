@@ -46,7 +46,6 @@ export const NEUTRAL = {
   addManager: null,
   takesCommands: () => true,
   serverOf: ({quorum}) => (quorum?.leader || quorum?.up[0]) ?? "",
-  hasApi: () => true,
   workerState: ({cutOff, status}) => cutOff ? "cut off" : status === "down" ? "marked down" : "running",
   strayName: () => undefined,
   markedDown: machine => `${machine} is marked as down`,

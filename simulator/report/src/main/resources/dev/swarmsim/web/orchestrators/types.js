@@ -99,7 +99,6 @@
  * @property {((frame: Frame, shell: Shell) => Promise<unknown>) | null} addManager null if the Raft group cannot grow
  * @property {(machine: Machine) => boolean} takesCommands given that the machine is up
  * @property {(state: State) => string} serverOf the manager that a command should go to; empty if none runs
- * @property {(state: State) => boolean} hasApi whether commands find a server that accepts them, given a leader
  * @property {(machine: Machine) => string} workerState of a worker that is up
  * @property {(workload: string, slot: string) => string | undefined} strayName of a container without a unit; undefined for the usual one
  * @property {(machine: string) => string} markedDown the event of a machine's new status

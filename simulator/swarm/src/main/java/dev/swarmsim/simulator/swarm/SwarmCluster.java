@@ -19,6 +19,8 @@ import dev.swarmsim.simulator.cluster.WorkloadStatus;
 import dev.swarmsim.simulator.cluster.diagram.DiagramCanvas;
 import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
 import dev.swarmsim.simulator.cluster.metrics.Exposition;
+import dev.swarmsim.simulator.cluster.reason.FactReason;
+import dev.swarmsim.simulator.cluster.reason.Writability;
 import dev.swarmsim.simulator.host.RunningTasks;
 import dev.swarmsim.simulator.host.ScenarioBehaviours;
 import dev.swarmsim.simulator.imported.SwarmFile;
@@ -38,6 +40,7 @@ import dev.swarmsim.simulator.world.Obstacles;
 import dev.swarmsim.simulator.world.QuietTime;
 import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.SwarmView;
+import dev.swarmsim.simulator.world.SwarmWritePath;
 import dev.swarmsim.simulator.world.Troubles;
 import dev.swarmsim.simulator.world.WorldFacts;
 import dev.swarmsim.simulator.world.WorldPlan;
@@ -168,6 +171,11 @@ public final class SwarmCluster implements SimCluster {
   @Override
   public Facts facts() {
     return facts;
+  }
+
+  @Override
+  public Optional<FactReason> writeObstacle() {
+    return Writability.obstacle(new SwarmWritePath(world));
   }
 
   @Override

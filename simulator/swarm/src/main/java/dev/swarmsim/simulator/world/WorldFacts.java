@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.world;
 
-import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeSpec;
@@ -10,6 +9,7 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.Store;
+import dev.swarmsim.simulator.cluster.reason.Writability;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import dev.swarmsim.simulator.world.daemon.Daemon;
 import dev.swarmsim.simulator.world.manager.Manager;
@@ -129,25 +129,7 @@ public final class WorldFacts implements Facts {
 
   @Override
   public boolean writable() {
-    for (String name : world.liveManagers()) {
-      if (manager(name).filter(manager -> writes(name, manager)).isPresent()) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private boolean writes(String name, Manager manager) {
-    Configuration group = manager.raft().configuration();
-    return leads(manager)
-        && manager.leadership().isPresent()
-        && reachableFrom(name, membersOf(group)) >= quorum(group.voters().size());
-  }
-
-  private List<String> membersOf(Configuration group) {
-    return world.liveManagers().stream()
-        .filter(name -> manager(name).filter(member -> group.votes(member.raft().id())).isPresent())
-        .toList();
+    return Writability.obstacle(new SwarmWritePath(world)).isEmpty();
   }
 
   @Override

@@ -19,9 +19,9 @@ public record PlaneOutlook(KubeSoftware cluster) {
     return cluster.facts().managersReachable() >= needed();
   }
 
-  /** Returns whether etcd has a leader that reaches its quorum, and has no alarm. */
+  /** Returns whether etcd commits the writes that reach it. */
   public boolean commits() {
-    return cluster.facts().writable();
+    return cluster.commits();
   }
 
   private int needed() {

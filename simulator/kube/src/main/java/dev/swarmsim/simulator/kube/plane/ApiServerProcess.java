@@ -58,6 +58,7 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
   private final Set<Runnable> onExit = new LinkedHashSet<>();
   private boolean subscribed;
   private boolean exited;
+  private boolean timedOut;
 
   /** Starts the server. Call it on the process. */
   public ApiServerProcess(
@@ -155,7 +156,18 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
   @Override
   public void commit(List<StoreTransaction.Put> puts, long compactTo, Callback callback) {
     long id = port.nextId();
-    request(id, new KubeMessage.Commit(id, puts, compactTo), callback);
+    request(
+        id,
+        new KubeMessage.Commit(id, puts, compactTo),
+        (ending, revision) -> {
+          timedOut = ending == Ending.TIMED_OUT;
+          callback.ended(ending, revision);
+        });
+  }
+
+  /** Returns whether the write that ended last has timed out. */
+  public boolean hasTimedOut() {
+    return timedOut;
   }
 
   @Override

@@ -54,7 +54,7 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
   public static final String LOG_DIRECTORY = "etcd";
 
   /** How long a request may take: 5 s and two election timeouts. */
-  static final long TIMEOUT_NANOS = 7 * Times.SECOND;
+  public static final long TIMEOUT_NANOS = 7 * Times.SECOND;
 
   /** The size of the log that causes a snapshot, and that is kept for slow followers after one. */
   private static final long MAX_LOG_BYTES = 6 << 20;

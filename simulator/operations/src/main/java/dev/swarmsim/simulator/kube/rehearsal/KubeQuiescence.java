@@ -202,7 +202,7 @@ final class KubeQuiescence {
       return false;
     }
     KubeSoftware software = probe.software();
-    if (!software.facts().writable()
+    if (!software.commits()
         || Stream.of(KubeNode.CONTROLLER_MANAGER, KubeNode.SCHEDULER)
             .anyMatch(program -> software.leaderOf(program).isEmpty())) {
       // New leaders find work that has waited for them.

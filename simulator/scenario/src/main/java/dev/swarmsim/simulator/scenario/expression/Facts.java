@@ -40,7 +40,7 @@ public interface Facts {
   /** Returns the quorum size for N voters under the scenario's rule. */
   int quorum(int voters);
 
-  /** Returns whether the swarm can commit a change now: a leader reaches a quorum. */
+  /** Returns whether the present leader would commit a client's write before it times out. */
   boolean writable();
 
   /**

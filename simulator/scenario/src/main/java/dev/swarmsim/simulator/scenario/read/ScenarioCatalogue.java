@@ -210,7 +210,9 @@ public final class ScenarioCatalogue {
             "reachable(managers)",
             "the most running managers that one of them reaches, itself included"),
         new Entry("quorum(5)", "the quorum of that many managers under the quorum rule"),
-        new Entry("writable", "whether the swarm can commit a change"),
+        new Entry(
+            "writable",
+            "whether the present leader would commit a write before its client times out"),
         new Entry("running(web)", "running containers of a service, known to a manager or not"),
         new Entry("running(web on w1)", "running containers of a service on a node"),
         new Entry("running(on w1)", "running containers on a node"),

@@ -25,10 +25,12 @@ import dev.swarmsim.simulator.machine.DeadlineTimer;
 import dev.swarmsim.simulator.world.node.NodeMessage;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -62,7 +64,7 @@ public final class Leadership {
   private final DeadlineTimer timer;
   private final Map<Long, RaftRequest> submitted = new HashMap<>();
   private final Map<Long, Appended> appended = new HashMap<>();
-  private final Map<Long, Consumer<ControlReply>> controlReplies = new HashMap<>();
+  private final SequencedMap<Long, Caller> controlReplies = new LinkedHashMap<>();
   private final Map<Long, Consumer<SwarmMessage>> joinReplies = new HashMap<>();
   private Dispatcher dispatcher;
   private long lastToken;
@@ -75,6 +77,8 @@ public final class Leadership {
 
     record Change(long number, MemberId member, Input.Change input) implements RaftRequest {}
   }
+
+  private record Caller(long sinceNanos, Consumer<ControlReply> reply) {}
 
   private record Appended(RaftRequest request, LogPosition position) {}
 
@@ -126,8 +130,15 @@ public final class Leadership {
       return;
     }
     long token = ++lastToken;
-    controlReplies.put(token, reply);
+    controlReplies.put(token, new Caller(daemon.nowNanos(), reply));
     perform(leader.request(daemon.nowNanos(), token, request));
+  }
+
+  /** Returns whether a control request has waited for so long that its client has timed out. */
+  public boolean hasOverdueRequest() {
+    return !controlReplies.isEmpty()
+        && daemon.nowNanos() - controlReplies.firstEntry().getValue().sinceNanos()
+            >= ControlGateway.TIMEOUT_NANOS;
   }
 
   public void join(SwarmMessage.JoinRequest request, Consumer<SwarmMessage> reply) {
@@ -301,7 +312,7 @@ public final class Leadership {
       }
       case LeaderEffect.Reply(var token, var reply) ->
           Optional.ofNullable(controlReplies.remove(token))
-              .ifPresent(callback -> callback.accept(reply));
+              .ifPresent(caller -> caller.reply().accept(reply));
       case LeaderEffect.AnswerJoin(var token, var reply) ->
           replyToJoin(token, SwarmMessage.newBuilder().setJoinReply(reply).build());
       case LeaderEffect.AnswerRaftJoin(var token, var reply) ->

@@ -1,0 +1,43 @@
+package dev.swarmsim.simulator.cluster.reason;
+
+import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.simulator.machine.Infrastructure;
+import java.util.List;
+import java.util.Optional;
+
+/** What {@link Writability} needs to know of an orchestrator. Reading it changes nothing. */
+public interface WritePath {
+  /** Returns the machines, with their disks and links. */
+  Infrastructure infrastructure();
+
+  /** Returns the machines that are meant to run a Raft member. */
+  List<String> managers();
+
+  /** Returns the machines whose Raft member runs, and is not paused. */
+  List<String> liveMembers();
+
+  /** Returns the Raft member of one of the {@link #liveMembers}. */
+  RaftNode member(String node);
+
+  /** Returns whether messages pass between two different members in both directions. */
+  boolean connected(String one, String other);
+
+  /** Returns how long a write may take before its client gets an error. */
+  long timeoutNanos();
+
+  /** Returns whether a live member leads, and accepts proposals. */
+  boolean leads(String node);
+
+  /** Returns why the store rejects the writes that Raft commits. */
+  default Optional<FactReason> rejection() {
+    return Optional.empty();
+  }
+
+  /** Returns whether a client can send a write to the machine of a live member. */
+  default boolean serves(String node) {
+    return true;
+  }
+
+  /** Returns whether the latest write through a machine that {@link #serves} has timed out. */
+  boolean timedOut(String node, String leader);
+}

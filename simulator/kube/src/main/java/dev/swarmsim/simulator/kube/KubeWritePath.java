@@ -1,0 +1,68 @@
+package dev.swarmsim.simulator.kube;
+
+import dev.swarmsim.raft.Effect;
+import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.simulator.cluster.reason.FactReason;
+import dev.swarmsim.simulator.cluster.reason.WritePath;
+import dev.swarmsim.simulator.kube.plane.ApiServerProcess;
+import dev.swarmsim.simulator.kube.plane.EtcdMember;
+import dev.swarmsim.simulator.machine.Infrastructure;
+import dev.swarmsim.simulator.net.PacketFilters;
+import java.util.List;
+import java.util.Optional;
+
+/** The way of a write in Kubernetes: through an API server and the etcd member of its machine. */
+record KubeWritePath(KubeSoftware cluster) implements WritePath {
+  @Override
+  public Infrastructure infrastructure() {
+    return cluster.infrastructure();
+  }
+
+  @Override
+  public List<String> managers() {
+    return cluster.controlPlanes();
+  }
+
+  @Override
+  public List<String> liveMembers() {
+    return cluster.liveMembers();
+  }
+
+  @Override
+  public RaftNode member(String node) {
+    return cluster.node(node).etcd().orElseThrow().raft();
+  }
+
+  @Override
+  public boolean connected(String one, String other) {
+    return cluster.connected(one, other);
+  }
+
+  @Override
+  public long timeoutNanos() {
+    return EtcdMember.TIMEOUT_NANOS;
+  }
+
+  @Override
+  public boolean leads(String node) {
+    return member(node).role() == Effect.Role.LEADER;
+  }
+
+  @Override
+  public Optional<FactReason> rejection() {
+    return new EtcdSpace(cluster).rejectsWrites()
+        ? Optional.of(FactReason.Kind.NO_SPACE.of())
+        : Optional.empty();
+  }
+
+  @Override
+  public boolean serves(String node) {
+    return cluster.node(node).isLive(KubeNode.API_SERVER)
+        && cluster.reachesApi(PacketFilters.OUTSIDE, node);
+  }
+
+  @Override
+  public boolean timedOut(String node, String leader) {
+    return cluster.node(node).apiServer().filter(ApiServerProcess::hasTimedOut).isPresent();
+  }
+}
