@@ -1,12 +1,14 @@
 package dev.swarmsim.testkit;
 
 import dev.swarmsim.simulator.campaign.Campaign;
+import dev.swarmsim.simulator.campaign.CampaignRun;
 import dev.swarmsim.simulator.campaign.CampaignTotals;
 import dev.swarmsim.simulator.campaign.RunRecord;
 import dev.swarmsim.simulator.campaign.SeededScenario;
 import dev.swarmsim.simulator.campaign.Shard;
 import dev.swarmsim.simulator.campaign.StopRules;
 import dev.swarmsim.simulator.check.CustomCheck;
+import dev.swarmsim.simulator.cluster.steps.FailureText;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.RunOptions;
@@ -71,7 +73,7 @@ public final class SwarmCampaign {
   /** Runs all seeds, and returns the verdicts and the failures by kind. */
   public CampaignTotals run() {
     var totals = new CampaignTotals();
-    runUntil(Long.MAX_VALUE, totals::add);
+    runUntil(Long.MAX_VALUE, totals::addWithReason);
     return totals;
   }
 
@@ -85,8 +87,8 @@ public final class SwarmCampaign {
     runUntil(
         1,
         run -> {
-          if (run.verdict() != RunRecord.Verdict.HELD) {
-            failed.put(run.seed(), run);
+          if (run.result().verdict() != RunRecord.Verdict.HELD) {
+            failed.put(run.result().seed(), run.result());
           }
         });
     if (!failed.isEmpty()) {
@@ -116,14 +118,17 @@ public final class SwarmCampaign {
     Optional<ShrunkScenario> shrunk =
         run.verdict() == RunRecord.Verdict.BROKEN ? shrunk(run.seed()) : Optional.empty();
     Failure failure = run.failure().orElseThrow();
-    return "%s does not hold with seed %s: %s: %s"
-            .formatted(run.scenario(), run.seed(), failure.check(), failure.text())
+    return "%s does not hold with seed %s: %s"
+            .formatted(
+                run.scenario(),
+                run.seed(),
+                FailureText.once(failure.check() + ": " + failure.text()))
         + shrunk
             .map(result -> "\nshrunk to:\n" + ScenarioWriter.write(result.scenario()))
             .orElse("");
   }
 
-  private void runUntil(long failures, Consumer<RunRecord> results) {
+  private void runUntil(long failures, Consumer<CampaignRun> results) {
     // Stopping the pool after an interrupt, such as a test's timeout, interrupts its threads.
     var rules =
         new StopRules(Long.MAX_VALUE, failures, () -> Thread.currentThread().isInterrupted());

@@ -29,8 +29,8 @@ import picocli.CommandLine.Option;
 @picocli.CommandLine.Command(
     header = "Reduces a failing scenario to a small one that fails alike.",
     description = {
-      "Removes faults, commands and nodes and simplifies the rest, as long as the same failure"
-          + " occurs. Ctrl-C prints the smallest scenario found so far.",
+      "Removes faults, commands and nodes and simplifies the rest, as long as the same check"
+          + " fails for the same reason. Ctrl-C prints the smallest scenario found so far.",
       "",
       "Exit code: 0 if the scenario does not fail, 1 if it does, 5 if identical runs differ."
     },

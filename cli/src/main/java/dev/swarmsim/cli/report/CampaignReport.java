@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.campaign.CampaignTotals;
 import dev.swarmsim.simulator.campaign.RunRecord;
 import dev.swarmsim.simulator.campaign.RunRecord.Verdict;
 import dev.swarmsim.simulator.campaign.ShardCoverage;
+import dev.swarmsim.simulator.cluster.steps.FailureText;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.text.Prose;
@@ -75,7 +76,7 @@ public record CampaignReport(
     for (CampaignTotals.Group group : tally.groups()) {
       RunRecord run = group.quickest();
       lines.add("");
-      lines.add(format("%,d x %s", group.runs(), group.summary()));
+      lines.add(format("%,d x %s", group.runs(), group.summary() + reasonOf(group)));
       lines.add(
           format(
               "  quickest: seed %s, %,d events, at %.3f s",
@@ -83,11 +84,12 @@ public record CampaignReport(
               run.events(),
               run.failure().map(Failure::timeNanos).orElse(0L) / NANOS));
       run.failure()
-          .map(Failure::text)
+          .map(failure -> FailureText.observed(failure.check(), failure.text()))
           .orElse("")
           .lines()
           .limit(LONGEST_TEXT_LINES)
           .forEach(line -> lines.add("  " + line));
+      tally.withReason(group).why().lines().forEach(why -> lines.add("  " + why));
       lines.add("  repeat with: " + repeat.apply(run));
     }
     lines.add("");
@@ -180,6 +182,12 @@ public record CampaignReport(
     return String.format(Locale.ROOT, format, values);
   }
 
+  /** Returns what tells a group from others with the same signature. */
+  private String reasonOf(CampaignTotals.Group group) {
+    String reason = tally.withReason(group).reason();
+    return reason.isEmpty() ? "" : " (" + reason + ")";
+  }
+
   /** Returns one GitHub Actions annotation for each kind of failure. */
   public List<String> annotations() {
     return tally.groups().stream()
@@ -188,7 +196,7 @@ public record CampaignReport(
                 GitHubAnnotations.error(
                     file.apply(group.quickest()),
                     1,
-                    group.signature(),
+                    group.signature() + reasonOf(group),
                     group.quickest().failure().map(Failure::text).orElse("")
                         + "\nrepeat with: "
                         + repeat.apply(group.quickest())))
@@ -241,6 +249,7 @@ public record CampaignReport(
     RunRecord run = group.quickest();
     return new JsonObject()
         .put("signature", group.signature())
+        .put("reason", tally.withReason(group).reason())
         .put("runs", group.runs())
         .put("scenario", run.scenario())
         .put("file", file.apply(run))
@@ -295,7 +304,7 @@ public record CampaignReport(
         out.open(
             "testcase",
             "name",
-            group.signature(),
+            group.signature() + reasonOf(group),
             "classname",
             run.scenario(),
             "file",

@@ -5,10 +5,10 @@ import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.report.CampaignReport;
 import dev.swarmsim.cli.text.IoErrorText;
+import dev.swarmsim.simulator.campaign.CampaignRun;
 import dev.swarmsim.simulator.campaign.CampaignTotals;
 import dev.swarmsim.simulator.campaign.LogHeader;
 import dev.swarmsim.simulator.campaign.ResultLog;
-import dev.swarmsim.simulator.campaign.RunRecord;
 import dev.swarmsim.simulator.campaign.RunSet;
 import dev.swarmsim.simulator.campaign.Shard;
 import dev.swarmsim.simulator.campaign.ShardCoverage;
@@ -93,10 +93,10 @@ final class FuzzMerge {
     }
 
     @Override
-    public void run(RunRecord run, Build build) {
+    public void run(CampaignRun run, Build build) {
       runs++;
-      if (seen.add(run.scenario(), run.seed())) {
-        tally.add(run);
+      if (seen.add(run.result().scenario(), run.result().seed())) {
+        tally.addWithReason(run);
         stored.add(build, 1);
       }
     }

@@ -8,11 +8,11 @@ import dev.swarmsim.cli.input.ScenarioLoader;
 import dev.swarmsim.cli.report.CampaignReport;
 import dev.swarmsim.cli.text.IoErrorText;
 import dev.swarmsim.simulator.campaign.Campaign;
+import dev.swarmsim.simulator.campaign.CampaignRun;
 import dev.swarmsim.simulator.campaign.CampaignStopReason;
 import dev.swarmsim.simulator.campaign.CampaignTotals;
 import dev.swarmsim.simulator.campaign.LogHeader;
 import dev.swarmsim.simulator.campaign.ResultLog;
-import dev.swarmsim.simulator.campaign.RunRecord;
 import dev.swarmsim.simulator.campaign.SeededScenario;
 import dev.swarmsim.simulator.campaign.Shard;
 import dev.swarmsim.simulator.campaign.ShardCoverage;
@@ -178,7 +178,7 @@ final class FuzzRunner {
                         file,
                         () -> {
                           log.add(run);
-                          publisher.saved(run);
+                          publisher.saved(run.result());
                         }));
         save(file, () -> publisher.ended(ending));
         return ending;
@@ -204,9 +204,9 @@ final class FuzzRunner {
     }
 
     @Override
-    public void run(RunRecord run, Build build) {
-      if (campaign.skip(run)) {
-        tally.add(run);
+    public void run(CampaignRun run, Build build) {
+      if (campaign.skip(run.result())) {
+        tally.addWithReason(run);
         stored.add(build, 1);
       }
     }
@@ -230,7 +230,7 @@ final class FuzzRunner {
     }
   }
 
-  private CampaignStopReason play(Campaign campaign, Consumer<RunRecord> kept) {
+  private CampaignStopReason play(Campaign campaign, Consumer<CampaignRun> kept) {
     progress.start(campaign.size(), plan.timeNanos());
     ExecutorService threads = Executors.newFixedThreadPool(plan.jobs());
     try {
@@ -239,8 +239,8 @@ final class FuzzRunner {
           plan.jobs(),
           run -> {
             kept.accept(run);
-            tally.add(run);
-            fresh.add(run);
+            tally.addWithReason(run);
+            fresh.addWithReason(run);
             progress.ran(tally, fresh);
           });
     } catch (InterruptedException stopped) {

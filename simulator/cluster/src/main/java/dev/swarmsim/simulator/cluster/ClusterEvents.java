@@ -6,12 +6,15 @@ import dev.swarmsim.simulator.machine.FaultEffect;
 import dev.swarmsim.simulator.machine.InfrastructureListener;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
+import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.FaultEnded;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.WorldChange;
+import dev.swarmsim.simulator.scenario.expression.Condition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Passes the events of a cluster to its observers, in the order in which they were added. Those of
@@ -128,5 +131,10 @@ public final class ClusterEvents {
   /** See {@link ClusterObserver#clientEnded}. */
   public void clientEnded(ClientOperation operation) {
     all.forEach(observer -> observer.clientEnded(operation));
+  }
+
+  /** See {@link ClusterObserver#checkFailed}. */
+  public void checkFailed(CheckResult check, Optional<Condition> condition) {
+    all.forEach(observer -> observer.checkFailed(check, condition));
   }
 }

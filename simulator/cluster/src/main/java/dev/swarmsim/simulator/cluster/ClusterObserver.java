@@ -4,10 +4,13 @@ import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.simulator.history.ClientOperation;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
+import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.FaultEnded;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.WorldChange;
+import dev.swarmsim.simulator.scenario.expression.Condition;
+import java.util.Optional;
 
 /**
  * Callbacks for the events of a cluster of any orchestrator.
@@ -75,4 +78,11 @@ public interface ClusterObserver {
 
   /** Called for each line of the run's log. */
   default void logged(RunLogLine line) {}
+
+  /**
+   * Called when a check of a scenario's run fails.
+   *
+   * @param condition empty for a step or a built-in check
+   */
+  default void checkFailed(CheckResult check, Optional<Condition> condition) {}
 }

@@ -4,6 +4,7 @@ import dev.swarmsim.simulator.cluster.diagram.DiagramCanvas;
 import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
 import dev.swarmsim.simulator.cluster.metrics.Exposition;
 import dev.swarmsim.simulator.cluster.metrics.MemberMetrics;
+import dev.swarmsim.simulator.cluster.reason.Diagnosis;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.cluster.reason.Writability;
 import dev.swarmsim.simulator.explain.Reasons;
@@ -85,6 +86,11 @@ public interface SimCluster {
   /** Returns the causes that {@code explain} shows besides elections. */
   default Reasons reasons() {
     return Reasons.NONE;
+  }
+
+  /** Returns what it adds to the reasons of failed conditions. */
+  default Diagnosis diagnosis() {
+    return Diagnosis.NONE;
   }
 
   /** Starts to draw its objects. Machines, Raft members and faults are drawn without it. */

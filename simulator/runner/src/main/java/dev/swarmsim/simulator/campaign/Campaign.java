@@ -81,7 +81,7 @@ public final class Campaign {
    * @param results receives each finished run, one at a time
    * @return why the campaign stopped
    */
-  public CampaignStopReason run(ExecutorService threads, int jobs, Consumer<RunRecord> results)
+  public CampaignStopReason run(ExecutorService threads, int jobs, Consumer<CampaignRun> results)
       throws InterruptedException {
     beganNanos = nanoClock.getAsLong();
     var queue = new RunQueue(scenarios, this::includes);
@@ -104,14 +104,14 @@ public final class Campaign {
     return shard.takes(next.seed()) && !done.contains(next.scenario().name(), next.seed());
   }
 
-  private void work(RunQueue queue, Consumer<RunRecord> results) {
+  private void work(RunQueue queue, Consumer<CampaignRun> results) {
     while (stopped().isEmpty()) {
       Optional<RunQueue.PendingRun> next = queue.next();
       if (next.isEmpty()) {
         return;
       }
-      RunRecord run = trial.run(next.get().scenario(), next.get().seed());
-      if (run.verdict() != RunRecord.Verdict.HELD) {
+      CampaignRun run = trial.run(next.get().scenario(), next.get().seed());
+      if (run.result().verdict() != RunRecord.Verdict.HELD) {
         failures.incrementAndGet();
       }
       synchronized (this) {

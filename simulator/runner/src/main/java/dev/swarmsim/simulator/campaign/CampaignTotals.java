@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.campaign;
 
 import dev.swarmsim.simulator.campaign.RunRecord.Verdict;
+import dev.swarmsim.simulator.cluster.steps.FailureText;
 import dev.swarmsim.simulator.run.Failure;
 import java.util.Collection;
 import java.util.Collections;
@@ -24,7 +25,7 @@ public final class CampaignTotals {
           .thenComparingLong(RunRecord::seed);
 
   private final Map<Verdict, Long> verdicts = new EnumMap<>(Verdict.class);
-  private final SortedMap<String, Group> groups = new TreeMap<>();
+  private final SortedMap<String, Alike> groups = new TreeMap<>();
   private final SortedMap<String, Long> reached = new TreeMap<>();
   private long runs;
   private long repeated;
@@ -33,21 +34,39 @@ public final class CampaignTotals {
   private long wallNanos;
 
   /**
-   * Failures of one kind.
+   * Failures of one kind: the same check has failed for the same reason.
    *
-   * @param signature their common signature
+   * @param signature their common signature, which groups with other reasons may have too
    * @param runs number of runs
    * @param quickest the run with the fewest events
    */
   public record Group(String signature, long runs, RunRecord quickest) {
     /** Returns the kind of failure for display; the signature keeps the first wording. */
     public String summary() {
-      return quickest.failure().map(Failure::summary).orElse(signature);
+      return quickest.failure().map(Failure::summary).map(FailureText::once).orElse(signature);
     }
   }
 
-  /** Adds a run. */
+  /** The failures that share scenario, signature and reason. */
+  private record Alike(long runs, CampaignRun quickest) {
+    Alike plus(Alike other) {
+      boolean quicker = QUICKEST.compare(other.quickest.result(), quickest.result()) < 0;
+      return new Alike(runs + other.runs, quicker ? other.quickest : quickest);
+    }
+
+    Group group() {
+      return new Group(quickest.result().signature(), runs, quickest.result());
+    }
+  }
+
+  /** Adds a run whose reason is not known. */
   public void add(RunRecord run) {
+    addWithReason(CampaignRun.of(run));
+  }
+
+  /** Adds a run. Internal: not a supported API. */
+  public void addWithReason(CampaignRun reasoned) {
+    RunRecord run = reasoned.result();
     runs++;
     repeated += run.repeated() ? 1 : 0;
     virtualNanos += run.virtualNanos();
@@ -56,15 +75,21 @@ public final class CampaignTotals {
     verdicts.merge(run.verdict(), 1L, Long::sum);
     run.marks().keySet().forEach(mark -> reached.merge(mark, 1L, Long::sum));
     if (run.verdict() != Verdict.HELD) {
-      groups.merge(
-          run.scenario() + " " + run.signature(),
-          new Group(run.signature(), 1, run),
-          (a, b) ->
-              new Group(
-                  a.signature(),
-                  a.runs() + b.runs(),
-                  QUICKEST.compare(b.quickest(), a.quickest()) < 0 ? b.quickest() : a.quickest()));
+      groups.merge(prefix(run) + reasoned.reason(), new Alike(1, reasoned), Alike::plus);
     }
+  }
+
+  private static String prefix(RunRecord run) {
+    return run.scenario() + " " + run.signature() + "\n";
+  }
+
+  /** Returns the quickest run of a group with its reason. Internal: not a supported API. */
+  public CampaignRun withReason(Group group) {
+    return groups.tailMap(prefix(group.quickest())).values().stream()
+        .map(Alike::quickest)
+        .filter(run -> run.result().equals(group.quickest()))
+        .findFirst()
+        .orElseThrow();
   }
 
   /** Returns the number of runs. */
@@ -105,6 +130,7 @@ public final class CampaignTotals {
   /** Returns the failures by kind, most frequent first. */
   public List<Group> groups() {
     return groups.values().stream()
+        .map(Alike::group)
         .sorted(Comparator.comparingLong(Group::runs).reversed().thenComparing(Group::signature))
         .toList();
   }

@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.campaign;
 
 import dev.swarmsim.simulator.run.Failure;
-import dev.swarmsim.simulator.stored.Checksum;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonException;
 import dev.swarmsim.simulator.text.json.JsonObject;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 
 /**
  * Result of one run of a campaign, stored as one JSON line.
@@ -65,13 +65,17 @@ public record RunRecord(
     marks = Collections.unmodifiableSortedMap(new TreeMap<>(marks));
   }
 
-  /** Returns the key by which failures are grouped. */
+  /** Returns the key by which failures are grouped, besides their reason. */
   public String signature() {
     return failure.map(Failure::signature).orElse(verdict.toString());
   }
 
   /** Returns one JSON line without a line feed. */
   public String toJson() {
+    return Json.compact(fields().build());
+  }
+
+  JsonObject fields() {
     var json =
         new JsonObject()
             .put("scenario", scenario)
@@ -83,19 +87,12 @@ public record RunRecord(
                 .put("timeNanos", broken.timeNanos())
                 .put("text", broken.text())
                 .put("signature", broken.signature()));
-    return Json.compact(
-        json.put("traceHash", traceHash)
-            .put("virtualNanos", virtualNanos)
-            .put("events", events)
-            .put("wallNanos", wallNanos)
-            .put("repeated", repeated)
-            .put("marks", new TreeMap<String, Object>(marks))
-            .build());
-  }
-
-  /** Returns the JSON line with its checksum. */
-  String toStoredLine() {
-    return Checksum.seal(toJson());
+    return json.put("traceHash", traceHash)
+        .put("virtualNanos", virtualNanos)
+        .put("events", events)
+        .put("wallNanos", wallNanos)
+        .put("repeated", repeated)
+        .put("marks", new TreeMap<String, Object>(marks));
   }
 
   /**
@@ -104,9 +101,13 @@ public record RunRecord(
    * @return empty if it is not a complete record
    */
   public static Optional<RunRecord> ofJson(String line) {
+    return parse(line, (run, fields) -> run);
+  }
+
+  static <T> Optional<T> parse(String line, BiFunction<RunRecord, Map<?, ?>, T> withFields) {
     try {
       return Json.parse(line) instanceof Map<?, ?> map && map.containsKey("marks")
-          ? Optional.of(ofMap(map))
+          ? Optional.of(withFields.apply(ofMap(map), map))
           : Optional.empty();
     } catch (JsonException | IllegalArgumentException | ClassCastException incomplete) {
       return Optional.empty();
@@ -138,7 +139,7 @@ public record RunRecord(
         marks);
   }
 
-  private static String text(Map<?, ?> map, String key) {
+  static String text(Map<?, ?> map, String key) {
     return map.get(key) instanceof String text ? text : "";
   }
 

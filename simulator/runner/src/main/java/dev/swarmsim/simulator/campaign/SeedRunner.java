@@ -2,6 +2,8 @@ package dev.swarmsim.simulator.campaign;
 
 import dev.swarmsim.simulator.campaign.RunRecord.Verdict;
 import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.reason.FailureReason;
+import dev.swarmsim.simulator.diagnosis.ReasonWatch;
 import dev.swarmsim.simulator.record.Determinism;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.Failure;
@@ -33,10 +35,20 @@ final class SeedRunner {
     this.nanoClock = nanoClock;
   }
 
-  RunRecord run(ScenarioSpec scenario, long seed) {
+  CampaignRun run(ScenarioSpec scenario, long seed) {
+    var reasons = new ReasonWatch();
+    RunRecord run = run(scenario, seed, reasons);
+    Optional<FailureReason> reason = run.failure().flatMap(reasons::of);
+    return new CampaignRun(
+        run,
+        reason.map(FailureReason::key).orElse(""),
+        reason.flatMap(one -> one.sentence(scenario.orchestrator().words())).orElse(""));
+  }
+
+  private RunRecord run(ScenarioSpec scenario, long seed, ReasonWatch reasons) {
     long began = nanoClock.getAsLong();
     try {
-      RunResult result = once(scenario, options.withSeed(seed));
+      RunResult result = once(scenario, options.withSeed(seed).watchedBy(reasons));
       boolean repeated = isRepeated(seed);
       Optional<Failure> differs = repeated ? differs(scenario, seed, result) : Optional.empty();
       Verdict verdict = differs.isPresent() ? Verdict.NOT_DETERMINISTIC : verdict(result);

@@ -1,7 +1,9 @@
 package dev.swarmsim.simulator.shrink;
 
+import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import java.util.ArrayList;
@@ -45,6 +47,7 @@ final class CandidateTester {
   private final AtomicInteger runs = new AtomicInteger();
   private final AtomicInteger repeats = new AtomicInteger();
   private Reproduction best;
+  private volatile boolean needsFault;
 
   CandidateTester(
       Trial trial,
@@ -69,6 +72,21 @@ final class CandidateTester {
   /** Returns the best scenario with its result. */
   Reproduction reproduction() {
     return best;
+  }
+
+  /** If the best scenario fails only with its faults, accepts only such candidates from now on. */
+  void keepNeedForFault() {
+    needsFault = !failsWithoutFaults(best());
+  }
+
+  private boolean failsWithoutFaults(ScenarioSpec scenario) {
+    List<Step> others =
+        scenario.steps().stream().filter(step -> !(step.action() instanceof Fault)).toList();
+    if (others.size() == scenario.steps().size()) {
+      return true;
+    }
+    ScenarioSpec calm = ScenarioEdits.withSteps(scenario, others);
+    return symptom.isCheckFailedBy(run(ScenarioWriter.write(calm), calm));
   }
 
   boolean timedOut() {
@@ -135,16 +153,22 @@ final class CandidateTester {
     if (read.isEmpty()) {
       return Optional.empty();
     }
+    Trial.Result ran = run(text, read.get());
+    boolean counts = symptom.shownBy(ran) && !(needsFault && failsWithoutFaults(read.get()));
+    return counts ? Optional.of(new Reproduction(read.get(), ran)) : Optional.empty();
+  }
+
+  private Trial.Result run(String text, ScenarioSpec scenario) {
     Trial.Result ran = known.get(text);
     if (ran == null) {
-      ran = trial.run(read.get());
+      ran = trial.run(scenario);
       runs.incrementAndGet();
-      // Most runs do not reproduce it; they share one result to save memory.
-      known.put(text, symptom.shownBy(ran) ? ran : NOTHING);
+      // Most runs do not fail the check; they share one result to save memory.
+      known.put(text, symptom.isCheckFailedBy(ran) ? ran : NOTHING);
     } else {
       repeats.incrementAndGet();
     }
-    return symptom.shownBy(ran) ? Optional.of(new Reproduction(read.get(), ran)) : Optional.empty();
+    return ran;
   }
 
   private Optional<ScenarioSpec> read(String text) {

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.shrink;
 
+import dev.swarmsim.simulator.cluster.steps.FailureText;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Expectations;
@@ -21,15 +22,20 @@ final class RegressionScenario {
     Failure failure = shown.ran().failure().orElseThrow();
     Optional<String> check =
         named(failure.check(), shown.scenario()).filter(name -> shown.ran().alone());
+    Optional<String> why =
+        shown
+            .ran()
+            .reason()
+            .flatMap(reason -> reason.sentence(shown.scenario().orchestrator().words()));
     return shown
         .scenario()
         .but()
         .name(name(shown.scenario().name()))
-        .about(about(failure))
+        .about(about(failure) + why.map(sentence -> " " + sentence).orElse(""))
         .verdict(
             check
                 .<ExpectedVerdict>map(ExpectedVerdict.Breaks::new)
-                .orElseGet(() -> new ExpectedVerdict.Fails(failure.signature())))
+                .orElseGet(() -> new ExpectedVerdict.Fails(FailureText.once(failure.signature()))))
         .build();
   }
 
@@ -55,10 +61,9 @@ final class RegressionScenario {
     String seen = failure.text().replaceAll("\\s+", " ").strip();
     String cut =
         seen.length() > MAX_DETAIL_LENGTH ? seen.substring(0, MAX_DETAIL_LENGTH) + "..." : seen;
-    return "Fails at %s: %s%s."
+    return "Fails at %s: %s."
         .formatted(
             Durations.format(failure.timeNanos()),
-            failure.check(),
-            cut.isEmpty() ? "" : ": " + cut);
+            FailureText.once(failure.check() + (cut.isEmpty() ? "" : ": " + cut)));
   }
 }

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.shrink;
 
 import dev.swarmsim.simulator.run.Failure;
+import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
@@ -78,7 +79,7 @@ public final class Shrinker {
             reader,
             workers,
             first,
-            Symptom.of(failure),
+            Symptom.of(first.ran()),
             (before, after) ->
                 listener.accept(
                     new Progress(
@@ -90,6 +91,10 @@ public final class Shrinker {
     round.tester = tester;
     round.pass = "made concrete";
     tester.improve(concrete.apply(first.scenario()));
+    // A built-in check must hold with or without faults, so any way to break it is the same bug.
+    if (RunResult.invariant(failure.check()).isEmpty()) {
+      tester.keepNeedForFault();
+    }
     round.pass(SwitchWire.quick());
     boolean finished = round.passes(round.small());
     if (finished) {

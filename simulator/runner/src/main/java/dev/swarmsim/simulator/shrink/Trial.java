@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.shrink;
 
+import dev.swarmsim.simulator.cluster.reason.FailureReason;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.Optional;
@@ -17,6 +18,17 @@ public interface Trial {
    * @param alone whether it is the only failure
    * @param traceHash equal for equal runs
    * @param endNanos when it ended, in virtual nanoseconds
+   * @param reason that of the failure, if it is known
    */
-  record Result(Optional<Failure> failure, boolean alone, String traceHash, long endNanos) {}
+  record Result(
+      Optional<Failure> failure,
+      boolean alone,
+      String traceHash,
+      long endNanos,
+      Optional<FailureReason> reason) {
+    /** Creates a result without a reason. */
+    public Result(Optional<Failure> failure, boolean alone, String traceHash, long endNanos) {
+      this(failure, alone, traceHash, endNanos, Optional.empty());
+    }
+  }
 }

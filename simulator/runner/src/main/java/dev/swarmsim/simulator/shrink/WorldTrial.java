@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.shrink;
 
 import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.diagnosis.ReasonWatch;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.RunResult;
@@ -32,7 +33,8 @@ public final class WorldTrial implements Trial {
 
   @Override
   public Result run(ScenarioSpec scenario) {
-    RunSettings seeded = options.withSeed(scenario.seed());
+    var reasons = new ReasonWatch();
+    RunSettings seeded = options.withSeed(scenario.seed()).watchedBy(reasons);
     try {
       RunResult result = runs.run(scenario, seeded);
       long broken =
@@ -43,7 +45,8 @@ public final class WorldTrial implements Trial {
           result.failure(scenario.cluster()),
           broken == 1,
           result.traceHash(),
-          result.virtualNanos());
+          result.virtualNanos(),
+          result.failure().flatMap(reasons::of));
     } catch (IllegalStateException | IllegalArgumentException | NullPointerException ours) {
       Failure failure = Failure.of("the simulator itself fails", 0, ours.toString());
       return new Result(Optional.of(failure), true, "", scenario.endsNanos());

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.verdict;
 import dev.swarmsim.simulator.cluster.stage.ClusterFormationException;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.steps.ExpectationWatch;
+import dev.swarmsim.simulator.cluster.steps.FailureText;
 import dev.swarmsim.simulator.cluster.steps.Ledger;
 import dev.swarmsim.simulator.cluster.steps.StepContext;
 import dev.swarmsim.simulator.cluster.steps.StepRunner;
@@ -66,6 +67,7 @@ final class RunLoop {
     this.steps = runner(context);
     this.expectations =
         new ExpectationWatch(infrastructure.queue(), stage.facts(), ledger, endsNanos);
+    ledger.onFailure(stage.cluster().setup().events()::checkFailed);
     scenario.expect().checks().forEach(check -> enter(check.name(), check.line()));
     stage.cluster().checks().stream()
         .filter(check -> !named.containsKey(check))
@@ -271,10 +273,14 @@ final class RunLoop {
     return endsNanos < scenario.endsNanos();
   }
 
-  /** Compares signatures; an older one may contain a password. */
+  /** Compares signatures; an older one may contain a password, or repeat its condition. */
   private boolean fails(RunResult result, String signature) {
     return Stream.concat(result.failure().stream(), result.failure(scenario.cluster()).stream())
-        .anyMatch(failure -> Passwords.hide(failure.signature()).equals(Passwords.hide(signature)));
+        .anyMatch(failure -> comparable(failure.signature()).equals(comparable(signature)));
+  }
+
+  private static String comparable(String signature) {
+    return FailureText.once(Passwords.hide(signature));
   }
 
   private boolean held(Marks marks) {

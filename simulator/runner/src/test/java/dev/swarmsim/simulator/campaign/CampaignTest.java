@@ -55,7 +55,7 @@ class CampaignTest {
     var runs = new ArrayList<RunRecord>();
     ExecutorService threads = Executors.newFixedThreadPool(jobs);
     try {
-      campaign.run(threads, jobs, runs::add);
+      campaign.run(threads, jobs, run -> runs.add(run.result()));
     } finally {
       threads.shutdown();
     }
@@ -73,7 +73,7 @@ class CampaignTest {
 
   private static List<RunRecord> read(Path file) throws IOException {
     var runs = new ArrayList<RunRecord>();
-    ResultLog.read(file, (run, build) -> runs.add(run));
+    ResultLog.read(file, (run, build) -> runs.add(run.result()));
     return runs;
   }
 
@@ -236,7 +236,7 @@ class CampaignTest {
     Path file = directory.resolve("results.jsonl");
     try (ResultLog log = ResultLog.create(file, header(scenario, "1.0"))) {
       for (RunRecord run : run(campaign(scenario, 2, Shard.WHOLE, StopRules.NONE), 1)) {
-        log.add(run);
+        log.add(CampaignRun.of(run));
       }
     }
     // Half a line, as a killed program leaves it.
@@ -245,10 +245,11 @@ class CampaignTest {
     var earlier = new ArrayList<RunRecord>();
     Campaign rest = campaign(scenario, 4, Shard.WHOLE, StopRules.NONE);
     try (ResultLog log =
-        ResultLog.resume(file, header(scenario, "1.0"), false, (run, build) -> earlier.add(run))) {
+        ResultLog.resume(
+            file, header(scenario, "1.0"), false, (run, build) -> earlier.add(run.result()))) {
       earlier.forEach(rest::skip);
       for (RunRecord run : run(rest, 1)) {
-        log.add(run);
+        log.add(CampaignRun.of(run));
       }
     }
 
@@ -280,7 +281,7 @@ class CampaignTest {
 
       try (ResultLog log =
           ResultLog.resume(file, header(scenario, "1.0"), false, (earlier, build) -> {})) {
-        log.add(runs.getFirst());
+        log.add(CampaignRun.of(runs.getFirst()));
       }
 
       assertEquals(lines(runs), lines(read(file)));
@@ -294,13 +295,13 @@ class CampaignTest {
     Path file = directory.resolve("results.jsonl");
     List<RunRecord> runs = run(campaign(scenario, 3, Shard.WHOLE, StopRules.NONE), 1);
     try (ResultLog log = ResultLog.create(file, header(scenario, "1.0"))) {
-      log.add(runs.get(0));
+      log.add(CampaignRun.of(runs.get(0)));
     }
 
     for (RunRecord run : runs.subList(1, 3)) {
       try (ResultLog log =
           ResultLog.resume(file, header(scenario, "1.1"), false, (earlier, build) -> {})) {
-        log.add(run);
+        log.add(CampaignRun.of(run));
       }
     }
 

@@ -76,7 +76,7 @@ class CandidateTesterTest {
             99);
     CandidateTester bench = SmallScenarios.bench(original, new FakeTrial(scenario -> true));
 
-    Symptom symptom = Symptom.of(bench.reproduction().ran().failure().orElseThrow());
+    Symptom symptom = Symptom.of(bench.reproduction().ran());
 
     assertFalse(symptom.shownBy(other));
     assertTrue(symptom.shownBy(same));
@@ -94,7 +94,7 @@ class CandidateTesterTest {
             Orchestrators.parser(),
             new OrderedExecutor(new DirectExecutor(), 1, limit),
             new CandidateTester.Reproduction(original, ran),
-            Symptom.of(ran.failure().orElseThrow()),
+            Symptom.of(ran),
             (before, after) -> {});
     List<ScenarioSpec> candidates =
         List.of(

@@ -155,7 +155,7 @@ class PassesTest {
             Orchestrators.parser(),
             DirectExecutor.workers(),
             new CandidateTester.Reproduction(original, ran),
-            Symptom.of(ran.failure().orElseThrow()),
+            Symptom.of(ran),
             (before, after) -> {});
 
     new CutTheEnd().improve(bench);
@@ -287,7 +287,7 @@ class PassesTest {
             Orchestrators.parser(),
             DirectExecutor.workers(),
             new CandidateTester.Reproduction(original, ran),
-            Symptom.of(ran.failure().orElseThrow()),
+            Symptom.of(ran),
             (before, after) -> {});
 
     new OtherSeeds(100).improve(bench);

@@ -39,7 +39,7 @@ final class SmallScenarios {
         Orchestrators.parser(),
         DirectExecutor.workers(),
         new CandidateTester.Reproduction(scenario, ran),
-        Symptom.of(ran.failure().orElseThrow()),
+        Symptom.of(ran),
         (before, after) -> {});
   }
 }

@@ -40,7 +40,7 @@ class StoredVerdictTest {
   @Test
   void newFailureHasTheSignatureOfAStoredOne() throws Exception {
     var runs = new ArrayList<RunRecord>();
-    ResultLog.read(stored("results.jsonl"), (run, build) -> runs.add(run));
+    ResultLog.read(stored("results.jsonl"), (run, build) -> runs.add(run.result()));
 
     Failure failure =
         runSteps("{at: 2s, on: m1, docker: node ls, shows: Unreachable}").failure().orElseThrow();

@@ -19,6 +19,7 @@ import dev.swarmsim.simulator.cluster.WorkloadStatus;
 import dev.swarmsim.simulator.cluster.diagram.DiagramCanvas;
 import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
 import dev.swarmsim.simulator.cluster.metrics.Exposition;
+import dev.swarmsim.simulator.cluster.reason.Diagnosis;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.cluster.reason.Writability;
 import dev.swarmsim.simulator.host.RunningTasks;
@@ -39,6 +40,7 @@ import dev.swarmsim.simulator.swarm.explain.SwarmReasons;
 import dev.swarmsim.simulator.world.Obstacles;
 import dev.swarmsim.simulator.world.QuietTime;
 import dev.swarmsim.simulator.world.SimWorld;
+import dev.swarmsim.simulator.world.SwarmDiagnosis;
 import dev.swarmsim.simulator.world.SwarmView;
 import dev.swarmsim.simulator.world.SwarmWritePath;
 import dev.swarmsim.simulator.world.Troubles;
@@ -176,6 +178,11 @@ public final class SwarmCluster implements SimCluster {
   @Override
   public Optional<FactReason> writeObstacle() {
     return Writability.obstacle(new SwarmWritePath(world));
+  }
+
+  @Override
+  public Diagnosis diagnosis() {
+    return new SwarmDiagnosis(world);
   }
 
   @Override

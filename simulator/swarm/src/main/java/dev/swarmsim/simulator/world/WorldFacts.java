@@ -211,7 +211,7 @@ public final class WorldFacts implements Facts {
 
   // ---- The most up-to-date manager
 
-  private Optional<Store> store() {
+  Optional<Store> store() {
     return newest().map(Manager::store);
   }
 

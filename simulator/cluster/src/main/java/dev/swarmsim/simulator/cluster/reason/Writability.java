@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.cluster.reason;
 
+import dev.swarmsim.raft.ElectionRules;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.cluster.reason.FactReason.Kind;
 import dev.swarmsim.simulator.disk.SimDisk;

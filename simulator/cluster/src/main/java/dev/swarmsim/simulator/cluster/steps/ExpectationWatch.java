@@ -60,12 +60,13 @@ public final class ExpectationWatch {
     int number =
         ledger.enter(
             "at %s: %s".formatted(Durations.format(expected.timeNanos()), expected.that().text()),
-            expected.line());
+            expected.line(),
+            expected.that());
     lastAt(expected.timeNanos(), () -> decide(number, expected.that(), true));
   }
 
   private void watch(Expectations.During span, boolean required, String word) {
-    int number = ledger.enter(word + ": " + span.that().text(), span.line());
+    int number = ledger.enter(word + ": " + span.that().text(), span.line(), span.that());
     var watched = new Span(number, span.that(), required);
     lastAt(span.fromNanos(), () -> open.add(watched));
     lastAt(
@@ -93,7 +94,8 @@ public final class ExpectationWatch {
                     Durations.format(expected.withinNanos()),
                     Durations.format(expected.afterNanos()),
                     expected.that().text()),
-            expected.line());
+            expected.line(),
+            expected.that());
     lastAt(expected.afterNanos(), () -> await(number, expected));
   }
 

@@ -2,11 +2,13 @@ package dev.swarmsim.simulator.cluster.steps;
 
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.CheckResult.Outcome;
+import dev.swarmsim.simulator.scenario.expression.Condition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /** Results of a run's checks, in order of registration. */
 public final class Ledger {
@@ -16,6 +18,13 @@ public final class Ledger {
   private final List<CheckResult> results = new ArrayList<>();
 
   private final Map<Integer, String> named = new TreeMap<>();
+  private final Map<Integer, Condition> conditions = new TreeMap<>();
+  private BiConsumer<CheckResult, Optional<Condition>> failures = (check, condition) -> {};
+
+  /** Sets the consumer of each check that fails, and of its condition if it has one. */
+  public void onFailure(BiConsumer<CheckResult, Optional<Condition>> consumer) {
+    failures = consumer;
+  }
 
   /**
    * Registers an undecided check.
@@ -25,6 +34,12 @@ public final class Ledger {
   public int enter(String name, int line) {
     results.add(new CheckResult(name, Outcome.UNDECIDED, Optional.empty(), "", line));
     return results.size() - 1;
+  }
+
+  /** Registers the check of a condition. */
+  int enter(String name, int line, Condition condition) {
+    conditions.put(results.size(), condition);
+    return enter(name, line);
   }
 
   /**
@@ -52,11 +67,8 @@ public final class Ledger {
 
   /** Decides a check. Later decisions are ignored. */
   public void decide(int number, Outcome outcome, long timeNanos, String detail) {
-    CheckResult open = results.get(number);
-    if (open.outcome() == Outcome.UNDECIDED) {
-      results.set(
-          number,
-          new CheckResult(open.name(), outcome, Optional.of(timeNanos), detail, open.line()));
+    if (open(number)) {
+      set(number, outcome, timeNanos, detail);
     }
   }
 
@@ -64,11 +76,17 @@ public final class Ledger {
    * Fails a check, even one that has held so far, as a repeated step may. The first failure stays.
    */
   public void fail(int number, long timeNanos, String detail) {
+    if (results.get(number).outcome() != Outcome.BROKEN) {
+      set(number, Outcome.BROKEN, timeNanos, detail);
+    }
+  }
+
+  private void set(int number, Outcome outcome, long timeNanos, String detail) {
     CheckResult old = results.get(number);
-    if (old.outcome() != Outcome.BROKEN) {
-      results.set(
-          number,
-          new CheckResult(old.name(), Outcome.BROKEN, Optional.of(timeNanos), detail, old.line()));
+    results.set(
+        number, new CheckResult(old.name(), outcome, Optional.of(timeNanos), detail, old.line()));
+    if (outcome == Outcome.BROKEN) {
+      failures.accept(results.get(number), Optional.ofNullable(conditions.get(number)));
     }
   }
 

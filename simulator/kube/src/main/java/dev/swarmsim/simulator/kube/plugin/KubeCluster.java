@@ -15,6 +15,7 @@ import dev.swarmsim.simulator.cluster.diagram.DiagramCanvas;
 import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
 import dev.swarmsim.simulator.cluster.metrics.Exposition;
 import dev.swarmsim.simulator.cluster.metrics.MemberMetrics;
+import dev.swarmsim.simulator.cluster.reason.Diagnosis;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.explain.Reasons;
 import dev.swarmsim.simulator.host.ScenarioBehaviours;
@@ -158,6 +159,11 @@ public final class KubeCluster implements SimCluster {
   @Override
   public Optional<FactReason> writeObstacle() {
     return software.writeObstacle();
+  }
+
+  @Override
+  public Diagnosis diagnosis() {
+    return new KubeDiagnosis(software);
   }
 
   @Override
