@@ -17,10 +17,11 @@ import java.util.concurrent.TimeUnit;
 
 /** The command-line clients of a stage: the orchestrator's own, and docker if it has containers. */
 public final class StageCommands {
-  private static final int TIMED_OUT = 124;
+  /** Exit code of a command that has timed out. */
+  public static final int TIMED_OUT = 124;
 
   /** Startup time of a client. Keeps consecutive commands from having the same timestamp. */
-  private static final long STARTS_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+  public static final long STARTS_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final SimStage stage;
   private final ScenarioFiles files;
