@@ -14,6 +14,7 @@ import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -104,6 +105,11 @@ public final class ScenarioTests {
   private static List<Path> files(Path directory) {
     try (Stream<Path> files = Files.list(directory)) {
       return files.filter(file -> file.toString().endsWith(".yaml")).sorted().toList();
+    } catch (NoSuchFileException missing) {
+      throw new UncheckedIOException(
+          "there is no directory %s; create it, and put scenario files (.yaml) into it"
+              .formatted(directory.toAbsolutePath()),
+          missing);
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
