@@ -5,13 +5,14 @@ import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.testkit.raft.TimedFault;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
  * A sequence of non-overlapping faults. A property declares it as {@code @ForAll FaultSchedule}; on
- * failure it shrinks to fewer and shorter faults.
+ * failure it shrinks to fewer and shorter faults. Those of a {@link FaultTimeline} may overlap.
  *
  * @param faults the faults, in order
  */
@@ -25,6 +26,18 @@ public record FaultSchedule(List<Fault> faults) {
     return faults.stream()
         .map(fault -> fault.pause().plus(fault.length()))
         .reduce(Duration.ZERO, Duration::plus);
+  }
+
+  /** Returns the same faults, each with its start time. */
+  public FaultTimeline toTimeline() {
+    var entries = new ArrayList<FaultTimeline.Entry>();
+    Duration end = Duration.ZERO;
+    for (Fault fault : faults) {
+      Duration start = end.plus(fault.pause());
+      entries.add(new FaultTimeline.Entry(start, fault.action(), fault.length()));
+      end = start.plus(fault.length());
+    }
+    return new FaultTimeline(entries);
   }
 
   @Override

@@ -77,6 +77,22 @@ public final class KubernetesArbitraries {
     return SwarmArbitraries.schedulesOf(faults(Arbitraries.of(targets)));
   }
 
+  /**
+   * Generates one to six faults that may overlap and may take the quorum: each hits the leader,
+   * one, most or all control planes, or one or all workers.
+   */
+  public static Arbitrary<FaultTimeline> timelines() {
+    return SwarmArbitraries.timelinesOf(actions(SwarmArbitraries.anyTarget()));
+  }
+
+  /**
+   * Generates one to six faults on the given targets. Each starts within a minute, and lasts up to
+   * a minute.
+   */
+  public static Arbitrary<FaultTimeline> timelines(Target... targets) {
+    return SwarmArbitraries.timelinesOf(actions(Arbitraries.of(targets)));
+  }
+
   /** Generates one fault with a duration. */
   public static Arbitrary<FaultSchedule.Fault> faults(Arbitrary<? extends Target> targets) {
     return SwarmArbitraries.timed(actions(targets));

@@ -83,7 +83,7 @@ public final class ServedCluster implements AutoCloseable {
           SessionWorld.open(
               header,
               scenario,
-              options.toSettings().loggedTo(driver::append).watchedBy(journal),
+              driver.watching(options).watchedBy(journal),
               EngineServer.handlers(scenario.cluster(), Orchestrators.parser()),
               journal);
       this.live = world.live();
@@ -312,7 +312,7 @@ public final class ServedCluster implements AutoCloseable {
   /** Skips virtual time until a condition holds, and fails after a limit of virtual time. */
   public ServedCluster eventually(Duration within, String condition) {
     long endNanos = onStage(Stage::nowNanos) + within.toNanos();
-    while (!holds(condition) && onStage(Stage::nowNanos) < endNanos) {
+    while (!holdsYet(condition) && onStage(Stage::nowNanos) < endNanos) {
       runFor(Duration.ofMillis(250));
     }
     return expect(condition);
@@ -322,7 +322,14 @@ public final class ServedCluster implements AutoCloseable {
    * Waits for a condition that a client has to bring about, and fails after a limit of real time.
    */
   public ServedCluster await(Duration within, String condition) {
-    return poll(within, () -> holds(condition)) ? this : expect(condition);
+    if (!poll(within, () -> holdsYet(condition))) {
+      return expect(condition);
+    }
+    return onStage(
+        stage -> {
+          driver.missingName(driver.read(condition)).ifPresent(driver::warn);
+          return this;
+        });
   }
 
   /** Like {@link #await(Duration, String)}, for any test. */
@@ -337,6 +344,11 @@ public final class ServedCluster implements AutoCloseable {
                       + " of real time"));
     }
     return this;
+  }
+
+  /** Evaluates a condition without a warning, since a client may still create its workload. */
+  private boolean holdsYet(String condition) {
+    return onStage(stage -> driver.read(condition).holds(stage.facts()));
   }
 
   private static boolean poll(Duration within, BooleanSupplier condition) {

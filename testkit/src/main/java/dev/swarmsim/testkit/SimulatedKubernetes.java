@@ -1,7 +1,6 @@
 package dev.swarmsim.testkit;
 
 import dev.swarmsim.simulator.cluster.stage.SimStage;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.Stage;
@@ -15,12 +14,12 @@ import java.util.stream.Stream;
  * invariants are checked after every event. It fails as a {@link SimulatedSwarm} does.
  */
 public final class SimulatedKubernetes {
-  private final StageDriver driver;
+  private final SteppedCluster driver;
   private final SimStage stage;
 
   SimulatedKubernetes(ScenarioSpec scenario, RunOptions options) {
-    this.driver = new StageDriver(scenario, options, 0);
-    this.stage = Orchestrators.open(scenario, options.toSettings().loggedTo(driver::append), 0);
+    this.driver = new SteppedCluster(scenario, options);
+    this.stage = driver.stage();
   }
 
   /**
@@ -35,6 +34,7 @@ public final class SimulatedKubernetes {
 
   /** Returns the underlying stage, for operations that this class does not offer. */
   public ClusterStage stage() {
+    driver.recording().omit("any change made through stage()");
     return ClusterStage.of(stage);
   }
 
@@ -55,8 +55,8 @@ public final class SimulatedKubernetes {
         Stream.concat(stage.facts().leader().stream(), stage.names().stream())
             .filter(stage.cluster()::acceptsCommands)
             .findFirst()
-            .orElseThrow(() -> driver.failure(stage, "no API server is running"));
-    return driver.output(stage, "kubectl " + line, kubectlOn(node, line));
+            .orElseThrow(() -> driver.unreachable("no API server is running", line));
+    return driver.output(node, line);
   }
 
   /**
@@ -65,18 +65,24 @@ public final class SimulatedKubernetes {
    * @return its exit code and output; exit code 124 after a timeout of two minutes of virtual time
    */
   public Stage.Printed kubectlOn(String node, String line) {
-    return stage.commands().run("kubectl", node, line, StageDriver.COMMAND_TIMEOUT_NANOS);
+    return driver.command(node, line);
   }
 
   /** Like {@link SimulatedSwarm#inject(String)}. A fault may also name a {@code process}. */
   public SimulatedKubernetes inject(String step) {
-    driver.inject(stage, step);
+    driver.inject(step);
     return this;
   }
 
   /** Like {@link SimulatedSwarm#inject(FaultSchedule)}. */
   public SimulatedKubernetes inject(FaultSchedule schedule) {
-    driver.inject(stage, schedule);
+    driver.inject(schedule);
+    return this;
+  }
+
+  /** Like {@link SimulatedSwarm#inject(FaultTimeline)}. */
+  public SimulatedKubernetes inject(FaultTimeline faults) {
+    driver.inject(faults);
     return this;
   }
 
@@ -87,31 +93,49 @@ public final class SimulatedKubernetes {
 
   /** Advances virtual time. */
   public SimulatedKubernetes runFor(Duration time) {
-    stage.runFor(time.toNanos());
+    driver.runFor(time);
     return this;
   }
 
   /** Like {@link SimulatedSwarm#holds}. */
   public boolean holds(String condition) {
-    return driver.holds(stage, condition);
+    return driver.holds(condition);
   }
 
   /** Asserts that a condition holds now. */
   public SimulatedKubernetes expect(String condition) {
-    driver.expect(stage, condition);
+    driver.expect(condition);
     return this;
   }
 
   /** Asserts that a condition becomes true within a time limit, and returns as soon as it does. */
   public SimulatedKubernetes eventually(Duration within, String condition) {
-    driver.eventually(stage, within, condition);
+    driver.eventually(within, condition);
     return this;
   }
 
-  /** Asserts that a condition holds throughout a period, evaluating it every 100 ms. */
+  /**
+   * Asserts that a condition holds from now on for a period, after every instant that has events.
+   */
   public SimulatedKubernetes always(Duration time, String condition) {
-    driver.always(stage, time, condition);
+    driver.always(time, condition);
     return this;
+  }
+
+  /** Like {@link SimulatedSwarm#alwaysUnder(FaultTimeline, String)}. */
+  public SimulatedKubernetes alwaysUnder(FaultTimeline faults, String condition) {
+    return alwaysUnder(faults, SteppedCluster.AFTER_FAULTS, condition);
+  }
+
+  /** Like {@link #alwaysUnder(FaultTimeline, String)}, with another time after the last fault. */
+  public SimulatedKubernetes alwaysUnder(FaultTimeline faults, Duration after, String condition) {
+    driver.alwaysUnder(faults, after, condition);
+    return this;
+  }
+
+  /** Like {@link #alwaysUnder(FaultTimeline, String)}, for faults that follow one another. */
+  public SimulatedKubernetes alwaysUnder(FaultSchedule faults, String condition) {
+    return alwaysUnder(faults.toTimeline(), condition);
   }
 
   /**

@@ -1,7 +1,6 @@
 package dev.swarmsim.testkit;
 
 import dev.swarmsim.simulator.cluster.stage.SimStage;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.run.Stage;
 import dev.swarmsim.simulator.run.WorldStage;
@@ -16,20 +15,18 @@ import java.util.Optional;
  *
  * <p>A failed command or expectation throws an {@link AssertionError} with the seed and the last
  * log lines. A violated invariant throws a {@link
- * dev.swarmsim.simulator.run.BrokenInvariantException}.
+ * dev.swarmsim.simulator.run.BrokenInvariantException}. Both name a scenario file that repeats the
+ * test. The system property {@code swarmsim.failures} chooses its directory, or is {@code off}.
  */
 public final class SimulatedSwarm {
-  private final StageDriver driver;
+  private final SteppedCluster driver;
   private final SimStage stage;
   private final WorldStage released;
 
   SimulatedSwarm(SwarmBuilder made) {
-    this.driver = new StageDriver(made.scenario(), made.options(), 0);
-    this.stage =
-        Orchestrators.open(
-            made.scenario().runBy(OrchestratorProfile.SWARM),
-            made.options().toSettings().loggedTo(driver::append),
-            0);
+    this.driver =
+        new SteppedCluster(made.scenario().runBy(OrchestratorProfile.SWARM), made.options());
+    this.stage = driver.stage();
     this.released = (WorldStage) ClusterStage.of(stage);
   }
 
@@ -45,6 +42,7 @@ public final class SimulatedSwarm {
 
   /** Returns the underlying stage, for operations that this class does not offer. */
   public WorldStage stage() {
+    driver.recording().omit("any change made through stage()");
     return released;
   }
 
@@ -61,7 +59,7 @@ public final class SimulatedSwarm {
    * @return its standard output
    */
   public String docker(String line) {
-    return driver.output(stage, "docker " + line, dockerOn(commandNode(), line));
+    return driver.output(commandNode(line), line);
   }
 
   /**
@@ -70,16 +68,16 @@ public final class SimulatedSwarm {
    * @return its exit code and output; exit code 124 after a timeout of two minutes of virtual time
    */
   public Stage.Printed dockerOn(String node, String line) {
-    return stage.docker(node, line, StageDriver.COMMAND_TIMEOUT_NANOS);
+    return driver.command(node, line);
   }
 
-  private String commandNode() {
+  private String commandNode(String line) {
     return stage
         .facts()
         .leader()
         .filter(leader -> stage.engine(leader).isPresent())
         .or(() -> managers().filter(stage::runs).findFirst())
-        .orElseThrow(() -> driver.failure(stage, "no manager is running"));
+        .orElseThrow(() -> driver.unreachable("no manager is running", line));
   }
 
   private java.util.stream.Stream<String> managers() {
@@ -93,16 +91,26 @@ public final class SimulatedSwarm {
    * @throws IllegalArgumentException if the step is invalid
    */
   public SimulatedSwarm inject(String step) {
-    driver.inject(stage, step);
+    driver.inject(step);
     return this;
   }
 
   /**
    * Injects faults one after another and advances time until the last has ended. Skips a fault
-   * whose target matches no node, such as {@code leader} during an election.
+   * whose target matches no node, such as {@code leader} during an election, with a warning. To
+   * test a condition meanwhile, use {@link #alwaysUnder(FaultSchedule, String)}.
    */
   public SimulatedSwarm inject(FaultSchedule schedule) {
-    driver.inject(stage, schedule);
+    driver.inject(schedule);
+    return this;
+  }
+
+  /**
+   * Injects faults that may overlap, and advances time until all have ended. The faults must
+   * happen, as for {@link #alwaysUnder(FaultTimeline, String)}.
+   */
+  public SimulatedSwarm inject(FaultTimeline faults) {
+    driver.inject(faults);
     return this;
   }
 
@@ -133,6 +141,7 @@ public final class SimulatedSwarm {
    * starts stopped ones.
    */
   public SimulatedSwarm heal() {
+    driver.recording().addHeal(stage.nowNanos());
     released.faults().heal(Optional.empty());
     released.faults().revive(stage.names());
     return this;
@@ -140,7 +149,7 @@ public final class SimulatedSwarm {
 
   /** Advances virtual time. */
   public SimulatedSwarm runFor(Duration time) {
-    stage.runFor(time.toNanos());
+    driver.runFor(time);
     return this;
   }
 
@@ -151,25 +160,51 @@ public final class SimulatedSwarm {
    * @throws IllegalArgumentException if the condition is invalid
    */
   public boolean holds(String condition) {
-    return driver.holds(stage, condition);
+    return driver.holds(condition);
   }
 
   /** Asserts that a condition holds now. */
   public SimulatedSwarm expect(String condition) {
-    driver.expect(stage, condition);
+    driver.expect(condition);
     return this;
   }
 
   /** Asserts that a condition becomes true within a time limit, and returns as soon as it does. */
   public SimulatedSwarm eventually(Duration within, String condition) {
-    driver.eventually(stage, within, condition);
+    driver.eventually(within, condition);
     return this;
   }
 
-  /** Asserts that a condition holds throughout a period, evaluating it every 100 ms. */
+  /**
+   * Asserts that a condition holds from now on for a period, after every instant that has events.
+   */
   public SimulatedSwarm always(Duration time, String condition) {
-    driver.always(stage, time, condition);
+    driver.always(time, condition);
     return this;
+  }
+
+  /**
+   * Injects faults, and asserts that a condition holds from now until one minute after the last has
+   * ended. It is evaluated after every instant that has events. The timeline starts at the next
+   * whole second.
+   *
+   * <p>It also fails if the condition names a workload that never existed, if a fault cannot be
+   * injected, or if no fault has an effect. In a jqwik property, whose faults are random, a fault
+   * that cannot be injected gets a warning, and a try without any effect is discarded.
+   */
+  public SimulatedSwarm alwaysUnder(FaultTimeline faults, String condition) {
+    return alwaysUnder(faults, SteppedCluster.AFTER_FAULTS, condition);
+  }
+
+  /** Like {@link #alwaysUnder(FaultTimeline, String)}, with another time after the last fault. */
+  public SimulatedSwarm alwaysUnder(FaultTimeline faults, Duration after, String condition) {
+    driver.alwaysUnder(faults, after, condition);
+    return this;
+  }
+
+  /** Like {@link #alwaysUnder(FaultTimeline, String)}, for faults that follow one another. */
+  public SimulatedSwarm alwaysUnder(FaultSchedule faults, String condition) {
+    return alwaysUnder(faults.toTimeline(), condition);
   }
 
   /**

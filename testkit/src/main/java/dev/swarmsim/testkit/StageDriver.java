@@ -1,40 +1,35 @@
 package dev.swarmsim.testkit;
 
-import dev.swarmsim.simulator.cluster.stage.SimStage;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.WorkloadNames;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.Stage;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
-import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.ExpressionException;
 import dev.swarmsim.simulator.scenario.expression.ExpressionParser;
 import dev.swarmsim.simulator.scenario.expression.WorkloadName;
 import dev.swarmsim.simulator.scenario.read.Vocabularies;
 import dev.swarmsim.simulator.text.Durations;
-import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * What a test does with a cluster of either orchestrator: steps, conditions, and their failures.
- */
+/** What stepped and served clusters share: conditions, warnings, and the log in a failure. */
 final class StageDriver {
-  static final long COMMAND_TIMEOUT_NANOS = Duration.ofMinutes(2).toNanos();
-
-  private static final long POLL_NANOS = Duration.ofMillis(100).toNanos();
   private static final int LAST_LINES = 20;
 
   private final long seed;
   private final long beganNanos;
   private final ClusterLayout cluster;
   private final ArrayDeque<RunLogLine> log = new ArrayDeque<>();
-  private int steps;
+  private final WorkloadNames names = new WorkloadNames();
+  private final Set<String> warnings = new HashSet<>();
 
   StageDriver(ScenarioSpec scenario, RunOptions options, long beganNanos) {
     this.beganNanos = beganNanos;
@@ -46,8 +41,13 @@ final class StageDriver {
     return seed;
   }
 
+  /** Returns the settings with which the stage must be opened. */
+  RunSettings watching(RunOptions options) {
+    return options.toSettings().loggedTo(this::append).watchedBy(names);
+  }
+
   /** Keeps a line for the message of a failure, and prints a warning immediately. */
-  void append(RunLogLine line) {
+  private void append(RunLogLine line) {
     if (line.text().startsWith(WorkloadName.AMBIGUOUS)) {
       System.err.println(line.text());
     }
@@ -57,73 +57,51 @@ final class StageDriver {
     }
   }
 
-  /** Runs a step that is written as in a scenario. */
-  void inject(SimStage stage, String text) {
-    try {
-      Step step = Orchestrators.parser().step(cluster, text, "step-" + ++steps, stage.nowNanos());
-      Optional<String> error = stage.act(step);
-      if (error.isPresent()) {
-        throw failure(stage, step.action() + ": " + error.get());
-      }
-    } catch (ScenarioException invalid) {
-      throw new IllegalArgumentException(invalid.getMessage(), invalid);
-    }
-  }
-
-  void inject(SimStage stage, FaultSchedule schedule) {
-    for (FaultSchedule.Fault fault : schedule.faults()) {
-      stage.runFor(fault.pause().toNanos());
-      var unused = stage.act(fault.step("step-" + ++steps, stage.nowNanos()));
-      stage.runFor(fault.length().toNanos());
+  /** Prints a warning once for this cluster, or once for all tries of a property. */
+  void warn(String text) {
+    if (warnings.add(text)) {
+      RunningProperty.current()
+          .ifPresentOrElse(
+              property -> property.warn(text), () -> System.err.println("warning: " + text));
     }
   }
 
   /** Returns the output of a command that must have succeeded. */
   String output(Stage stage, String command, Stage.Printed printed) {
     if (printed.exitCode() != 0) {
-      throw failure(
-          stage,
-          "%s ended with exit code %s: %s"
-              .formatted(command, printed.exitCode(), printed.stderr().strip()));
+      throw failure(stage, exitText(command, printed));
     }
     return printed.stdout();
   }
 
+  static String exitText(String command, Stage.Printed printed) {
+    return "%s ended with exit code %s: %s"
+        .formatted(command, printed.exitCode(), printed.stderr().strip());
+  }
+
+  /** Evaluates a condition, and warns if it names a workload that has never existed. */
   boolean holds(Stage stage, String condition) {
-    return read(condition).holds(stage.facts());
+    Condition that = read(condition);
+    missingName(that).ifPresent(this::warn);
+    return that.holds(stage.facts());
   }
 
   void expect(Stage stage, String condition) {
-    Condition that = read(condition);
-    if (!that.holds(stage.facts())) {
-      throw failure(stage, "condition not met: " + that.explain(stage.facts()));
+    if (!holds(stage, condition)) {
+      throw failure(stage, "condition not met: " + read(condition).explain(stage.facts()));
     }
   }
 
-  void eventually(Stage stage, Duration within, String condition) {
-    Condition that = read(condition);
-    long deadline = stage.nowNanos() + within.toNanos();
-    while (!that.holds(stage.facts())) {
-      if (stage.nowNanos() >= deadline) {
-        throw failure(
-            stage,
-            "condition not met within %s: %s"
-                .formatted(Durations.format(within.toNanos()), that.explain(stage.facts())));
-      }
-      stage.runTo(Math.min(deadline, stage.nowNanos() + POLL_NANOS));
-    }
+  /** Describes a workload of a condition that has never existed, if any. */
+  Optional<String> missingName(Condition that) {
+    return names.missingIn(that);
   }
 
-  void always(Stage stage, Duration time, String condition) {
-    long end = stage.nowNanos() + time.toNanos();
-    expect(stage, condition);
-    while (stage.nowNanos() < end) {
-      stage.runTo(Math.min(end, stage.nowNanos() + POLL_NANOS));
-      expect(stage, condition);
-    }
+  Condition read(String condition) {
+    return read(condition, cluster);
   }
 
-  private Condition read(String condition) {
+  static Condition read(String condition, ClusterLayout cluster) {
     try {
       return ExpressionParser.parse(condition, Vocabularies.of(cluster));
     } catch (ExpressionException invalid) {

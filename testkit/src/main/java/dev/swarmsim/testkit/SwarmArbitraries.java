@@ -17,6 +17,7 @@ public final class SwarmArbitraries {
   private static final int MAX_FAULTS = 6;
   private static final int MAX_PAUSE_SECONDS = 20;
   private static final int MAX_FAULT_SECONDS = 40;
+  private static final int MAX_TIMELINE_SECONDS = 60;
 
   private SwarmArbitraries() {}
 
@@ -56,6 +57,41 @@ public final class SwarmArbitraries {
 
   static Arbitrary<FaultSchedule> schedulesOf(Arbitrary<FaultSchedule.Fault> faults) {
     return faults.list().ofMinSize(0).ofMaxSize(MAX_FAULTS).map(FaultSchedule::new);
+  }
+
+  /**
+   * Generates one to six faults that may overlap and may take the quorum: each hits the leader,
+   * one, most or all managers, or one or all workers.
+   */
+  public static Arbitrary<FaultTimeline> timelines() {
+    return timelinesOf(actions(anyTarget()));
+  }
+
+  /**
+   * Generates one to six faults on the given targets. Each starts within a minute, and lasts up to
+   * a minute.
+   */
+  public static Arbitrary<FaultTimeline> timelines(Target... targets) {
+    return timelinesOf(actions(Arbitraries.of(targets)));
+  }
+
+  /** Generates timelines of the given faults, for either orchestrator. */
+  public static Arbitrary<FaultTimeline> timelinesOf(Arbitrary<? extends Action> faults) {
+    Arbitrary<FaultTimeline.Entry> entries =
+        Combinators.combine(
+                seconds(0, MAX_TIMELINE_SECONDS), faults, seconds(1, MAX_TIMELINE_SECONDS))
+            .as(FaultTimeline.Entry::new);
+    return entries.list().ofMinSize(1).ofMaxSize(MAX_FAULTS).map(FaultTimeline::new);
+  }
+
+  static Arbitrary<Target> anyTarget() {
+    return Arbitraries.of(
+        Target.Group.LEADER,
+        Target.Group.A_LIVE_MANAGER,
+        Target.Group.A_LIVE_WORKER,
+        Target.Group.MAJORITY,
+        Target.Group.MANAGERS,
+        Target.Group.WORKERS);
   }
 
   /** Generates one fault with a duration. */

@@ -1,0 +1,79 @@
+package dev.swarmsim.testkit;
+
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
+import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The scenario file of a failed test, and the result of running it.
+ *
+ * @param yaml the content of the file
+ * @param scenario as read from that content; empty if it is invalid
+ * @param difference how its run differs from the test; empty if it fails in the same way
+ */
+record Replay(String yaml, Optional<ScenarioSpec> scenario, Optional<String> difference) {
+  /** How long a run continues after the time of the test's failure. */
+  private static final long MARGIN_NANOS = Duration.ofMinutes(1).toNanos();
+
+  /** Runs a recorded test, and compares its first failure with the test's. */
+  static Replay of(ScenarioSpec recorded, FailedCheck check, long failedNanos) {
+    Replay plain = run(recorded, check, failedNanos);
+    if (plain.difference().isEmpty()) {
+      return plain;
+    }
+    for (ScenarioSpec reordered :
+        List.of(StepOrder.delayed(recorded), StepOrder.triggered(recorded))) {
+      Replay replay = run(reordered, check, failedNanos);
+      if (replay.difference().isEmpty()) {
+        return replay;
+      }
+    }
+    return plain;
+  }
+
+  private static Replay run(ScenarioSpec recorded, FailedCheck check, long failedNanos) {
+    String yaml = ScenarioWriter.write(recorded);
+    try {
+      ScenarioSpec read = Orchestrators.parser().read("scenario", yaml);
+      return new Replay(yaml, Optional.of(read), compare(read, check, failedNanos));
+    } catch (ScenarioException invalid) {
+      return new Replay(
+          yaml, Optional.empty(), Optional.of("it is invalid: " + invalid.getMessage()));
+    }
+  }
+
+  private static Optional<String> compare(
+      ScenarioSpec scenario, FailedCheck check, long failedNanos) {
+    RunResult result =
+        ScenarioRun.run(scenario, RunSettings.DEFAULT.until(failedNanos + MARGIN_NANOS));
+    Optional<CheckResult> first =
+        result.checks().stream()
+            .filter(one -> one.outcome() == CheckResult.Outcome.BROKEN)
+            .min(Comparator.comparing(one -> one.timeNanos().orElseThrow()));
+    if (first.isEmpty()) {
+      return Optional.of("no check fails at that time");
+    }
+    CheckResult broken = first.get();
+    long brokenNanos = broken.timeNanos().orElseThrow();
+    // A run has no timeout for commands, so a step may fail at another time.
+    boolean onTime =
+        check instanceof FailedCheck.LastStep
+            || Math.abs(brokenNanos - failedNanos) <= scenario.steps().size();
+    if (onTime && check.matches(broken, scenario)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "at %s it fails \"%s\" with: %s"
+            .formatted(Durations.format(brokenNanos), broken.name(), broken.detail()));
+  }
+}
