@@ -51,7 +51,16 @@ class ScenarioReportsTest {
     var page = new StringBuilder();
 
     ReportPage.write(
-        new Report(scenario, result, recorder, "swarmsim run", "1", "test", "", Optional.empty()),
+        new Report(
+            scenario,
+            result,
+            recorder,
+            "swarmsim run",
+            "1",
+            "test",
+            "",
+            Optional.empty(),
+            List.of()),
         page);
 
     assertTrue(page.length() < LARGEST_PAGE, page.length() + " characters");

@@ -7,9 +7,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Saves the scenario of a failed test, and adds its file and its result to the test's error. */
+/**
+ * Saves the scenario of a failed test, and adds its explanation and its file to the test's error.
+ */
 final class FailureReport {
   private final String test = FailureFiles.callingTest();
   private final ScenarioSpec recorded;
@@ -54,20 +57,22 @@ final class FailureReport {
   }
 
   private String text() {
+    var lines = new ArrayList<String>();
     try {
-      Optional<Path> directory = FailureFiles.directory();
-      if (directory.isEmpty()) {
-        return "";
-      }
       Replay replay = Replay.of(recorded, check, failedNanos);
-      return describe(replay, FailureFiles.write(directory.get(), test, replay.yaml()));
+      lines.addAll(replay.explanation());
+      Optional<Path> directory = FailureFiles.directory();
+      if (directory.isPresent()) {
+        lines.addAll(describe(replay, FailureFiles.write(directory.get(), test, replay.yaml())));
+      }
     } catch (IOException | RuntimeException unsaved) {
       // This must not hide the failure of the test.
-      return "\n  the scenario could not be saved: " + unsaved;
+      lines.add("the scenario could not be saved: " + unsaved);
     }
+    return lines.stream().map(line -> "\n  " + line).collect(Collectors.joining());
   }
 
-  private String describe(Replay replay, Path file) {
+  private List<String> describe(Replay replay, Path file) {
     var lines = new ArrayList<String>();
     lines.add("scenario: " + file);
     lines.add(
@@ -76,7 +81,7 @@ final class FailureReport {
             .map(difference -> "it does not fail in the same way: " + difference)
             .orElse("it fails in the same way; open it with swarmsim run, report or step"));
     omissions.forEach(omission -> lines.add("it lacks " + omission));
-    return "\n  " + String.join("\n  ", lines);
+    return lines;
   }
 
   private static final class ScenarioHint extends Exception {

@@ -1,5 +1,6 @@
 package dev.swarmsim.testkit;
 
+import dev.swarmsim.simulator.cause.FailureExplainer;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.CheckResult;
@@ -39,6 +40,16 @@ record Replay(String yaml, Optional<ScenarioSpec> scenario, Optional<String> dif
       }
     }
     return plain;
+  }
+
+  /** Returns what {@code run} says under the failed check; nothing if the test failed otherwise. */
+  List<String> explanation() {
+    if (difference.isPresent()) {
+      return List.of();
+    }
+    ScenarioSpec spec = scenario.orElseThrow();
+    RunResult result = ScenarioRun.run(spec, RunSettings.DEFAULT);
+    return FailureExplainer.explain(spec, RunSettings.DEFAULT, result).getFirst().lines();
   }
 
   private static Replay run(ScenarioSpec recorded, FailedCheck check, long failedNanos) {

@@ -3,6 +3,8 @@ package dev.swarmsim.testkit;
 import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.swarmsim.simulator.cause.FailureExplainer;
+import dev.swarmsim.simulator.cause.FailureExplanation;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunOptions;
@@ -81,7 +83,8 @@ public final class ScenarioTests {
   public static RunResult assertHolds(ScenarioSpec scenario, RunOptions options) {
     RunResult result = ScenarioRun.run(scenario, options.toSettings());
     if (!result.held()) {
-      throw new AssertionError(report(result));
+      throw new AssertionError(
+          report(result, FailureExplainer.explain(scenario, options.toSettings(), result)));
     }
     return result;
   }
@@ -115,7 +118,7 @@ public final class ScenarioTests {
     }
   }
 
-  private static String report(RunResult result) {
+  private static String report(RunResult result, List<FailureExplanation> explanations) {
     List<CheckResult> bad =
         result.checks().stream()
             .filter(check -> check.outcome() != CheckResult.Outcome.HELD)
@@ -126,10 +129,12 @@ public final class ScenarioTests {
             result.seed(),
             bad.isEmpty()
                 ? "  the scenario expects a failure, but every check held"
-                : bad.stream().map(ScenarioTests::line).collect(Collectors.joining("\n")));
+                : bad.stream()
+                    .map(check -> line(check, explanations))
+                    .collect(Collectors.joining("\n")));
   }
 
-  private static String line(CheckResult check) {
+  private static String line(CheckResult check, List<FailureExplanation> explanations) {
     return String.format(
         Locale.ROOT,
         "  line %d, %s at %.3f s: %s: %s",
@@ -137,7 +142,7 @@ public final class ScenarioTests {
         check.outcome(),
         check.timeNanos().orElse(0L) / NANOS,
         check.name(),
-        check.detail());
+        String.join("\n    ", FailureExplanation.linesFor(check, explanations)));
   }
 
   /** Like {@link #assertHolds(ScenarioSpec, RunOptions)}. */

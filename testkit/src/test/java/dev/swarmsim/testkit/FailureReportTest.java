@@ -28,6 +28,16 @@ class FailureReportTest {
   private final SimulatedSwarm swarm = SimulatedSwarm.of(3, 1).seed(-7).start();
 
   @Test
+  void messageHasTheReasonAndTheStepThatRunGives() {
+    swarm.inject("{stall: managers}");
+
+    String message = message(() -> swarm.expect("writable"));
+
+    assertTrue(message.contains("every write waits for the stalled disk of m1, m2, m3"), message);
+    assertTrue(message.contains("The run passes without the step \"stalled disk on"), message);
+  }
+
+  @Test
   void failedCommandFailsInTheScenario() {
     assertEquals(1, swarm.dockerOn("w1", "node ls").exitCode());
 

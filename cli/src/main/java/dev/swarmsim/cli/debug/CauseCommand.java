@@ -13,6 +13,7 @@ import dev.swarmsim.cli.report.CauseReport;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.cause.Cause;
 import dev.swarmsim.simulator.cause.CauseSearch;
+import dev.swarmsim.simulator.cause.FailureExplainer;
 import dev.swarmsim.simulator.cause.ReseededRun;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.report.ReportRecorder;
@@ -132,7 +133,10 @@ public final class CauseCommand extends CliCommand {
     ReportSink.write(
         page,
         out ->
-            new HtmlReportWriter(context, selection.notice().note(failing.traceHash()))
+            new HtmlReportWriter(
+                    context,
+                    selection.notice().note(failing.traceHash()),
+                    FailureExplainer.explain(scenario, selection.options(), failing))
                 .write(selection.named(), scenario, failing, recorder, Optional.of(cause), out));
   }
 

@@ -19,6 +19,7 @@ import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.cli.text.ShellQuoting;
 import dev.swarmsim.server.RequestReporter;
 import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.cause.FailureExplainer;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.report.ReportRecorder;
 import dev.swarmsim.simulator.report.StillPicture;
@@ -95,7 +96,10 @@ public final class ReportCommand extends CliCommand {
       if (frame.isPresent()) {
         return writeFrame(scenario, recorder, out);
       }
-      new HtmlReportWriter(context, notice.note(result.traceHash()))
+      new HtmlReportWriter(
+              context,
+              notice.note(result.traceHash()),
+              FailureExplainer.explain(scenario, options, result))
           .write(selection.named(), scenario, result, recorder, out);
       out.commit();
     }

@@ -10,22 +10,28 @@ import dev.swarmsim.cli.recording.RunSelection;
 import dev.swarmsim.cli.recording.Session;
 import dev.swarmsim.cli.text.DurationConverter;
 import dev.swarmsim.server.session.Journal;
+import dev.swarmsim.simulator.cause.FailureExplainer;
+import dev.swarmsim.simulator.cause.FailureExplanation;
 import dev.swarmsim.simulator.cluster.Explainer;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.explain.NoSuchSubjectException;
+import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.text.VirtualTimes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Runs a scenario and explains its elections, services or tasks. */
+/** Runs a scenario and explains its failures, elections, services or tasks. */
 @picocli.CommandLine.Command(
-    header = "Explains a run's elections, or the history of a service or pod.",
+    header = "Explains a run's failure or elections, or a service or pod.",
     footer = {
+      "  swarmsim explain failing.yaml  what failed, since when, and why",
       "  swarmsim explain leader-crash elections  candidates, votes, reasons",
       "  swarmsim explain worker-lost web  why its tasks moved",
       "  swarmsim explain k8s-worker-lost web --at 2m  why its pods have not moved",
@@ -38,12 +44,13 @@ public final class ExplainCommand extends CliCommand {
 
   @Parameters(
       index = "1..*",
-      arity = "1..*",
+      arity = "0..*",
       paramLabel = "SUBJECT",
       description =
           "elections, nodes, a service (web), a task (web.3) or a task ID. On Kubernetes:"
-              + " elections, a workload, a pod, a node or kubectl; prod/web names a namespace too.")
-  private List<String> subjects;
+              + " elections, a workload, a pod, a node or kubectl; prod/web names a namespace too."
+              + " Without a subject, the checks that failed.")
+  private List<String> subjects = new ArrayList<>();
 
   @Option(
       names = "--at",
@@ -63,6 +70,11 @@ public final class ExplainCommand extends CliCommand {
   @Override
   public Integer call() throws ScenarioException {
     Optional<Session> session = selection.session(simulator, at);
+    if (subjects.isEmpty() && session.isPresent()) {
+      throw new UserErrorException(
+          ExitCode.USAGE,
+          "a session has no expectations that could fail; name a subject, such as elections");
+    }
     Explainer explanations = session.isPresent() ? ofSession(session.get()) : ofRun();
     for (String subject : subjects) {
       try {
@@ -83,7 +95,25 @@ public final class ExplainCommand extends CliCommand {
     if (at.isEmpty()) {
       notice.printComparison(result.traceHash(), this::printError);
     }
+    if (subjects.isEmpty()) {
+      printFailures(result, FailureExplainer.explain(scenario, options(explainer), result));
+    }
     return explainer;
+  }
+
+  private void printFailures(RunResult result, List<FailureExplanation> explanations) {
+    if (result.failure().isEmpty()) {
+      print(
+          "no check of %s has failed%s; to explain something else, name a subject, such as elections"
+              .formatted(
+                  result.scenario(),
+                  at.map(nanos -> " by " + VirtualTimes.clock(nanos)).orElse("")));
+    }
+    for (FailureExplanation explanation : explanations) {
+      CheckResult check = explanation.check();
+      print(check.name() + "  failed at " + VirtualTimes.clock(check.timeNanos().orElseThrow()));
+      explanation.lines().forEach(line -> print("  " + line));
+    }
   }
 
   private Explainer ofSession(Session session) {

@@ -5,6 +5,7 @@ import dev.swarmsim.cli.command.Version;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.cli.text.ShellQuoting;
 import dev.swarmsim.simulator.cause.Cause;
+import dev.swarmsim.simulator.cause.FailureExplanation;
 import dev.swarmsim.simulator.report.Report;
 import dev.swarmsim.simulator.report.ReportPage;
 import dev.swarmsim.simulator.report.ReportRecorder;
@@ -13,23 +14,27 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** Writes HTML reports that include the command to reproduce the run. */
 public final class HtmlReportWriter {
   private final CliContext context;
   private final String note;
+  private final List<FailureExplanation> explanations;
 
   public HtmlReportWriter(CliContext context) {
-    this(context, "");
+    this(context, "", List.of());
   }
 
   /**
    * @param note a notice about the origin of the run; may be empty
+   * @param explanations those of the run's failed checks
    */
-  public HtmlReportWriter(CliContext context, String note) {
+  public HtmlReportWriter(CliContext context, String note, List<FailureExplanation> explanations) {
     this.context = context;
     this.note = note;
+    this.explanations = explanations;
   }
 
   /**
@@ -96,7 +101,16 @@ public final class HtmlReportWriter {
     String seed = Seeds.format(result.seed());
     try {
       ReportPage.write(
-          new Report(scenario, result, recorder, repeat, seed, Version.ofBuild(), note, cause),
+          new Report(
+              scenario,
+              result,
+              recorder,
+              repeat,
+              seed,
+              Version.ofBuild(),
+              note,
+              cause,
+              explanations),
           out);
     } catch (IOException unwritable) {
       throw new UncheckedIOException(unwritable);

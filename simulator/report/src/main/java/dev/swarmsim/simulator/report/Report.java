@@ -1,9 +1,11 @@
 package dev.swarmsim.simulator.report;
 
 import dev.swarmsim.simulator.cause.Cause;
+import dev.swarmsim.simulator.cause.FailureExplanation;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,6 +19,7 @@ import java.util.Optional;
  * @param version the version of the program that ran it
  * @param note a sentence about the origin of the run; may be empty
  * @param cause when the failure became inevitable; empty if not requested
+ * @param explanations those of the failed checks
  */
 public record Report(
     ScenarioSpec scenario,
@@ -26,7 +29,8 @@ public record Report(
     String seed,
     String version,
     String note,
-    Optional<Cause> cause) {
+    Optional<Cause> cause,
+    List<FailureExplanation> explanations) {
 
   /** Returns the initial cursor position: the first failure, or the end of the run. */
   long cursorNanos() {

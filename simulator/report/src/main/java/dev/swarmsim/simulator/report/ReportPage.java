@@ -1,7 +1,9 @@
 package dev.swarmsim.simulator.report;
 
 import dev.swarmsim.simulator.cause.Cause;
+import dev.swarmsim.simulator.cause.FailureExplanation;
 import dev.swarmsim.simulator.cluster.NodeStates;
+import dev.swarmsim.simulator.cluster.steps.FailureText;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.scenario.NodePlan;
@@ -85,8 +87,9 @@ public final class ReportPage {
                         .put("t", micros(failure.timeNanos()))
                         .put(
                             "text",
-                            failure.check()
-                                + (failure.text().isEmpty() ? "" : ": " + failure.text()))
+                            FailureText.once(
+                                failure.check()
+                                    + (failure.text().isEmpty() ? "" : ": " + failure.text())))
                         .build()));
     report.cause().ifPresent(cause -> json.put("chances", chances(cause)));
     return PageTemplate.data(json.build());
@@ -153,7 +156,16 @@ public final class ReportPage {
             expected ? "failed, as the scenario says it must," : "failed",
             VirtualTimes.clock(failure.timeNanos()),
             expected ? "" : "; the report opens there",
-            Html.text(failure.text()));
+            Html.text(
+                explained(
+                    report.result().checks().stream()
+                        .filter(this::shownAbove)
+                        .findFirst()
+                        .orElseThrow())));
+  }
+
+  private String explained(CheckResult check) {
+    return String.join("\n", FailureExplanation.linesFor(check, report.explanations()));
   }
 
   private String checksSummary() {
@@ -195,13 +207,16 @@ public final class ReportPage {
     String detail =
         check.detail().isEmpty() || shownAbove(check)
             ? ""
-            : " <small>" + Html.text(check.detail()) + "</small>";
+            : " <small>" + Html.text(explained(check)) + "</small>";
     return "      <li class=\"%s\"><b role=\"img\" aria-label=\"%s\">%s</b>%s%s%s</li>\n"
         .formatted(word, word, sign, Html.text(check.name()), when, detail);
   }
 
   private boolean shownAbove(CheckResult check) {
-    return report.failure().filter(shown -> shown.text().equals(check.detail())).isPresent();
+    return report
+        .failure()
+        .filter(shown -> shown.check().equals(check.name()) && shown.text().equals(check.detail()))
+        .isPresent();
   }
 
   /** Renders the main log lines for browsers without JavaScript. */

@@ -55,7 +55,8 @@ export class MachineCard {
   draw(machine, size, layers, orchestrator) {
     const {name, manager, member, availability} = machine, state = machineState(machine, orchestrator), look = lookOf(machine, state, orchestrator);
     const roles = layers.has("raft") || layers.has("quorum") || layers.has("log");
-    const {words, glossary, explainsRoles} = orchestrator, title = words.manager, badge = machine.status === "down" && words.downBadge;
+    const {words, glossary, explainsRoles} = orchestrator, title = words.manager;
+    const badge = [machine.status === "down" && words.downBadge, machine.disk && `disk ${machine.disk}`].filter(Boolean).join(" · ");
     const word = manager && !roles && member?.running ? title : state;
     const notes = [
       manager && availability !== "active" && availability, !manager && machine.slow.length > 0 && "slow",
@@ -65,14 +66,13 @@ export class MachineCard {
     this.#raft.hidden = !manager || !layers.has("raft");
     this.#need = member?.need ?? 0;
     setText(this.#term, member ? `term ${member.term}` : "");
-    if (!differs(this.element, manager, word, look, notes, badge, title, machine.disk)) return;
+    if (!differs(this.element, manager, word, look, notes, badge, title)) return;
     this.element.className = `machine ${manager ? "manager" : "worker"} ${word === title ? "follower" : look}`;
     this.button.title = glossary[word] && (explainsRoles || !roles) ? `${name} is a ${word}. ${glossary[word]}` : `${name}: ${word}`;
     setChildren(this.button, spoken(manager ? `${title} ` : "node "), html("b", {}, clipped(name, 3)), " ",
       html("small", {class: word === words.worker && !notes.length && "plain"},
         look === "off" && glyph("power"), word.endsWith("leader") && glyph("crown"), html("span", {}, [word, ...notes].join(" · "))),
-      badge && badge !== state && html("span", {class: "badge"}, " ", badge),
-      machine.disk && html("span", {class: "badge"}, ` disk ${machine.disk}`));
+      badge && badge !== state && html("span", {class: "badge"}, " ", badge));
   }
 
   /**

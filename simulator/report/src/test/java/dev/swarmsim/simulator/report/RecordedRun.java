@@ -63,7 +63,9 @@ record RecordedRun(ScenarioSpec scenario, RunResult result, ReportRecorder recor
     var page = new StringBuilder();
     try {
       ReportPage.write(
-          new Report(scenario, result, recorder, repeat, "42", "test", "", Optional.empty()), page);
+          new Report(
+              scenario, result, recorder, repeat, "42", "test", "", Optional.empty(), List.of()),
+          page);
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }

@@ -88,9 +88,13 @@ final class FactReasons {
       case WRITABLE -> facts.writable() ? commits() : ofWrites();
       case LEADER, LEADERS -> ofLeadership();
       case CANDIDATES, TERM -> ofElections();
-      case MANAGERS_UP -> ofEach(nodes(true), this::ofNode);
-      case WORKERS_UP -> ofEach(nodes(false), this::ofProcesses);
-      case MANAGERS_REACHABLE -> ofEach(nodes(true), this::ofContact);
+      case MANAGERS_UP -> ofEach(nodes(true), this::ofMember);
+      case WORKERS_UP ->
+          ofEach(nodes(false), node -> facts.up(node) ? Optional.empty() : ofProcesses(node));
+      case MANAGERS_REACHABLE ->
+          facts.leader().isEmpty()
+              ? ofWrites()
+              : ofEach(nodes(true), node -> ofMember(node).or(() -> ofLink(node)));
     };
   }
 
@@ -152,13 +156,24 @@ final class FactReasons {
     }
     List<String> stopped = cluster.infrastructure().stoppedPrograms(node);
     if (!stopped.isEmpty()) {
-      return Optional.of(Kind.PROCESS_DOWN.of(node).quoting(String.join(", ", stopped)));
+      return Optional.of(Kind.PROCESS_DOWN.of(node).quoting(some(node, stopped)));
     }
     List<String> paused =
         machine.processes().stream().filter(SimProcess::paused).map(SimProcess::name).toList();
     return paused.isEmpty()
         ? Optional.empty()
-        : Optional.of(Kind.PROCESS_PAUSED.of(node).quoting(String.join(", ", paused)));
+        : Optional.of(Kind.PROCESS_PAUSED.of(node).quoting(some(node, paused)));
+  }
+
+  /** Names programs, unless they are all that a node has. */
+  private String some(String node, List<String> programs) {
+    return programs.containsAll(cluster.infrastructure().node(node).programs())
+        ? ""
+        : String.join(", ", programs);
+  }
+
+  private Optional<FactReason> ofMember(String node) {
+    return view.liveMembers().contains(node) ? Optional.empty() : ofNode(node);
   }
 
   private Optional<FactReason> ofNode(String node) {
@@ -167,12 +182,13 @@ final class FactReasons {
 
   /** Returns why a node has no contact with the leader. */
   Optional<FactReason> ofContact(String node) {
-    Optional<FactReason> own = ofNode(node);
+    return ofNode(node).or(() -> ofLink(node));
+  }
+
+  private Optional<FactReason> ofLink(String node) {
     String leader = facts.leader().orElse(node);
-    if (own.isEmpty() && !leader.equals(node) && !view.connected(node, leader)) {
-      return Optional.of(Kind.NODE_CUT_OFF.of(node));
-    }
-    return own;
+    boolean reached = leader.equals(node) || view.connected(node, leader);
+    return reached ? Optional.empty() : Optional.of(Kind.NODE_CUT_OFF.of(node));
   }
 
   private List<FactReason> ofNodeState(String node) {

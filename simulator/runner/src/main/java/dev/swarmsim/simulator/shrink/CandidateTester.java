@@ -79,6 +79,10 @@ final class CandidateTester {
     needsFault = !failsWithoutFaults(best());
   }
 
+  private boolean keepsNeedForFault(Reproduction candidate) {
+    return !needsFault || !failsWithoutFaults(candidate.scenario());
+  }
+
   private boolean failsWithoutFaults(ScenarioSpec scenario) {
     List<Step> others =
         scenario.steps().stream().filter(step -> !(step.action() instanceof Fault)).toList();
@@ -109,7 +113,11 @@ final class CandidateTester {
    * @return its index
    */
   OptionalInt improve(List<ScenarioSpec> candidates) {
-    List<Optional<Reproduction>> tried = tried(candidates, Optional::isPresent);
+    List<Optional<Reproduction>> tried =
+        tried(
+            candidates,
+            candidate -> tried(candidate).filter(this::keepsNeedForFault),
+            Optional::isPresent);
     int last = tried.size() - 1;
     if (last < 0 || tried.get(last).isEmpty()) {
       return OptionalInt.empty();
@@ -125,9 +133,9 @@ final class CandidateTester {
             items, candidates -> improve(candidates.stream().map(maker).toList()));
   }
 
-  /** Tries all candidates until the time limit. */
+  /** Tries all candidates for the symptom until the time limit, and keeps none. */
   List<Optional<Reproduction>> all(List<ScenarioSpec> candidates) {
-    return tried(candidates, reproduction -> false);
+    return tried(candidates, this::tried, reproduction -> false);
   }
 
   /** Makes a tested scenario the best. */
@@ -140,9 +148,11 @@ final class CandidateTester {
   }
 
   private List<Optional<Reproduction>> tried(
-      List<ScenarioSpec> candidates, Predicate<Optional<Reproduction>> matches) {
+      List<ScenarioSpec> candidates,
+      Function<ScenarioSpec, Optional<Reproduction>> test,
+      Predicate<Optional<Reproduction>> matches) {
     var tasks = new ArrayList<Callable<Optional<Reproduction>>>();
-    candidates.forEach(candidate -> tasks.add(() -> tried(candidate)));
+    candidates.forEach(candidate -> tasks.add(() -> test.apply(candidate)));
     return workers.until(tasks, matches);
   }
 
@@ -154,8 +164,7 @@ final class CandidateTester {
       return Optional.empty();
     }
     Trial.Result ran = run(text, read.get());
-    boolean counts = symptom.shownBy(ran) && !(needsFault && failsWithoutFaults(read.get()));
-    return counts ? Optional.of(new Reproduction(read.get(), ran)) : Optional.empty();
+    return symptom.shownBy(ran) ? Optional.of(new Reproduction(read.get(), ran)) : Optional.empty();
   }
 
   private Trial.Result run(String text, ScenarioSpec scenario) {

@@ -9,7 +9,7 @@ import java.util.function.Function;
  * Delta debugging: minimizes a list while it keeps a property. Tries halves and their complements,
  * then quarters, and so on, until no single item can be removed.
  */
-final class DeltaDebugging {
+public final class DeltaDebugging {
   private DeltaDebugging() {}
 
   /**
@@ -20,7 +20,7 @@ final class DeltaDebugging {
    *     time is up
    * @return a sublist in the original order; unless time ran out, no single item can be removed
    */
-  static <T> List<T> minimal(List<T> items, Function<List<List<T>>, OptionalInt> first) {
+  public static <T> List<T> minimal(List<T> items, Function<List<List<T>>, OptionalInt> first) {
     if (items.isEmpty() || first.apply(List.of(List.of())).isPresent()) {
       return List.of();
     }

@@ -36,7 +36,7 @@ final class OtherSeeds implements Pass {
         .flatMap(shown -> shown.stream())
         .min(Comparator.comparingLong(OtherSeeds::failureNanos))
         .filter(shown -> failureNanos(shown) + MIN_GAIN_NANOS <= present)
-        .ifPresent(tester::keep);
+        .ifPresent(shown -> tester.improve(List.of(shown.scenario())));
   }
 
   private static long failureNanos(CandidateTester.Reproduction shown) {

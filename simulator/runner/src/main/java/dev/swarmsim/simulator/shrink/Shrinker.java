@@ -20,6 +20,7 @@ public final class Shrinker {
 
   private static final int SEEDS_FOR_FEWER_NODES = 5;
   private static final int OTHER_SEEDS = 100;
+  private static final String MADE_CONCRETE = "made concrete";
 
   private final Trial trial;
   private final Function<ScenarioSpec, List<ScenarioSpec>> concrete;
@@ -89,12 +90,17 @@ public final class Shrinker {
                         round.tester.runs(),
                         RegressionScenario.of(after))));
     round.tester = tester;
-    round.pass = "made concrete";
-    tester.improve(concrete.apply(first.scenario()));
     // A built-in check must hold with or without faults, so any way to break it is the same bug.
     if (RunResult.invariant(failure.check()).isEmpty()) {
+      round.pass = MADE_CONCRETE;
+      tester.improve(List.of(concrete.apply(first.scenario()).getLast()));
       tester.keepNeedForFault();
+      // Once "leader" is resolved to a name, a fault that has only moved the leader seems needed.
+      round.pass(new CutTheEnd());
+      round.pass(FewerSteps.faults());
     }
+    round.pass = MADE_CONCRETE;
+    tester.improve(concrete.apply(tester.best()));
     round.pass(SwitchWire.quick());
     boolean finished = round.passes(round.small());
     if (finished) {

@@ -100,17 +100,20 @@ public final class ScenarioRun {
     liveness.get().schedule();
   }
 
+  /** Returns the conditions that can fail a run. */
+  public static List<Condition> conditions(Expectations expect) {
+    return Stream.of(
+            expect.always().stream().map(Expectations.During::that),
+            expect.never().stream().map(Expectations.During::that),
+            expect.at().stream().map(Expectations.Moment::that),
+            expect.eventually().stream().map(Expectations.Eventually::that))
+        .flatMap(conditions -> conditions)
+        .toList();
+  }
+
   private void watchServiceNames() {
-    Expectations expect = scenario.expect();
     List<Condition> aboutServices =
-        Stream.of(
-                expect.always().stream().map(Expectations.During::that),
-                expect.never().stream().map(Expectations.During::that),
-                expect.at().stream().map(Expectations.Moment::that),
-                expect.eventually().stream().map(Expectations.Eventually::that))
-            .flatMap(conditions -> conditions)
-            .filter(that -> !that.services().isEmpty())
-            .toList();
+        conditions(scenario.expect()).stream().filter(that -> !that.services().isEmpty()).toList();
     if (!aboutServices.isEmpty()) {
       var names = new WorkloadNames();
       stage.watchedBy(names);

@@ -19,6 +19,9 @@ import java.util.TreeMap;
 
 /** Why a node takes no part in a swarm, and why the slots of a service have no container. */
 public record SwarmDiagnosis(SimWorld world) implements Diagnosis {
+  /** Only this text of Docker tells a container that never ran from one that has exited. */
+  private static final String START_FAILED = "starting container failed";
+
   @Override
   public Optional<FactReason> ofNode(String node) {
     return world.daemon(node).flatMap(SwarmDiagnosis::ofDaemon);
@@ -77,7 +80,7 @@ public record SwarmDiagnosis(SimWorld world) implements Diagnosis {
       return Optional.of(Kind.UNPLACED.of(service).quoting(error));
     } else if (state == TaskState.NEW) {
       return Optional.of(Kind.UNALLOCATED.of(service));
-    } else if (state == TaskState.REJECTED) {
+    } else if (state == TaskState.REJECTED || error.startsWith(START_FAILED)) {
       return Optional.of(Kind.CANNOT_START.of(service).quoting(error));
     } else if (state == TaskState.FAILED || state == TaskState.COMPLETE) {
       return Optional.of(Kind.EXITED.of(service).quoting(error));

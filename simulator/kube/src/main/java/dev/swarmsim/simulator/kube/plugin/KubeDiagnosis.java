@@ -20,6 +20,9 @@ import java.util.Optional;
 record KubeDiagnosis(KubeSoftware cluster) implements Diagnosis {
   @Override
   public Optional<FactReason> ofNode(String node) {
+    if (cluster.controlPlanes().contains(node) && cluster.node(node).etcd().isEmpty()) {
+      return Optional.of(Kind.NODE_FAILED.of(node).quoting("etcd cannot use its log on disk"));
+    }
     boolean cutOff =
         cluster.controlPlanes().stream()
             .noneMatch(plane -> plane.equals(node) || cluster.reachesApi(node, plane));

@@ -1,0 +1,145 @@
+package dev.swarmsim.simulator.cause;
+
+import dev.swarmsim.simulator.cause.FailureExplanation.Since;
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.SimCluster;
+import dev.swarmsim.simulator.cluster.reason.FailureReason;
+import dev.swarmsim.simulator.diagnosis.ReasonWatch;
+import dev.swarmsim.simulator.generate.ScenarioGenerator;
+import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.scenario.ExpectedVerdict;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.scenario.expression.Condition;
+import dev.swarmsim.simulator.scenario.expression.Facts;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Explains the failed checks of a run by running it again. Every command and the testkit use it, so
+ * they give the same reasons.
+ */
+public final class FailureExplainer implements ClusterObserver {
+  private static final long SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private final Map<Condition, Since> conditions = new LinkedHashMap<>();
+  private final List<FaultBegan> begun = new ArrayList<>();
+  private final List<Failed> failed = new ArrayList<>();
+  private Facts facts;
+
+  /** What was known when a check failed; {@code steps} counts those that had begun. */
+  private record Failed(Optional<Since> since, int steps) {}
+
+  private FailureExplainer() {}
+
+  /**
+   * Returns an explanation for each failed check, in the order in which they failed. They share one
+   * budget for the search of their steps.
+   *
+   * @param settings those of the run; their observers receive nothing
+   * @return empty if nothing has failed, or if the scenario does not give that result
+   */
+  public static List<FailureExplanation> explain(
+      ScenarioSpec given, RunSettings settings, RunResult result) {
+    if (result.failure().isEmpty()) {
+      return List.of();
+    }
+    ScenarioSpec scenario = withFixedSteps(ScenarioGenerator.concrete(given, result.seed()));
+    RunSettings quiet = settings.unwatched().withSeed(result.seed());
+    var explainer = new FailureExplainer();
+    var reasons = new ReasonWatch();
+    if (!explainer
+        .repeat(scenario, quiet.watchedBy(reasons), result)
+        .checks()
+        .equals(result.checks())) {
+      return List.of();
+    }
+
+    var reruns = new Reruns(result);
+    var explanations = new ArrayList<FailureExplanation>();
+    for (FailureReason reason : reasons.failures()) {
+      Failed then = explainer.failed.get(explanations.size());
+      var before = new TreeMap<String, FaultBegan>();
+      explainer.begun.subList(0, then.steps()).forEach(step -> before.putIfAbsent(step.id(), step));
+      NeededSteps needed = new StepSearch(scenario, quiet, reruns, reason, before).search();
+      explanations.add(
+          new FailureExplanation(reason, then.since(), needed, scenario.orchestrator().words()));
+    }
+    return explanations;
+  }
+
+  /** A step without an id draws its targets by its position, which must not shift. */
+  private static ScenarioSpec withFixedSteps(ScenarioSpec scenario) {
+    var steps = new ArrayList<Step>();
+    for (Step step : scenario.steps()) {
+      Optional<String> id = Optional.of(step.id().orElse("step " + (steps.size() + 1)));
+      steps.add(
+          new Step(
+              id,
+              step.atNanos(),
+              step.action(),
+              step.forNanos(),
+              step.line(),
+              step.mayFail(),
+              step.when()));
+    }
+    return scenario.but().steps(steps).verdict(new ExpectedVerdict.Holds()).build();
+  }
+
+  /**
+   * Runs the scenario, and evaluates its failing conditions at the end of each tenth of a second.
+   */
+  private RunResult repeat(ScenarioSpec scenario, RunSettings settings, RunResult original) {
+    List<String> broken =
+        original.checks().stream()
+            .filter(check -> check.outcome() == CheckResult.Outcome.BROKEN)
+            .map(CheckResult::name)
+            .toList();
+    var failing = new ArrayList<>(ScenarioRun.conditions(scenario.expect()));
+    failing.removeIf(that -> broken.stream().noneMatch(name -> name.endsWith(that.text())));
+    ScenarioRun run = ScenarioRun.open(scenario, settings.watchedBy(this));
+    while (run.step()) {
+      if (run.stage().nextNanos() / SAMPLE_NANOS > run.stage().nowNanos() / SAMPLE_NANOS) {
+        failing.forEach(this::sample);
+      }
+    }
+    return run.end();
+  }
+
+  private Since sample(Condition that) {
+    boolean value = that.holds(facts);
+    Since known = conditions.get(that);
+    if (known == null || known.value() != value) {
+      conditions.put(
+          that,
+          new Since(
+              value, known == null ? OptionalLong.empty() : OptionalLong.of(facts.timeNanos())));
+    }
+    return conditions.get(that);
+  }
+
+  @Override
+  public void attached(SimCluster cluster) {
+    facts = cluster.facts();
+  }
+
+  @Override
+  public void faultBegan(FaultBegan step) {
+    begun.add(step);
+  }
+
+  @Override
+  public void checkFailed(CheckResult check, Optional<Condition> condition) {
+    failed.add(new Failed(condition.map(this::sample), begun.size()));
+  }
+}

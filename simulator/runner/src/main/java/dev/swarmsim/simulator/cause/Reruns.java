@@ -1,0 +1,75 @@
+package dev.swarmsim.simulator.cause;
+
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.reason.FailureReason;
+import dev.swarmsim.simulator.diagnosis.ReasonWatch;
+import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Runs variants of a scenario within a budget. The budget counts runs and events, and not real
+ * time, so an explanation is the same on every machine.
+ */
+final class Reruns {
+  static final int MAX_RUNS = 100;
+  static final long MAX_EVENTS = 1_000_000;
+
+  /** Setting up a machine, with what an import has put on it, takes about as long as these. */
+  private static final long EVENTS_PER_MACHINE = 200;
+
+  private final long eventsOfWholeRun;
+  private int runs;
+  private long events;
+
+  /** Thrown instead of a run that the budget does not cover. */
+  static final class ExhaustedException extends RuntimeException {}
+
+  /** The result of a variant, and the reasons of its failures. */
+  record Rerun(boolean held, List<CheckResult> checks, List<FailureReason> failures) {
+    /** Returns how it has failed a check of the original run. */
+    Optional<FailureReason> failureOf(CheckResult check) {
+      return failures.stream().filter(failure -> isSame(failure.check(), check)).findFirst();
+    }
+
+    boolean passes(CheckResult check) {
+      return failureOf(check).isEmpty()
+          && checks.stream()
+              .anyMatch(one -> isSame(one, check) && one.outcome() == CheckResult.Outcome.HELD);
+    }
+
+    private static boolean isSame(CheckResult one, CheckResult other) {
+      return one.line() == other.line() && one.name().equals(other.name());
+    }
+  }
+
+  Reruns(RunResult original) {
+    this.eventsOfWholeRun = original.events();
+  }
+
+  /** Returns whether what is left should be kept for runs that decide a finding. */
+  boolean isHalfSpent() {
+    return runs > MAX_RUNS / 2 || events > MAX_EVENTS / 2;
+  }
+
+  Rerun run(ScenarioSpec scenario, RunSettings settings) {
+    if (runs >= MAX_RUNS || events + eventsOfWholeRun > MAX_EVENTS) {
+      throw new ExhaustedException();
+    }
+    var reasons = new ReasonWatch();
+    runs++;
+    events += EVENTS_PER_MACHINE * scenario.cluster().names().size();
+    try {
+      RunResult result = ScenarioRun.run(scenario, settings.watchedBy(reasons));
+      events += result.events();
+      return new Rerun(result.held(), result.checks(), reasons.failures());
+    } catch (IllegalStateException | IllegalArgumentException unplayable) {
+      // A variant that cannot be played shows nothing, and must not hide the original's verdict.
+      events += eventsOfWholeRun;
+      return new Rerun(false, List.of(), List.of());
+    }
+  }
+}

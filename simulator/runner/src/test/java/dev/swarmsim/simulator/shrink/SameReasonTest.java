@@ -1,0 +1,77 @@
+package dev.swarmsim.simulator.shrink;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.scenario.ExpectedVerdict;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.ForkJoinPool;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SameReasonTest {
+  @Test
+  void lostQuorumDoesNotStandInForAnElection() {
+    String expect = "always: [{that: writable, from: 10s, to: 30s}]";
+    CandidateTester tester = tester(scenario(5, expect, "{at: 20s, crash: m1}"));
+
+    assertEquals(
+        OptionalInt.of(1),
+        tester.improve(
+            List.of(
+                scenario(2, expect, "{at: 20s, crash: m1}"),
+                scenario(3, expect, "{at: 20s, crash: m1}"))));
+  }
+
+  @Test
+  void clusterThatIsTooSmallWithoutTheFaultDoesNotCount() {
+    String expect = "at: [{time: 30s, that: up(managers) >= 3}]";
+    CandidateTester tester = tester(scenario(3, expect, "{at: 20s, crash: m2}"));
+    tester.keepNeedForFault();
+
+    assertEquals(
+        OptionalInt.empty(), tester.improve(List.of(scenario(2, expect, "{at: 20s, crash: m2}"))));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "always: writable: writable: writable is false, true",
+    "always: writable is false, true",
+    "never: writable is true, false"
+  })
+  void verdictMatchesWithItsConditionSaidOnceOrRepeated(String signature, boolean matches) {
+    ScenarioSpec failing =
+        scenario(1, "always: [{that: writable, from: 10s}]", "{at: 20s, crash: m1}");
+    ScenarioSpec stored = failing.but().verdict(new ExpectedVerdict.Fails(signature)).build();
+
+    assertEquals(matches, ScenarioRun.run(stored, RunSettings.DEFAULT).held());
+  }
+
+  private static CandidateTester tester(ScenarioSpec scenario) {
+    var trial = new WorldTrial(ScenarioRun::run, RunSettings.DEFAULT);
+    Trial.Result ran = trial.run(scenario);
+    var workers =
+        new OrderedExecutor(
+            ForkJoinPool.commonPool(), 1, ShrinkDeadline.after(() -> 0, 1, () -> false));
+    return new CandidateTester(
+        trial,
+        Orchestrators.parser(),
+        workers,
+        new CandidateTester.Reproduction(scenario, ran),
+        Symptom.of(ran),
+        (before, after) -> {});
+  }
+
+  private static ScenarioSpec scenario(int managers, String expect, String step) {
+    String text =
+        "{scenario: 1, name: test, cluster: {managers: %d}, steps: [%s], expect: {%s}}"
+            .formatted(managers, step, expect);
+    return assertDoesNotThrow(() -> Orchestrators.parser().read("test", text));
+  }
+}
