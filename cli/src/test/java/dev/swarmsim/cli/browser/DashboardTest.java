@@ -107,10 +107,15 @@ class DashboardTest {
                     "Deployment", "a", "patient", 1, IN_B + "tolerations: [{operator: Exists}],")
                 + ServedPage.workload("Deployment", "a", "tied", 1, "nodeSelector: {zone: b},"))) {
       page.post("/step", "{crash: label zone=b}");
+      page.pass(1, 2);
+      page.browser.awaitText("[data-workload='a/tied']", "no node fits");
+      page.browser.click("[data-workload='a/tied']");
+      page.browser.awaitText(".workload-panel pre", "waiting does not help");
       for (long seconds : List.of(130L, 330L)) {
         page.pass(1, seconds);
         page.browser.awaitText("[data-workload='a/db']", "waits for its node");
         page.browser.awaitText("[data-workload='a/patient']", "waits for its node");
+        page.browser.awaitText(".workload-panel p", "nodeSelector zone=b allows only");
       }
       page.browser.awaitText("[data-workload='a/tied']", "needs a node");
       page.browser.awaitText(".unplaced", "1 pod without a node");
@@ -207,10 +212,14 @@ class DashboardTest {
       browser.clickText("Zone <marquee>");
       browser.clickText("Crash");
       browser.awaitText(HEADLINE, "Zone " + markup + " has no power: 1 service is down");
+      page.pass(1, 2);
+      browser.awaitText("[data-workload=db]", "no node fits");
+      browser.awaitText(HEADLINE, "--constraint node.hostname==w1 allows only w1, which is lost");
+
       chooseForZone(page, "Drain");
       page.passUntil("!document.querySelector('[data-zone=b] + * .square')");
       page.pass(1, 60);
-      browser.awaitText("[data-workload=db]", "no suitable node");
+      browser.awaitText("[data-workload=db]", "without a node: --constraint node.hostname==w1");
       browser.awaitText("[data-workload=web]", "40/40");
 
       assertEquals(true, browser.eval("!document.querySelector('marquee')"));

@@ -51,6 +51,10 @@ public final class PlacementModel {
         .forEach(pod -> cluster.add(PodDemand.of(pod), cluster.node(Pods.node(pod))));
   }
 
+  ClusterLoad load() {
+    return cluster;
+  }
+
   /**
    * Returns whether the successor of a pod may be unable to take its place on a node, apart from
    * volumes.
@@ -154,7 +158,7 @@ public final class PlacementModel {
         continue;
       }
       added.add("further-" + added.size());
-      cluster.add(renamed(like, added.getLast()), node);
+      cluster.add(like.withMetadata("uid", added.getLast()), node);
       filters = new NodeFilters(like, cluster, objects);
       refused = 0;
     }
@@ -231,19 +235,6 @@ public final class PlacementModel {
             .sorted(Comparator.comparingInt(reason -> -counts.get(reason)))
             .toList(),
         counts.containsKey("Too many pods") || best(weightless(demand)).isPresent());
-  }
-
-  private static PodDemand renamed(PodDemand like, String uid) {
-    return new PodDemand(
-        like.pod().with("metadata.uid", uid),
-        like.priority(),
-        like.cpuMillis(),
-        like.memoryBytes(),
-        like.scoredCpuMillis(),
-        like.scoredMemoryBytes(),
-        like.others(),
-        like.ports(),
-        like.terms());
   }
 
   private static PodDemand weightless(PodDemand like) {

@@ -57,6 +57,20 @@ record PodDemand(
         .withDefault("resources.requests.memory", "200Mi");
   }
 
+  /** Returns the same demand for a pod that differs only in one field of its metadata. */
+  PodDemand withMetadata(String field, String value) {
+    return new PodDemand(
+        pod.with("metadata." + field, value),
+        priority,
+        cpuMillis,
+        memoryBytes,
+        scoredCpuMillis,
+        scoredMemoryBytes,
+        others,
+        ports,
+        terms);
+  }
+
   String uid() {
     return pod.uid();
   }

@@ -108,6 +108,21 @@ function examine(state, lost, name, units, workload) {
 }
 
 /**
+ * Corrects the outlook of lost units by what the scheduler says about their replacements.
+ *
+ * @param {Outlook | null} outlook
+ * @param {Unit[]} units
+ * @returns {Outlook | null}
+ */
+function withObstacles(outlook, units) {
+  const obstacles = units.flatMap(({obstacle}) => obstacle ?? []);
+  if (!obstacles.length) return outlook;
+  const [{text}] = obstacles;
+  if (units.every(({obstacle}) => obstacle?.certain)) return {brief: "no node fits", text: `Waiting does not help, because a replacement will find no node: ${text}.`};
+  return {...outlook, brief: "may not fit", text: `${outlook?.text ?? ""} Not all replacements will find a node: ${text}.`};
+}
+
+/**
  * Returns the main reason why some of these units are not ready.
  *
  * @param {State} state
@@ -123,7 +138,7 @@ function unitTrouble({words, orchestrator}, lost, units, workload) {
   const are = (some, what) => `${plural(some.length, words.unit)} ${isAre(some.length)} ${what}`;
   const kept = unready.filter(unit => conditionOf(unit) !== "ending"), unplaced = kept.filter(({state, error}) => state === "pending" && error);
   if (unplaced.length) {
-    return [are(unplaced, `without a node: ${unplaced[0].error}`), {brief: "needs a node", text: "That lasts until a suitable node is available."}];
+    return [are(unplaced, `without a node: ${unplaced[0].obstacle?.text ?? unplaced[0].error}`), {brief: "needs a node", text: "That lasts until a suitable node is available."}];
   }
   const failing = kept.filter(({state, machine}) => state === "failing" && !lost.has(machine));
   if (failing.length) return [are(failing, `failing: ${failing[0].status}`), {brief: "retried", text: `${words.name} keeps trying, with growing pauses.`}];
@@ -134,7 +149,7 @@ function unitTrouble({words, orchestrator}, lost, units, workload) {
     const next = stranded.reduce((a, b) => b.evicted < a.evicted ? b : a);
     const place = `on ${machines.length === 1 ? "node " : ""}${nodeList(machines)}`;
     const reason = units.length === 1 ? `its only ${words.unit} was ${place}` : are(stranded, `lost, ${place}`);
-    return [reason, orchestrator.outlook(next, /** @type {Machine} */ (lost.get(next.machine)), workload)];
+    return [reason, withObstacles(orchestrator.outlook(next, /** @type {Machine} */ (lost.get(next.machine)), workload), stranded)];
   }
   const same = unready.filter(({state}) => state === unready[0].state), [{state, error, hasDisk}] = same;
   const what = !kept.length ? "still ending" : state === "lost" ? "stopped" : state === "unready" ? "not ready" : "starting";

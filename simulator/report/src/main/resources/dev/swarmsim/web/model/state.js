@@ -142,7 +142,7 @@ function workloadsAt(recording, t) {
 function placeUnits(recording, machines, workloads, t) {
   const unitsOf = new Map(machines.map(machine => [machine.name, machine.units]));
   const versionsOf = new Map(workloads.map(workload => [workload.name, workload.versions]));
-  const containers = new Map(recording.entries("containers", t));
+  const containers = new Map(recording.entries("containers", t)), obstacles = new Map(recording.entries("obstacle", t));
   /** @type {Unit[]} */
   const unplaced = [];
 
@@ -156,7 +156,7 @@ function placeUnits(recording, machines, workloads, t) {
       ensure(versions, image, () => ({colour: versionColour, running: 0})).running++;
     }
     (unitsOf.get(node) ?? unplaced).push({id, name, workload: service, slot, machine: node, state, status, evicted, namespace, image, error, colour, versionColour,
-      patience, hasDisk, requests, reported: task.state === "running"});
+      patience, hasDisk, requests, obstacle: obstacles.get(id) ?? null, reported: task.state === "running"});
   };
 
   // Of two tasks in one slot and on one machine, the container belongs to the one that was reported running.

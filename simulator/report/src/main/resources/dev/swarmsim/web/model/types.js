@@ -85,6 +85,7 @@
  * @property {number} patience how long a pod tolerates a lost node; Infinity for always
  * @property {boolean} reported whether the managers list it as running
  * @property {boolean} hasDisk whether it needs a persistent volume
+ * @property {{text: string, certain: boolean} | null} obstacle why it or its replacement finds no node; not certain if it would fit alone
  * @property {Resources} requests
  * @property {string} namespace
  * @property {string} image empty if unknown

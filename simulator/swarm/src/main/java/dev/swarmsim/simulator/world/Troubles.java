@@ -20,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -59,6 +60,34 @@ public final class Troubles {
       }
     }
     return found;
+  }
+
+  /**
+   * Returns the ids of the nodes whose daemon is not up, or reaches no manager on the side of the
+   * majority.
+   */
+  public Set<String> silentNodes() {
+    List<String> relays = world.liveManagers().stream().filter(this::reachesMajority).toList();
+    var ids = new TreeSet<String>();
+    for (Machine machine : world.machines().all()) {
+      boolean cutOff =
+          !relays.isEmpty()
+              && relays.stream().noneMatch(manager -> linked(machine.hostname(), manager));
+      if (!machine.up() || cutOff) {
+        machine.saved().ifPresent(node -> ids.add(node.nodeId()));
+      }
+    }
+    return ids;
+  }
+
+  private boolean reachesMajority(String manager) {
+    List<String> live = world.liveManagers();
+    return live.stream().filter(other -> linked(manager, other)).count() > live.size() / 2;
+  }
+
+  private boolean linked(String one, String other) {
+    return one.equals(other)
+        || !(world.network().blocked(one, other) || world.network().blocked(other, one));
   }
 
   private List<Trouble> ofRestore(Machine machine, Backups.Restored restored) {

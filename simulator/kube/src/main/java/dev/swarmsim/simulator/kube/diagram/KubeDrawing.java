@@ -9,6 +9,7 @@ import dev.swarmsim.kubernetes.object.Quantity;
 import dev.swarmsim.kubernetes.object.Selector;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.scheduling.PodScheduler;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.table.PodSummary;
 import dev.swarmsim.raft.Effect;
@@ -17,10 +18,12 @@ import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
 import dev.swarmsim.simulator.cluster.diagram.DiagramWorkloads;
 import dev.swarmsim.simulator.cluster.diagram.EntryName;
 import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
+import dev.swarmsim.simulator.cluster.diagram.ObstacleRows;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.PodState;
 import dev.swarmsim.simulator.kube.explain.NodeOutlook;
+import dev.swarmsim.simulator.kube.explain.PodObstacles;
 import dev.swarmsim.simulator.kube.plane.CommittedChange;
 import dev.swarmsim.simulator.kube.wire.ProcessTimers;
 import dev.swarmsim.simulator.machine.SimProcess;
@@ -34,6 +37,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -64,6 +68,11 @@ public final class KubeDrawing implements ObjectDrawing {
   /** Whether a node has come, gone or changed its readiness since the last poll. */
   private boolean nodesChanged;
 
+  /** Whether something that the scheduler reads has changed since the last poll. */
+  private boolean placementChanged;
+
+  private Set<String> lostNodes = Set.of();
+
   private record Program(String name, String state, boolean leads) {}
 
   public KubeDrawing(DiagramRows rows, DiagramWorkloads workloads, KubeSoftware cluster) {
@@ -88,6 +97,7 @@ public final class KubeDrawing implements ObjectDrawing {
    */
   boolean changed(CommittedChange change) {
     Tree object = change.object();
+    placementChanged = placementChanged || affectsPlacement(change);
     switch (change.kind()) {
       case NODE -> node(change);
       case SERVICE -> route(object.namespace(), object.name());
@@ -103,6 +113,27 @@ public final class KubeDrawing implements ObjectDrawing {
       workload(object.namespace(), object.name());
     }
     return List.of(ApiKind.SERVICE, ApiKind.ENDPOINT_SLICE, ApiKind.POD).contains(change.kind());
+  }
+
+  private static boolean affectsPlacement(CommittedChange change) {
+    Tree before = change.before();
+    Tree after = change.after();
+    return switch (change.kind()) {
+      case POD ->
+          Pods.node(before).isEmpty()
+              || Pods.isActive(before) != Pods.isActive(after)
+              || differ(change, "spec", "metadata.labels");
+      case NODE -> differ(change, "spec", "metadata.labels", "status.allocatable");
+      default ->
+          PodScheduler.KINDS.contains(change.kind()) && differ(change, "spec", "metadata.labels");
+    };
+  }
+
+  private static boolean differ(CommittedChange change, String... paths) {
+    return change.before().isEmpty()
+        || change.after().isEmpty()
+        || Stream.of(paths)
+            .anyMatch(path -> !change.before().tree(path).equals(change.after().tree(path)));
   }
 
   private void node(CommittedChange change) {
@@ -354,6 +385,12 @@ public final class KubeDrawing implements ObjectDrawing {
     if (nodesChanged) {
       nodesChanged = false;
       rows.set("spared", "", NodeOutlook.spared(objects));
+    }
+    Set<String> lost = NodeOutlook.lost(cluster);
+    if (placementChanged || !lost.equals(lostNodes)) {
+      placementChanged = false;
+      lostNodes = lost;
+      ObstacleRows.write(rows, PodObstacles.of(objects, lost));
     }
   }
 

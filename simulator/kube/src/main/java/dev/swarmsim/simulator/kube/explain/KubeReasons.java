@@ -76,7 +76,9 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
                                   Stream.of(status(object)),
                                   new ProgramAssumptions(cluster).unreported(object))
                               .toList(),
-                          causes(object, diagnosis));
+                          Stream.concat(
+                              causes(object, diagnosis),
+                              diagnosis.ofReplacements(List.of(object))));
                   case "Service" ->
                       explained(
                           object,
@@ -171,16 +173,18 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
     Nodes.taints(node)
         .forEach(taint -> state.add("taint " + taint.text("key") + ":" + taint.text("effect")));
     new AttachReasons(cluster.objects()).ofNode(node).forEach(state::add);
-    state.addAll(statuses(cluster.objects().podsOn(node.name())));
+    Collection<Tree> pods = cluster.objects().podsOn(node.name());
+    state.addAll(statuses(pods));
     return explained(
         node,
         state,
         Stream.concat(
             diagnosis
-                .ofNode(NodeOutlook.of(cluster, node))
+                .ofNode(NodeOutlook.of(cluster, node), pods)
                 .or(() -> MemoryReasons.ofNode(node))
                 .stream(),
-            new DrainReasons(cluster.objects()).ofNode(node)));
+            Stream.concat(
+                diagnosis.ofReplacements(pods), new DrainReasons(cluster.objects()).ofNode(node))));
   }
 
   private static List<String> statuses(Collection<Tree> pods) {
@@ -217,6 +221,7 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
                     .or(() -> rollout(workload, diagnosis))
                     .stream(),
                 causes.entrySet().stream().map(cause -> cause.getKey().about(cause.getValue())),
+                diagnosis.ofReplacements(pods),
                 new AutoscalerReasons(cluster.objects())
                     .autoscalers(workload)
                     .flatMap(AutoscalerReasons::ofAutoscaler))

@@ -13,6 +13,8 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * What Kubernetes does next about a node, by the timers of its controllers.
@@ -42,7 +44,7 @@ public record NodeOutlook(String name, Phase phase, String silence, OptionalLong
   public static NodeOutlook of(KubeSoftware cluster, Tree node) {
     var plane = new PlaneOutlook(cluster);
     String name = node.name();
-    String silence = silence(plane, name);
+    String silence = silence(plane, plane.workingServers(), name);
     boolean timed = plane.acts(KubeNode.CONTROLLER_MANAGER);
     if (Conditions.holds(node, "Ready") && silence.isEmpty()) {
       return new NodeOutlook(name, Phase.HEALTHY, "", OptionalLong.empty());
@@ -76,7 +78,23 @@ public record NodeOutlook(String name, Phase phase, String silence, OptionalLong
         timed ? first : OptionalLong.empty());
   }
 
-  private static String silence(PlaneOutlook plane, String name) {
+  /**
+   * Returns the nodes that cannot report, noticed or not, or that report that they are not ready.
+   */
+  public static Set<String> lost(KubeSoftware cluster) {
+    var plane = new PlaneOutlook(cluster);
+    List<String> servers = plane.workingServers();
+    var names = new TreeSet<String>();
+    for (Tree node : cluster.objects().all(ApiKind.NODE)) {
+      boolean broken = Conditions.find(node, "Ready").text("status").equals("False");
+      if (broken || !silence(plane, servers, node.name()).isEmpty()) {
+        names.add(node.name());
+      }
+    }
+    return names;
+  }
+
+  private static String silence(PlaneOutlook plane, List<String> servers, String name) {
     KubeNode node = plane.cluster().node(name);
     if (node == null) {
       return "no machine has this name";
@@ -85,7 +103,7 @@ public record NodeOutlook(String name, Phase phase, String silence, OptionalLong
     } else if (!node.isLive(KubeNode.KUBELET)) {
       return "its kubelet does not run";
     }
-    List<String> servers = plane.workingServers();
+
     return servers.isEmpty()
             || servers.stream()
                 .anyMatch(server -> server.equals(name) || plane.cluster().reachesApi(name, server))

@@ -7,13 +7,17 @@ import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.explain.Conclusion;
+import dev.swarmsim.simulator.explain.PlacementObstacle;
 import dev.swarmsim.simulator.explain.Quantities;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.PodState;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.text.VirtualTimes;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +26,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds why a committed pod or node of Kubernetes is not ready, and what happens next. */
-record PodDiagnosis(KubeSoftware cluster, long originNanos) {
+record PodDiagnosis(
+    KubeSoftware cluster, long originNanos, Map<String, PlacementObstacle> obstacles) {
+
+  private static final String BRING_BACK = "bring the node back";
 
   /** What to change for each part of the scheduler's message. */
   private static final List<Map.Entry<String, String>> REMEDIES =
@@ -36,6 +43,10 @@ record PodDiagnosis(KubeSoftware cluster, long originNanos) {
           Map.entry("affinity rules", "relax the pod's affinity to other pods, or add a node"),
           Map.entry("olume", "create the claim, or bring back the node of its volume"),
           Map.entry("untolerated taint", "add a toleration, or remove a taint"));
+
+  PodDiagnosis(KubeSoftware cluster, long originNanos) {
+    this(cluster, originNanos, PodObstacles.of(cluster.objects(), NodeOutlook.lost(cluster)));
+  }
 
   private PlaneOutlook plane() {
     return new PlaneOutlook(cluster);
@@ -52,7 +63,7 @@ record PodDiagnosis(KubeSoftware cluster, long originNanos) {
     } else if (Pods.node(pod).isEmpty()) {
       return plane()
           .obstacle(KubeNode.SCHEDULER)
-          .or(() -> unscheduled(pod).map(cause -> amended(pod, cause)));
+          .or(() -> unscheduled(pod).map(cause -> amended(pod, withObstacle(pod, cause))));
     }
     return cluster
         .objects()
@@ -61,6 +72,41 @@ record PodDiagnosis(KubeSoftware cluster, long originNanos) {
         .filter(node -> node.phase() != NodeOutlook.Phase.HEALTHY)
         .flatMap(node -> onLostNode(pod, node))
         .or(() -> pod.isDeleting() ? Optional.of(terminating(pod)) : ofContainers(pod));
+  }
+
+  /** Returns why the replacements for those of these pods that are on lost nodes find no node. */
+  Stream<Conclusion> ofReplacements(Collection<Tree> pods) {
+    var names = new LinkedHashMap<Conclusion, List<String>>();
+    for (Tree pod : pods) {
+      PlacementObstacle obstacle = obstacles.get(pod.uid());
+      if (obstacle != null && !Pods.node(pod).isEmpty()) {
+        names.computeIfAbsent(obstacle.ofReplacement(), first -> new ArrayList<>()).add(pod.name());
+      }
+    }
+    return names.entrySet().stream().map(cause -> cause.getKey().about(cause.getValue()));
+  }
+
+  private Conclusion withObstacle(Tree pod, Conclusion cause) {
+    PlacementObstacle obstacle = obstacles.get(pod.uid());
+    return obstacle == null
+        ? cause
+        : new Conclusion(
+            cause.effect() + ": " + obstacle.text(),
+            cause.setting(),
+            obstacle.remedy(cause.remedy()));
+  }
+
+  private boolean isBlocked(Tree pod) {
+    return obstacles.containsKey(pod.uid()) && obstacles.get(pod.uid()).certain();
+  }
+
+  /**
+   * Waiting helps if the node is about to report again, or if one of these pods will run elsewhere.
+   */
+  private boolean waitingHelps(NodeOutlook node, Collection<Tree> pods) {
+    return node.silence().isEmpty()
+        || pods.isEmpty()
+        || pods.stream().anyMatch(pod -> PodObstacles.isReplacedInTime(pod) && !isBlocked(pod));
   }
 
   private Conclusion amended(Tree pod, Conclusion cause) {
@@ -86,6 +132,11 @@ record PodDiagnosis(KubeSoftware cluster, long originNanos) {
     String owner = Owners.controller(pod).text("kind");
     if (pod.isDeleting()) {
       List<String> disks = new AttachReasons(cluster.objects()).heldFor(pod);
+      String wayOut =
+          disks.isEmpty()
+              ? "bring the node back; if it is really off, kubectl delete pod --force"
+                  + " --grace-period=0"
+              : AttachReasons.wayOut(node.name());
       return Optional.of(
           new Conclusion(
               "stays Terminating until the kubelet of %s confirms that it has stopped%s%s"
@@ -98,13 +149,10 @@ record PodDiagnosis(KubeSoftware cluster, long originNanos) {
                           ? ""
                           : "; " + node.name() + " keeps its disk " + Quantities.names(disks)),
               "a pod's name is free only when its containers are known to be gone",
-              !disks.isEmpty()
-                  ? AttachReasons.wayOut(node.name())
-                  : "bring the node back; if it is really off, kubectl delete pod --force"
-                      + " --grace-period=0"));
+              isBlocked(pod) ? BRING_BACK : wayOut));
     } else if (node.phase() != NodeOutlook.Phase.TAINTED
         && node.phase() != NodeOutlook.Phase.EVICTED) {
-      return ofNode(node);
+      return ofNode(node, List.of(pod));
     }
     OptionalLong eviction = NodeOutlook.evictionNanos(cluster, pod);
     return Optional.of(
@@ -112,12 +160,18 @@ record PodDiagnosis(KubeSoftware cluster, long originNanos) {
             ? new Conclusion(
                 "stays on %s, which is NotReady".formatted(node.name()),
                 "it tolerates the node's taints without tolerationSeconds",
-                "bring the node back, or delete it")
+                isBlocked(pod) ? BRING_BACK : "bring the node back, or delete it")
             : tolerated(
-                node, eviction.getAsLong(), owner.isEmpty() ? "deleted for good" : "evicted"));
+                node,
+                List.of(pod),
+                eviction.getAsLong(),
+                owner.isEmpty() ? "deleted for good" : "evicted"));
   }
 
-  private Conclusion tolerated(NodeOutlook node, long nanos, String fate) {
+  private Conclusion tolerated(NodeOutlook node, Collection<Tree> pods, long nanos, String fate) {
+    boolean futile = pods.stream().anyMatch(this::isBlocked) && !waitingHelps(node, pods);
+    String remedy =
+        futile ? BRING_BACK : "give the pods a shorter toleration, or delete them or the node now";
     return plane()
         .obstacle(KubeNode.CONTROLLER_MANAGER)
         .orElseGet(
@@ -126,10 +180,11 @@ record PodDiagnosis(KubeSoftware cluster, long originNanos) {
                     "not replaced yet: %s is NotReady, and may return; %s at about %s"
                         .formatted(node.name(), fate, clock(nanos)),
                     "tolerationSeconds for the node's taint, 300 by default",
-                    "give the pods a shorter toleration, or delete them or the node now"));
+                    remedy));
   }
 
-  Optional<Conclusion> ofNode(NodeOutlook node) {
+  /** Returns what happens next to a node, with a remedy that helps these pods of it. */
+  Optional<Conclusion> ofNode(NodeOutlook node, Collection<Tree> pods) {
     String name = node.name();
     return switch (node.phase()) {
       case HEALTHY -> Optional.empty();
@@ -141,7 +196,7 @@ record PodDiagnosis(KubeSoftware cluster, long originNanos) {
                       "%s still counts as Ready, although %s; it becomes NotReady at about %s"
                           .formatted(name, node.silence(), clock(node.nextNanos().getAsLong())),
                       "--node-monitor-grace-period 50s",
-                      "wait, or bring the node back"));
+                      waitingHelps(node, pods) ? "wait, or bring the node back" : BRING_BACK));
       case QUEUED ->
           plane()
               .obstacle(KubeNode.CONTROLLER_MANAGER)
@@ -151,7 +206,7 @@ record PodDiagnosis(KubeSoftware cluster, long originNanos) {
                           new Conclusion(
                               name + " is NotReady, and waits for the taint that evicts its pods",
                               "--node-eviction-rate 0.1: one node of a zone in 10 s",
-                              "wait")));
+                              waitingHelps(node, pods) ? "wait" : BRING_BACK)));
       case SPARED ->
           Optional.of(
               new Conclusion(
@@ -159,7 +214,7 @@ record PodDiagnosis(KubeSoftware cluster, long originNanos) {
                   "--unhealthy-zone-threshold 0.55",
                   "bring nodes back, or delete those that are gone"));
       case TAINTED ->
-          Optional.of(tolerated(node, node.nextNanos().orElse(0), "its pods are evicted"));
+          Optional.of(tolerated(node, pods, node.nextNanos().orElse(0), "its pods are evicted"));
       case EVICTED ->
           Optional.of(
               new Conclusion(

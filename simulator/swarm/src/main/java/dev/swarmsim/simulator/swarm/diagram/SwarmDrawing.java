@@ -23,13 +23,16 @@ import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
 import dev.swarmsim.simulator.cluster.diagram.DiagramWorkloads;
 import dev.swarmsim.simulator.cluster.diagram.EntryName;
 import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
+import dev.swarmsim.simulator.cluster.diagram.ObstacleRows;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.explain.HistoryEvent;
 import dev.swarmsim.simulator.stack.Namespace;
 import dev.swarmsim.simulator.swarm.explain.SwarmReasons;
+import dev.swarmsim.simulator.swarm.explain.TaskObstacles;
 import dev.swarmsim.simulator.text.NaturalOrder;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import dev.swarmsim.simulator.world.SimWorld;
+import dev.swarmsim.simulator.world.Troubles;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -62,6 +65,14 @@ public final class SwarmDrawing implements ObjectDrawing, SwarmObserver {
   private long group = -1;
   private long term = -1;
 
+  /** The store that is drawn. */
+  private Optional<StoreView> drawn = Optional.empty();
+
+  /** Whether a node, service or task has changed since the last poll. */
+  private boolean placementChanged;
+
+  private Set<String> silentNodes = Set.of();
+
   public SwarmDrawing(DiagramCanvas canvas, SimWorld world, SwarmReasons reasons) {
     this.canvas = canvas;
     this.world = world;
@@ -77,6 +88,16 @@ public final class SwarmDrawing implements ObjectDrawing, SwarmObserver {
       canvas
           .newestMember()
           .ifPresent(node -> load(world.objects(node).orElseThrow(), canvas.groupOf(node)));
+    }
+    drawn.ifPresent(this::writeObstacles);
+  }
+
+  private void writeObstacles(StoreView store) {
+    Set<String> silent = new Troubles(world).silentNodes();
+    if (placementChanged || !silent.equals(silentNodes)) {
+      placementChanged = false;
+      silentNodes = silent;
+      ObstacleRows.write(rows, TaskObstacles.of(store, silent));
     }
   }
 
@@ -123,6 +144,8 @@ public final class SwarmDrawing implements ObjectDrawing, SwarmObserver {
   /** Replaces all objects with those of a store. */
   private void load(StoreView store, long storeGroup) {
     group = storeGroup;
+    drawn = Optional.of(store);
+    placementChanged = true;
     workloads.clearObjects();
     services.clear();
     hostnames.clear();
@@ -151,6 +174,7 @@ public final class SwarmDrawing implements ObjectDrawing, SwarmObserver {
       term = commit.term();
       load(commit.store(), commitGroup);
     }
+    drawn = Optional.of(commit.store());
     for (StoreEvent<?> event : commit.events()) {
       boolean removed = event.after().isEmpty();
       switch (event.object()) {
@@ -283,6 +307,7 @@ public final class SwarmDrawing implements ObjectDrawing, SwarmObserver {
     // A busy client of configs or secrets changes no route.
     if (!commit.events().stream()
         .allMatch(event -> event.object() instanceof Config || event.object() instanceof Secret)) {
+      placementChanged = true;
       canvas.routesChanged();
     }
   }

@@ -8,6 +8,7 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.explain.Conclusion;
+import dev.swarmsim.simulator.explain.PlacementObstacle;
 import dev.swarmsim.simulator.explain.TaskHistory;
 import dev.swarmsim.simulator.world.Trouble;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Collects the conclusions of all policies for one query, and merges those that tasks share. */
@@ -23,6 +25,7 @@ final class PolicyDiagnosis {
   private final StoreView store;
   private final long nowNanos;
   private final UpdateHistories updates;
+  private final Map<String, PlacementObstacle> obstacles;
   private final Function<Task, Optional<Trouble>> troubles;
 
   /** Cache for waiting tasks: each diagnosis scans the store, and a service may have thousands. */
@@ -31,7 +34,11 @@ final class PolicyDiagnosis {
   private record WaitingGroup(String serviceId, long specVersion, String nodeId, TaskState state) {}
 
   PolicyDiagnosis(
-      StoreCommit latest, UpdateHistories updates, Function<Task, Optional<Trouble>> troubles) {
+      StoreCommit latest,
+      UpdateHistories updates,
+      Function<Task, Optional<Trouble>> troubles,
+      Set<String> silentNodes) {
+    this.obstacles = TaskObstacles.of(latest.store(), silentNodes);
     this.troubles = troubles;
     this.latest = latest;
     this.store = latest.store();
@@ -92,6 +99,9 @@ final class PolicyDiagnosis {
         .ifPresent(conclusions::add);
     HealthDiagnosis.of(task, predecessor).ifPresent(conclusions::add);
     RestartDiagnosis.of(reasons, service.get(), task, predecessor).ifPresent(conclusions::add);
+    if (!task.getNodeId().isEmpty() && obstacles.containsKey(task.getId())) {
+      conclusions.add(obstacles.get(task.getId()).ofReplacement());
+    }
     if (desired && task.getStatus().getStateValue() <= TaskState.PENDING_VALUE) {
       conclusions.addAll(ofWaiting(service.get(), task));
     }

@@ -19,7 +19,7 @@ final class RestartDiagnosis {
   static Optional<Conclusion> of(
       TaskReasons reasons, Service service, Task task, Optional<Task> predecessor) {
     if (task.getDesiredState() == TaskState.PREPARED) {
-      return predecessor.flatMap(old -> delayed(reasons, old));
+      return predecessor.flatMap(old -> delayed(reasons, task, old));
     }
     boolean perNode = service.getSpec().hasGlobal() || service.getSpec().hasGlobalJob();
     boolean jobDone = service.hasJobStatus() && task.getStatus().getState() == TaskState.COMPLETE;
@@ -66,13 +66,15 @@ final class RestartDiagnosis {
                 "raise the limit (0 is unlimited) or shorten the window" + FORCE));
   }
 
-  private static Optional<Conclusion> delayed(TaskReasons reasons, Task old) {
+  private static Optional<Conclusion> delayed(TaskReasons reasons, Task task, Task old) {
     if (reasons.needsRestart(old) && !reasons.isDrained(old)) {
       return Optional.of(
           new Conclusion(
               "waiting for the restart delay",
               "--restart-delay " + GoDuration.format(Defaults.restartDelayNanos(old.getSpec())),
-              "shorten the delay to restart sooner"));
+              TaskObstacles.isUnplaced(task)
+                  ? "give the task a node; without one, it does not start after the delay either"
+                  : "shorten the delay to restart sooner"));
     }
     if (old.getStatus().getState() != TaskState.RUNNING) {
       return Optional.empty();

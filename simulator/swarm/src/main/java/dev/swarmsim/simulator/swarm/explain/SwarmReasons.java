@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
@@ -124,7 +125,10 @@ public final class SwarmReasons implements Reasons, SwarmObserver {
     return latest.map(
         commit ->
             new PolicyDiagnosis(
-                commit, updates, troubles.map(Troubles::ofTasks).orElse(task -> Optional.empty())));
+                commit,
+                updates,
+                troubles.map(Troubles::ofTasks).orElse(task -> Optional.empty()),
+                troubles.map(Troubles::silentNodes).orElse(Set.of())));
   }
 
   @Override

@@ -246,4 +246,41 @@ class ConclusionsTest {
     assertTrue(
         text.contains("node.platform.arch is x86_64; zone is not a key that Swarm knows"), text);
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          crash | --constraint node.role==worker | --constraint node.role==worker allows only w1
+          isolate | --constraint node.role==worker | waiting does not help
+          crash | --replicas 2 --reserve-cpu 3 | needs 3 CPUs
+          crash | --replicas 2 --replicas-max-per-node 1 | bring back w1
+          crash | --replicas 6 --reserve-cpu 1 | not all replacements fit
+          """)
+  void obstacleIsNamedBeforeTheLossIsNoticed(String fault, String options, String expected)
+      throws ScenarioException {
+    run(PAIR, docker(5, CREATE + options + " api:1"), "{at: 128s, " + fault + ": w1}");
+
+    assertTrue(explain("api").contains(expected), explain("api"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--replicas 2", "--mode global"})
+  void lostTaskWithoutAnObstacleGetsNoWarning(String options) throws ScenarioException {
+    run(PAIR, docker(5, CREATE + options + " api:1"), "{at: 128s, crash: w1}");
+
+    assertFalse(explain("api").contains("no node"), explain("api"));
+  }
+
+  @Test
+  void shorterDelayIsNoRemedyWithoutANode() throws ScenarioException {
+    run(
+        PAIR,
+        docker(5, CREATE + "--restart-delay 10m --constraint node.role==worker api:1"),
+        "{at: 30s, crash: w1}");
+
+    assertTrue(explain("api").contains("--constraint node.role==worker"), explain("api"));
+    assertFalse(explain("api").contains("shorten the delay"), explain("api"));
+  }
 }

@@ -1,0 +1,24 @@
+package dev.swarmsim.simulator.cluster.diagram;
+
+import dev.swarmsim.simulator.explain.PlacementObstacle;
+import dev.swarmsim.simulator.text.json.JsonObject;
+import java.util.SortedMap;
+
+/** Writes the {@code obstacle} rows: why a unit, or its replacement, finds no node. */
+public final class ObstacleRows {
+  private static final String KIND = "obstacle";
+
+  private ObstacleRows() {}
+
+  /** Replaces all rows. The keys are those of the {@code task} rows. */
+  public static void write(DiagramRows rows, SortedMap<String, PlacementObstacle> obstacles) {
+    rows.retain(KIND, obstacles.keySet());
+    obstacles.forEach((unit, obstacle) -> rows.set(KIND, unit, json(obstacle).build()));
+  }
+
+  private static JsonObject json(PlacementObstacle obstacle) {
+    return new JsonObject()
+        .put("text", DiagramRows.shortened(obstacle.text(), DiagramRows.MAX_LINE_LENGTH))
+        .put("certain", obstacle.certain());
+  }
+}
