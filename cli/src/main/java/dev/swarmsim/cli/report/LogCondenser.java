@@ -1,5 +1,6 @@
 package dev.swarmsim.cli.report;
 
+import dev.swarmsim.simulator.explain.ExplanationText;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunLogLine.Kind;
 import dev.swarmsim.simulator.scenario.ClusterWords;
@@ -12,8 +13,8 @@ import java.util.regex.Pattern;
 
 /**
  * Condenses the log of a run. Tasks, pods and nodes with the same change within five seconds share
- * a line, lines that differ only in numbers are counted, and long output is truncated, except for
- * the conclusions of an explanation.
+ * a line, lines that differ only in numbers are counted, and long output is truncated. An
+ * explanation keeps its latest events and its conclusions.
  *
  * <p>Lines with a time keep their order. Output stands directly under its command: it overtakes the
  * buffered lines, and if others were printed in between, the command is repeated. Call {@link #end}
@@ -30,6 +31,10 @@ public final class LogCondenser implements Consumer<RunLogLine> {
 
   private final Consumer<RunLogLine> sink;
   private final List<LogLineGroup> waiting = new ArrayList<>();
+
+  /** The buffered lines of an explanation, before its conclusions. */
+  private final List<RunLogLine> history = new ArrayList<>();
+
   private final Repetitions repetitions;
   private final ClusterWords words;
   private Optional<RunLogLine> command = Optional.empty();
@@ -71,7 +76,12 @@ public final class LogCondenser implements Consumer<RunLogLine> {
         repetitions.accept(line);
       }
       case OUTPUT -> output(line);
-      case FAULT, COMMAND, LATE, CHECK -> {
+      case COMMAND, LATE, CHECK -> {
+        flushGroups();
+        repetitions.interrupt(line.timeNanos());
+        pass(line);
+      }
+      case FAULT -> {
         flushGroups();
         repetitions.end();
         pass(line);
@@ -120,7 +130,7 @@ public final class LogCondenser implements Consumer<RunLogLine> {
     }
     if (separated) {
       flushGroups();
-      repetitions.end();
+      repetitions.interrupt(line.timeNanos());
       command.ifPresent(
           typed -> pass(new RunLogLine(line.timeNanos(), Kind.LATE, typed.node(), typed.text())));
     }
@@ -130,6 +140,10 @@ public final class LogCondenser implements Consumer<RunLogLine> {
       sink.accept(line);
       return;
     }
+    if (explains) {
+      history.add(line);
+      return;
+    }
     outputLines++;
     lastOutput = line;
     if (outputLines <= LONGEST_OUTPUT) {
@@ -137,7 +151,24 @@ public final class LogCondenser implements Consumer<RunLogLine> {
     }
   }
 
+  /** Passes on the last lines of an explanation, if possible from the start of an event. */
+  private void endHistory() {
+    int from = Math.max(0, history.size() - LONGEST_OUTPUT);
+    int earliest = Math.max(0, from - LONGEST_OUTPUT);
+    while (from > earliest && ExplanationText.isDetail(history.get(from).text())) {
+      from--;
+    }
+    if (from > 0) {
+      RunLogLine first = history.getFirst();
+      String text = from == 1 ? first.text() : "... " + from + " earlier lines";
+      sink.accept(new RunLogLine(first.timeNanos(), Kind.OUTPUT, first.node(), text));
+    }
+    history.subList(from, history.size()).forEach(sink);
+    history.clear();
+  }
+
   private void endOutput() {
+    endHistory();
     int more = outputLines - LONGEST_OUTPUT;
     if (more > 0) {
       String text = more == 1 ? lastOutput.text() : "... " + more + " more lines";

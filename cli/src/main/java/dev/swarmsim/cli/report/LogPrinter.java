@@ -15,6 +15,9 @@ import java.util.function.Consumer;
  */
 public final class LogPrinter {
   private static final int TIME_WIDTH = 9;
+  private static final int HEADING_WIDTH = 100;
+  private static final String LEGEND =
+      "$ command   ! fault or repair   = what is true on the machines   * check";
 
   private final int nodeWidth;
   private final Paint paint;
@@ -28,6 +31,21 @@ public final class LogPrinter {
     this.nodeWidth = nodeWidth;
     this.paint = paint;
     this.lines = lines;
+  }
+
+  /** Prints a scenario's name and description, and the meaning of the markers. */
+  void printHeading(String name, String about) {
+    var line = new StringBuilder(about.isEmpty() ? name : name + ":");
+    for (String word : about.split("\\s+", -1)) {
+      if (line.length() + word.length() >= HEADING_WIDTH) {
+        lines.accept(line.toString().strip());
+        line.setLength(0);
+      }
+      line.append(' ').append(InertText.of(word));
+    }
+    lines.accept(line.toString().strip());
+    lines.accept(paint.faint(LEGEND));
+    lines.accept("");
   }
 
   /** Prints one line. */

@@ -1,18 +1,21 @@
 package dev.swarmsim.cli.report;
 
 import dev.swarmsim.cli.text.Paint;
+import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.WorkloadStatus;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.function.Consumer;
 
-/** The log that {@code run} prints: the run's own lines, and those of a {@link StatusLog}. */
+/** The log that {@code run} prints: the run's own lines, and those that are only printed. */
 public final class RunLog {
   private final boolean verbose;
 
   private final LogPrinter printer;
   private final LogCondenser condenser;
   private final StatusLog status;
+  private final OutageLog outages;
 
   /**
    * @param verbose whether to print every line instead of the condensed log
@@ -24,17 +27,23 @@ public final class RunLog {
 
     this.printer = new LogPrinter(width, paint, lines);
     this.condenser = new LogCondenser(scenario.orchestrator().words(), printer::print);
-    this.status =
-        new StatusLog(
-            (timeNanos, line) -> {
-              condenser.end();
-              printer.print(timeNanos, line);
-            });
+    this.status = new StatusLog(this::printStatus);
+    this.outages = new OutageLog(this::printStatus);
   }
 
-  /** Returns the options with the observer that this log needs. */
+  /** Prints what the scenario is about, and what the marks mean; call it before the run. */
+  public void begin(ScenarioSpec scenario) {
+    printer.printHeading(scenario.name(), scenario.about());
+  }
+
+  private void printStatus(long timeNanos, WorkloadStatus.Line line) {
+    condenser.end();
+    printer.print(timeNanos, line);
+  }
+
+  /** Returns the options with the observers that this log needs. */
   public RunSettings on(RunSettings options) {
-    return options.watchedBy(status);
+    return options.watchedBy(status).watchedBy(outages).watchedBy(new ErrorMarks());
   }
 
   /** Prints one of the run's lines, possibly later. */
@@ -49,6 +58,19 @@ public final class RunLog {
   /** Prints what is still buffered; call it after the run. */
   public void end() {
     status.end();
+    outages.end();
     condenser.end();
+  }
+
+  /** Marks the errors that do not fail the run. */
+  private final class ErrorMarks implements ClusterObserver {
+    @Override
+    public void errorAccepted(long timeNanos, String node, boolean expected) {
+      String text =
+          expected
+              ? "the scenario expects this error"
+              : "the scenario allows this error (may-fail)";
+      print(new RunLogLine(timeNanos, RunLogLine.Kind.CHECK, node, text));
+    }
   }
 }

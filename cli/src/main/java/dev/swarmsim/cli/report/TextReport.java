@@ -11,6 +11,7 @@ import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Prints verdicts as text. */
 public final class TextReport {
@@ -39,12 +40,14 @@ public final class TextReport {
   /**
    * Prints the checks that did not pass, the verdict, and how to repeat the run.
    *
-   * @param all whether to list the checks that passed, too
+   * @param shown selects the checks to list even if they passed
    */
-  public void whole(Outcome.Ran ran, boolean all) {
+  public void whole(Outcome.Ran ran, Predicate<CheckResult> shown) {
     RunResult result = ran.result();
     List<CheckResult> listed =
-        result.checks().stream().filter(check -> all || needsAttention(check)).toList();
+        result.checks().stream()
+            .filter(check -> shown.test(check) || needsAttention(check))
+            .toList();
     List<String> warnings = warnings(result);
     if (!listed.isEmpty() || !warnings.isEmpty()) {
       lines.accept("");

@@ -16,12 +16,15 @@ import dev.swarmsim.cli.text.ShellQuoting;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -67,9 +70,16 @@ final class ScenarioBatch {
     boolean single = files.size() == 1;
     var outcomes = new ArrayList<Outcome>();
     for (Path file : files) {
-      Outcome outcome = run(file, printsLog(single), lines);
+      var expectationLines = new HashSet<Integer>();
+      Outcome outcome =
+          run(
+              file,
+              printsLog(single),
+              lines,
+              read -> expectationLines.addAll(expectationLines(read)));
       switch (outcome) {
-        case Outcome.Ran ran when single -> report.whole(ran, verbose);
+        case Outcome.Ran ran when single ->
+            report.whole(ran, check -> verbose || expectationLines.contains(check.line()));
         case Outcome.Invalid invalid when single ->
             invalid
                 .problems()
@@ -88,6 +98,22 @@ final class ScenarioBatch {
     return outcomes;
   }
 
+  /** Returns the lines of the file that state its own expectations. */
+  private static Set<Integer> expectationLines(ScenarioSpec scenario) {
+    Expectations expect = scenario.expect();
+    var lines = new HashSet<Integer>();
+    expect.checks().forEach(one -> lines.add(one.line()));
+    expect.always().forEach(one -> lines.add(one.line()));
+    expect.never().forEach(one -> lines.add(one.line()));
+    expect.at().forEach(one -> lines.add(one.line()));
+    expect.eventually().forEach(one -> lines.add(one.line()));
+    expect.history().ifPresent(one -> lines.add(one.line()));
+    scenario.liveness().ifPresent(one -> lines.add(one.line()));
+    // What is only implied has the line 0.
+    lines.remove(0);
+    return lines;
+  }
+
   private boolean printsLog(boolean single) {
     return (single || verbose) && !views.replacesLog();
   }
@@ -97,7 +123,7 @@ final class ScenarioBatch {
     var brief = new TextReport(Paint.PLAIN, progress);
     var outcomes = new ArrayList<Outcome>();
     for (Path file : files) {
-      Outcome outcome = run(file, false, progress);
+      Outcome outcome = run(file, false, progress, read -> {});
       brief.brief(outcome);
       outcomes.add(outcome);
       if (interruptedBefore(files, outcomes)) {
@@ -117,13 +143,15 @@ final class ScenarioBatch {
     return true;
   }
 
-  private Outcome run(Path file, boolean printsLog, Consumer<String> lines) {
+  private Outcome run(
+      Path file, boolean printsLog, Consumer<String> lines, Consumer<ScenarioSpec> onRead) {
     ScenarioSpec scenario;
     try {
       scenario = loader.read(file);
     } catch (ScenarioException invalid) {
       return new Outcome.Invalid(file.toString(), invalid.problems());
     }
+    onRead.accept(scenario);
     var logLines = new ArrayList<RunLogLine>();
     Optional<RunLog> printed =
         printsLog ? Optional.of(new RunLog(scenario, verbose, paint, lines)) : Optional.empty();
@@ -136,6 +164,7 @@ final class ScenarioBatch {
         };
     RunSettings viewed = views.on(options, scenario, paint, lines);
     RunSettings watched = printed.map(open -> open.on(viewed)).orElse(viewed);
+    printed.ifPresent(open -> open.begin(scenario));
     long beganNanos = System.nanoTime();
     RunResult result = simulator.run(scenario, watched, log);
     long wallNanos = System.nanoTime() - beganNanos;

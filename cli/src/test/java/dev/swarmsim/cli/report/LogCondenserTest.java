@@ -2,6 +2,7 @@ package dev.swarmsim.cli.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.swarmsim.simulator.explain.ExplanationText;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunLogLine.Kind;
 import dev.swarmsim.simulator.scenario.ClusterWords;
@@ -99,7 +100,44 @@ class LogCondenserTest {
     digest.end();
 
     assertEquals(
-        List.of("... 3 more lines", "conclusion: no node fits", " to change: add one"),
+        List.of("event 10", "conclusion: no node fits", " to change: add one"),
         texts.subList(9, texts.size()));
+  }
+
+  @Test
+  void longExplanationKeepsItsLatestEventsWhole() {
+    var texts = new ArrayList<String>();
+    var digest = new LogCondenser(ClusterWords.DEFAULT, line -> texts.add(line.text().strip()));
+    var elections = new ExplanationText(0);
+    for (int term = 1; term <= 5; term++) {
+      elections.at(0, "term " + term);
+      elections.detail("m2 votes yes");
+      elections.detail("wins " + term);
+    }
+
+    digest.accept(new RunLogLine(1, Kind.COMMAND, "", "explain elections"));
+    elections.lines().forEach(line -> digest.accept(new RunLogLine(1, Kind.OUTPUT, "", line)));
+    digest.end();
+
+    assertEquals(List.of("... 6 earlier lines", "0:00.000  term 3"), texts.subList(1, 3));
+    assertEquals("wins 5", texts.getLast());
+  }
+
+  @Test
+  void electionsFoldAcrossCommandsAndKeepTheOrderOfTime() {
+    var lines = new ArrayList<RunLogLine>();
+    var digest = new LogCondenser(ClusterWords.DEFAULT, lines::add);
+
+    for (long term = 1; term <= 5; term++) {
+      digest.accept(new RunLogLine(term * 2_000_000, Kind.RAFT, "m1", "term " + term));
+      digest.accept(new RunLogLine(term * 2_000_000 + 1, Kind.COMMAND, "m1", "docker ps"));
+    }
+    digest.end();
+
+    assertEquals(8, lines.size());
+    assertEquals(
+        new RunLogLine(
+            10_000_001, Kind.RAFT, "m1", "term 5 (at 0:00.010; 2 similar lines left out)"),
+        lines.getLast());
   }
 }

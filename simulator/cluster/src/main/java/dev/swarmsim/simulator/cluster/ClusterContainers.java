@@ -32,4 +32,11 @@ public interface ClusterContainers {
   default Optional<String> drawnAs(String unit) {
     return Optional.empty();
   }
+
+  /**
+   * Returns a key for each running container of a workload on a machine. A restart changes the key.
+   */
+  default List<String> running(String node) {
+    return List.of();
+  }
 }

@@ -89,6 +89,11 @@ public final class ClusterEvents {
     all.forEach(observer -> observer.logged(line));
   }
 
+  /** See {@link ClusterObserver#errorAccepted}. */
+  public void errorAccepted(long timeNanos, String node, boolean expected) {
+    all.forEach(observer -> observer.errorAccepted(timeNanos, node, expected));
+  }
+
   /** See {@link ClusterObserver#started}. */
   public void started(String group, MemberId member, RaftStart start) {
     all.forEach(observer -> observer.started(group, member, start));

@@ -70,6 +70,13 @@ public interface ClusterObserver {
   /** Called when a step's command exits. */
   default void commandEnded(CommandEnd end) {}
 
+  /**
+   * Called after the output of a failed command, if its step expects or allows that error.
+   *
+   * @param expected whether the step requires the error; otherwise {@code may-fail} allows it
+   */
+  default void errorAccepted(long timeNanos, String node, boolean expected) {}
+
   /** Called when a step's command reads a file. */
   default void fileRead(String path, String text) {}
 

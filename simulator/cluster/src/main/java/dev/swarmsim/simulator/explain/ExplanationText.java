@@ -6,6 +6,8 @@ import java.util.List;
 
 /** The lines of one explanation, in the layout of {@code explain}. */
 public final class ExplanationText {
+  private static final String DETAIL_INDENT = " ".repeat(12);
+
   private final long originNanos;
   private final List<String> lines = new ArrayList<>();
 
@@ -40,7 +42,12 @@ public final class ExplanationText {
 
   /** Adds a line that belongs to the one before. */
   public void detail(String text) {
-    lines.add("            " + text);
+    lines.add(DETAIL_INDENT + text);
+  }
+
+  /** Returns whether a line was added by {@link #detail}. */
+  public static boolean isDetail(String line) {
+    return line.startsWith(DETAIL_INDENT);
   }
 
   /** Adds what a setting has decided, and what to change. */

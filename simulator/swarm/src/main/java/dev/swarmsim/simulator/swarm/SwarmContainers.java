@@ -5,9 +5,11 @@ import dev.swarmsim.simulator.cluster.ClusterContainers;
 import dev.swarmsim.simulator.cluster.PublishedRoutes;
 import dev.swarmsim.simulator.cluster.RequestOutcome;
 import dev.swarmsim.simulator.container.Route;
+import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.world.Answer;
 import dev.swarmsim.simulator.world.SimWorld;
+import dev.swarmsim.simulator.world.node.Machine;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -67,5 +69,14 @@ record SwarmContainers(SimWorld world) implements ClusterContainers, PublishedRo
   @Override
   public boolean carries(String node, Route.Open route, int bytes) {
     return world.mesh().carries(node, route, bytes);
+  }
+
+  @Override
+  public List<String> running(String node) {
+    Machine machine = world.machines().named(node);
+    return machine.containers().tasks().all().stream()
+        .filter(one -> machine.powered() && one.state() == Container.State.RUNNING)
+        .map(one -> one.id() + "@" + one.startedAtNanos())
+        .toList();
   }
 }

@@ -105,6 +105,10 @@ final class CommandSteps {
             client.name(),
             Phrase.hashOfOutput(result.output()) * 31L + result.exitCode());
     step.as().ifPresent(name -> variables.put(name, result.stdout().strip()));
+    boolean accepted = step.expectsExit() ? wrongExit(step, result).isEmpty() : verdict.mayFail();
+    if (result.exitCode() != 0 && accepted) {
+      context.events().errorAccepted(infrastructure.nowNanos(), node, step.expectsExit());
+    }
     decide(step, verdict, result);
   }
 

@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.kube.node.PodNetwork;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -52,5 +53,15 @@ record KubeContainers(KubeSoftware cluster) implements ClusterContainers {
                 () ->
                     new IllegalArgumentException("no pod of %s runs on %s".formatted(from, node)));
     return pod.host().routes().lookUp(name, pod.pod().namespace());
+  }
+
+  @Override
+  public List<String> running(String node) {
+    var keys = new ArrayList<String>();
+    for (PodHost.Sandbox pod : cluster.node(node).host().sandboxes()) {
+      pod.running()
+          .forEach(one -> keys.add(one.container().id() + "@" + one.container().startedAtNanos()));
+    }
+    return keys;
   }
 }
