@@ -196,6 +196,7 @@ public final class KubeNode implements NodeSoftware {
               CONTROLLER_MANAGER,
               new ElectedProcess(
                   infrastructure,
+                  shared.events(),
                   name,
                   process,
                   MessagePort.CONTROLLER_MANAGER,
@@ -206,6 +207,7 @@ public final class KubeNode implements NodeSoftware {
               SCHEDULER,
               new ElectedProcess(
                   infrastructure,
+                  shared.events(),
                   name,
                   process,
                   MessagePort.SCHEDULER,

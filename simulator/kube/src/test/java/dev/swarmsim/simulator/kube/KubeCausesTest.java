@@ -171,4 +171,12 @@ final class KubeCausesTest {
           - {at: 20s, explain: agent, shows: [the template violates PodSecurity, host namespaces (hostPID=true)]}
         """);
   }
+
+  @Test
+  void logSaysWhenALeaseIsLost() throws ScenarioException {
+    String log = run("managers: 1, workers: 1", "steps: [{at: 10s, stall: cp1, for: 20s}]");
+
+    assertTrue(log.contains("loses the lease of the kube-scheduler"), log);
+    assertTrue(log.contains("loses the lease of the kube-controller-manager"), log);
+  }
 }

@@ -27,6 +27,7 @@ public final class ElectedProcess implements MessagePort.Receiver, LeaderElectio
   /** The time from the start of the program to its first request. */
   public static final long START_NANOS = Times.SECOND;
 
+  private final PlaneEvents events;
   private final String node;
   private final SimProcess process;
   private final List<ApiKind> kinds;
@@ -40,12 +41,14 @@ public final class ElectedProcess implements MessagePort.Receiver, LeaderElectio
   /** Starts to campaign for the lease that has the name of the process. */
   public ElectedProcess(
       Infrastructure infrastructure,
+      PlaneEvents events,
       String node,
       SimProcess process,
       int port,
       List<ApiKind> kinds,
       Supplier<List<Controller>> controllers) {
 
+    this.events = events;
     this.node = node;
     this.process = process;
     this.kinds = kinds;
@@ -80,6 +83,7 @@ public final class ElectedProcess implements MessagePort.Receiver, LeaderElectio
   @Override
   public void deposed() {
     leads = false;
+    events.publish(listener -> listener.leaseLost(node, process.name()));
 
     timers.stop();
     connect();

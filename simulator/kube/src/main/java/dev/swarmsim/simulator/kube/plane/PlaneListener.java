@@ -52,6 +52,9 @@ public interface PlaneListener {
     return Optional.empty();
   }
 
+  /** Called when a scheduler or controller manager exits, because it could not renew its lease. */
+  default void leaseLost(String node, String program) {}
+
   /** Called when a controller has decided what to do about a key. */
   default void planned(String controller, String key, SyncPlan plan) {}
 }

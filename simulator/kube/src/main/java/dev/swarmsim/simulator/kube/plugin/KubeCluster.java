@@ -102,6 +102,11 @@ public final class KubeCluster implements SimCluster {
               }
 
               @Override
+              public void leaseLost(String node, String program) {
+                events.log(KubeLogLines.leaseLost(software.nowNanos(), node, program));
+              }
+
+              @Override
               public void committed(CommittedChange change) {
                 if (events.isObserved()) {
                   KubeLogLines.of(change).forEach(events::log);

@@ -62,6 +62,14 @@ final class KubeLogLines {
     return List.of();
   }
 
+  static RunLogLine leaseLost(long timeNanos, String node, String program) {
+    return new RunLogLine(
+        timeNanos,
+        RunLogLine.Kind.RAFT,
+        node,
+        "loses the lease of the %s, which could not renew it and restarts".formatted(program));
+  }
+
   /** Returns a line if the description of the object has changed. */
   private static List<RunLogLine> lines(
       CommittedChange change,
