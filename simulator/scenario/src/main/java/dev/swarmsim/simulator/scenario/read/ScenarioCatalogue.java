@@ -26,7 +26,7 @@ public final class ScenarioCatalogue {
       List.of(
           new ActionEntry(
               "docker",
-              "runs a docker command on a node",
+              "runs a docker command on a node, by default on any live manager",
               "{at: 30s, on: m1, docker: service ls, shows: web}",
               COMMAND_OPTIONS,
               Optional.of(Capability.CONTAINERS)),

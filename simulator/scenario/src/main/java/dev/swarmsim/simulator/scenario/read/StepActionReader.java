@@ -62,8 +62,6 @@ final class StepActionReader {
     }
     Node value = step.get(name).orElseThrow();
     return switch (name) {
-      case "docker" -> command(step, name, on(step, "a docker step"));
-
       case "explain" ->
           scalars
               .text(value, name)

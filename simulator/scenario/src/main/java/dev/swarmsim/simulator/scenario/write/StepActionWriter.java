@@ -32,6 +32,7 @@ final class StepActionWriter {
   }
 
   private static void command(Action.Command command, FlowMap step) {
+    // Earlier releases need "on" in a docker step, and stored files keep their text.
     boolean anyServer =
         !(command instanceof Action.Docker) && command.on() == Target.Group.A_LIVE_MANAGER;
     step.unless(anyServer, "on", TargetText.of(command.on()))

@@ -92,7 +92,8 @@ final class StepKeys {
           required(
               "on",
               NODE,
-              "the one node on which the command runs; for `kubectl` by default `a-live-manager`"),
+              "the one node on which the command runs; for `docker` and `kubectl` by default"
+                  + " `a-live-manager`"),
           optional("shows", TEXTS, "what the output must contain"),
           optional("lacks", TEXTS, "what the output must not contain"),
           optional("refused", TEXT, "the command must fail with an error that contains this text"),
@@ -169,7 +170,7 @@ final class StepKeys {
                 .filter(key -> command.options().contains(key.name()))
                 .map(
                     key ->
-                        command.name().equals("kubectl") && key.name().equals("on")
+                        command.isCommand() && key.name().equals("on")
                             ? optional("on", NODE, key.meaning(), "`a-live-manager`")
                             : key))
         .toList();

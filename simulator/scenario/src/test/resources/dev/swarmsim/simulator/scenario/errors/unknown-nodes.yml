@@ -9,4 +9,4 @@ steps:
   - {at: 1s, crash: label zone=a}
   - {at: 1s, crash: label zone}
   - {at: 1s, crash: []}
-  - {at: 1s, docker: info}
+  - {at: 1s, request: 80}
