@@ -41,6 +41,7 @@ record ConditionToken(Kind kind, String text, int offset) {
       }
       matcher.region(position, trimmed.length());
       if (!matcher.lookingAt()) {
+        FactParser.requireKnownFunctions(tokens);
         int bad = position;
         while (Character.isWhitespace(trimmed.charAt(bad))) {
           bad++;

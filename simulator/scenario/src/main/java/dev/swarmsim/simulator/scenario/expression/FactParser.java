@@ -53,9 +53,7 @@ final class FactParser {
     if (tokens.peek().is("(")) {
       throw PLAIN.contains(name.text())
           ? tokens.peek().error("\"" + name.text() + "\" takes no parentheses", "")
-          : name.error(
-              "unknown function \"" + name.text() + "\"",
-              Suggestions.nearest(name.text(), functions()).orElse(""));
+          : unknownFunction(name);
     }
     return switch (name.text()) {
       case "time" -> Fact.Plain.TIME;
@@ -86,6 +84,25 @@ final class FactParser {
     all.add("quorum");
     return name.error(
         "unknown name \"" + name.text() + "\"", Suggestions.nearest(name.text(), all).orElse(""));
+  }
+
+  /** Rejects a call of an unknown function, in whose argument no character can be called wrong. */
+  static void requireKnownFunctions(List<ConditionToken> tokens) throws ExpressionException {
+    List<String> known = names();
+    known.addAll(List.of("quorum", "and", "or", "not"));
+    for (int i = 0; i + 1 < tokens.size(); i++) {
+      ConditionToken name = tokens.get(i);
+      boolean called = name.kind() == ConditionToken.Kind.WORD && tokens.get(i + 1).is("(");
+      if (called && !known.contains(name.text())) {
+        throw unknownFunction(name);
+      }
+    }
+  }
+
+  private static ExpressionException unknownFunction(ConditionToken name) {
+    return name.error(
+        "unknown function \"" + name.text() + "\"",
+        Suggestions.nearest(name.text(), functions()).orElse(""));
   }
 
   private static List<String> functions() {

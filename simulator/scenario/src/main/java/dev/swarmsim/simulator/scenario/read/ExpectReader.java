@@ -6,7 +6,6 @@ import dev.swarmsim.simulator.scenario.Expectations.Eventually;
 import dev.swarmsim.simulator.scenario.Expectations.Moment;
 import dev.swarmsim.simulator.scenario.Expectations.NamedCheck;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
-import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.Vocabulary;
 import dev.swarmsim.simulator.scenario.yaml.input.Problems;
@@ -17,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
@@ -31,22 +29,22 @@ final class ExpectReader {
   private final Scalars scalars;
   private final List<String> knownChecks;
   private final Optional<Vocabulary> vocabulary;
-  private final Map<String, Long> stepTimes = new TreeMap<>();
+  private final Map<String, Optional<Long>> stepTimes;
 
   /**
    * @param vocabulary the names that conditions may use; if empty, conditions are skipped
-   * @param steps the steps, whose ids can be used as times
+   * @param stepTimes the time that each id stands for; empty if the step has no valid one
    */
   ExpectReader(
       List<String> knownChecks,
       Optional<Vocabulary> vocabulary,
-      List<Step> steps,
+      Map<String, Optional<Long>> stepTimes,
       Problems problems) {
     this.problems = problems;
     this.scalars = new Scalars(problems);
     this.knownChecks = knownChecks;
     this.vocabulary = vocabulary;
-    steps.forEach(step -> step.id().ifPresent(id -> stepTimes.put(id, step.atNanos())));
+    this.stepTimes = stepTimes;
   }
 
   Expectations expectations(Node node) {
@@ -215,8 +213,7 @@ final class ExpectReader {
       return Optional.empty();
     }
     if (Character.isLetter(text.get().charAt(0))) {
-      Long nanos = stepTimes.get(text.get());
-      if (nanos == null) {
+      if (!stepTimes.containsKey(text.get())) {
         problems.unknown(
             node,
             "no step has the id \"%s\"; %s must be a time or the id of a step"
@@ -225,7 +222,7 @@ final class ExpectReader {
             stepTimes.keySet());
       }
 
-      return Optional.ofNullable(nanos);
+      return stepTimes.getOrDefault(text.get(), Optional.empty());
     }
     return scalars.duration(node, what);
   }

@@ -90,6 +90,11 @@ final class FaultReader {
     }
   }
 
+  /** Records the id of an invalid step, which may be healable once it is corrected. */
+  void rememberInvalid(String id) {
+    healable.add(id);
+  }
+
   /** Reports faults that need datagrams if the network has none. */
   void checkNetwork(NetworkModel network) {
     if (network.datagrams().isEmpty()) {

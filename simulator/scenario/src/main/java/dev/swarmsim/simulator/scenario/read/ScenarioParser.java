@@ -232,8 +232,8 @@ public final class ScenarioParser {
             .read(top.need("cluster", "the file", problems));
     var actions =
         new StepActionReader(new TargetReader(cluster.plan(), problems), dialects, problems);
-    List<Step> steps =
-        top.get("steps").map(new StepsReader(actions, problems)::steps).orElse(List.of());
+    var stepsReader = new StepsReader(actions, problems);
+    List<Step> steps = top.get("steps").map(stepsReader::steps).orElse(List.of());
     // An invalid step may be the one that creates a service, so accept any name then.
     boolean anyService = choicesMade || !problems.none() || top.has("swarm") || top.has("random");
     Optional<List<String>> services =
@@ -242,7 +242,8 @@ public final class ScenarioParser {
     vocabulary.ifPresent(actions.faults()::checkServices);
     ClusterLayout plan = cluster.plan().orElse(ClusterLayout.of(group(1), group(0), group(0)));
     var expectReader =
-        new ExpectReader(dialects.of(plan.orchestrator()).checks(), vocabulary, steps, problems);
+        new ExpectReader(
+            dialects.of(plan.orchestrator()).checks(), vocabulary, stepsReader.times(), problems);
     Expectations expect =
         top.get("expect").map(expectReader::expectations).orElse(Expectations.none());
     var settings = new SettingsReader(problems);

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /** Reads a step's action and its keys. */
 final class StepActionReader {
@@ -102,8 +103,15 @@ final class StepActionReader {
               new Action.OtherClient(client, node, line.get(), shows, lacks, refused, exit, as);
         };
     checkCommand(value, action);
-    as.ifPresent(kept::add);
+
     return on.map(target -> action);
+  }
+
+  /** Records the name under which a step saves its output, even if the step is invalid. */
+  void rememberOutput(Section step) {
+    if (step.get("as").orElse(null) instanceof ScalarNode name) {
+      kept.add(name.getValue());
+    }
   }
 
   private Optional<Action> request(Section step, Node value) {

@@ -31,6 +31,7 @@ final class StepsReader {
   private final List<Step> steps = new ArrayList<>();
   private final Map<String, Integer> ids = new TreeMap<>();
   private final Map<String, ScenarioCatalogue.ActionEntry> known = new LinkedHashMap<>();
+  private final Map<String, Optional<Long>> times = new TreeMap<>();
   private long lastNanos;
 
   StepsReader(StepActionReader actions, Problems problems) {
@@ -48,6 +49,11 @@ final class StepsReader {
     return List.copyOf(steps);
   }
 
+  /** Returns the time of each step with an id, even of an invalid step; empty if it has none. */
+  Map<String, Optional<Long>> times() {
+    return times;
+  }
+
   /**
    * Reads a step that must not have a time.
    *
@@ -60,6 +66,7 @@ final class StepsReader {
               rejectKey(step, "at", why);
               rejectKey(step, "when", why);
               step(step, Optional.of(0L), Optional.empty());
+              actions.rememberOutput(step);
             });
     return steps.stream().findFirst();
   }
@@ -78,18 +85,22 @@ final class StepsReader {
             : step.need("at", "this step", problems).flatMap(n -> scalars.duration(n, "at"));
     at.ifPresent(nanos -> checkOrder(step, nanos));
     step(step, at, when);
+    actions.rememberOutput(step);
   }
 
   private void step(Section step, Optional<Long> at, Optional<Trigger> when) {
     Optional<String> id = step.get("id").flatMap(this::id);
+    id.ifPresent(name -> times.put(name, at));
     Optional<Long> lasts = step.get("for").flatMap(n -> scalars.positiveDuration(n, "for"));
     Optional<ScenarioCatalogue.ActionEntry> entry = actionName(step).map(known::get);
     if (entry.isEmpty()) {
+      id.ifPresent(actions.faults()::rememberInvalid);
       return;
     }
     checkKeys(step, entry.get());
     Optional<Action> action = actions.action(step, entry.get());
     if (action.isEmpty() || at.isEmpty()) {
+      id.ifPresent(actions.faults()::rememberInvalid);
       return;
     }
     boolean mayLast = action.get().endsByItself();
