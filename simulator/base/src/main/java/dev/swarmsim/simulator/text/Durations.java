@@ -124,6 +124,13 @@ public final class Durations {
     return text.toString();
   }
 
+  /** Like {@link #format}, but with days: {@code 101d3m}. Go's durations have no such unit. */
+  public static String withDays(long nanos) {
+    long days = TimeUnit.NANOSECONDS.toDays(nanos);
+    long rest = nanos - TimeUnit.DAYS.toNanos(days);
+    return days <= 0 ? format(nanos) : days + "d" + (rest == 0 ? "" : format(rest));
+  }
+
   /** Returns a duration rounded down and up to units from 1 m to 1 ms, the coarsest first. */
   public static LongStream roundings(long nanos) {
     return LongStream.of(60_000, 10_000, 5_000, 1_000, 100, 10, 1)

@@ -170,7 +170,7 @@ public interface FaultEffect {
       return "the clock of %s went %s %s"
           .formatted(
               machine,
-              Durations.format(Math.abs(offsetNanos)),
+              Durations.withDays(Math.abs(offsetNanos)),
               offsetNanos > 0 ? "ahead" : "behind");
     }
   }

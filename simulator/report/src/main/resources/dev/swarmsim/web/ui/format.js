@@ -7,7 +7,8 @@ export function clockText(t, decimals = 3) {
   const seconds = Math.floor(t / SECOND), minutes = Math.floor(seconds / 60);
   const two = number => String(number % 60).padStart(2, "0");
   const fraction = decimals ? "." + String(Math.floor(t % SECOND)).padStart(6, "0").slice(0, decimals) : "";
-  return `${minutes < 60 ? minutes : Math.floor(minutes / 60) + ":" + two(minutes)}:${two(seconds)}${fraction}`;
+  const hours = Math.floor(minutes / 60), days = hours < 24 ? "" : `${Math.floor(hours / 24)}d `;
+  return `${days}${minutes < 60 ? minutes : hours % 24 + ":" + two(minutes)}:${two(seconds)}${fraction}`;
 }
 
 export const speedText = speed => speed >= 1 || !Number.isInteger(1 / speed) ? `${speed}×` : `1/${1 / speed}`;

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.run;
 
+import dev.swarmsim.simulator.cluster.steps.DaysAsHours;
 import dev.swarmsim.simulator.cluster.steps.FirstWording;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import java.util.HashSet;
@@ -49,7 +50,7 @@ public record Failure(String check, long timeNanos, String text, String signatur
 
   /** Returns the kind of failure for display: like the signature, but in the current wording. */
   public String summary() {
-    return masked(headline(check, text));
+    return masked(DaysAsHours.in(headline(check, text)));
   }
 
   private static String headline(String check, String text) {

@@ -304,7 +304,7 @@ public sealed interface Action
 
     @Override
     public String toString() {
-      return "skip " + Durations.format(nanos);
+      return "skip " + Durations.withDays(nanos);
     }
   }
 

@@ -72,7 +72,7 @@ public sealed interface ClockFault extends Fault {
     @Override
     public String toString() {
       return "clock of %s jumps by %s%s"
-          .formatted(target, byNanos < 0 ? "-" : "", Durations.format(Math.abs(byNanos)));
+          .formatted(target, byNanos < 0 ? "-" : "", Durations.withDays(Math.abs(byNanos)));
     }
   }
 }

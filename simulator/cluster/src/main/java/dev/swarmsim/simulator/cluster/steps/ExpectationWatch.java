@@ -59,7 +59,7 @@ public final class ExpectationWatch {
   private void watch(Expectations.Moment expected) {
     int number =
         ledger.enter(
-            "at %s: %s".formatted(Durations.format(expected.timeNanos()), expected.that().text()),
+            "at %s: %s".formatted(Durations.withDays(expected.timeNanos()), expected.that().text()),
             expected.line(),
             expected.that());
     lastAt(expected.timeNanos(), () -> decide(number, expected.that(), true));
@@ -91,8 +91,8 @@ public final class ExpectationWatch {
         ledger.enter(
             "within %s of %s: %s"
                 .formatted(
-                    Durations.format(expected.withinNanos()),
-                    Durations.format(expected.afterNanos()),
+                    Durations.withDays(expected.withinNanos()),
+                    Durations.withDays(expected.afterNanos()),
                     expected.that().text()),
             expected.line(),
             expected.that());
@@ -102,7 +102,7 @@ public final class ExpectationWatch {
   private void await(int number, Expectations.Eventually expected) {
     long last = expected.afterNanos() + expected.withinNanos();
     if (expected.that().holds(facts)) {
-      String took = Durations.format(queue.nowNanos() - expected.afterNanos());
+      String took = Durations.withDays(queue.nowNanos() - expected.afterNanos());
       ledger.decide(number, Outcome.HELD, queue.nowNanos(), "after " + took);
     } else if (queue.nowNanos() >= last) {
       decide(number, expected.that(), true);

@@ -45,7 +45,7 @@ public final class FirstWording {
 
   /** Returns the text with every reworded message in its first wording. */
   public static String of(String text) {
-    String restored = text;
+    String restored = DaysAsHours.in(text);
     for (Row row : ROWS) {
       restored = row.pattern().matcher(restored).replaceAll(row.replacement());
     }

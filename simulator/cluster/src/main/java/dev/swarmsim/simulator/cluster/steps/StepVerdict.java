@@ -38,7 +38,7 @@ final class StepVerdict {
     this.name =
         step.when()
             .map(trigger -> "when %s: %s".formatted(trigger.that().text(), action))
-            .orElseGet(() -> "at %s: %s".formatted(Durations.format(step.atNanos()), action));
+            .orElseGet(() -> "at %s: %s".formatted(Durations.withDays(step.atNanos()), action));
     this.number = ledger.enter(name, step.line());
   }
 

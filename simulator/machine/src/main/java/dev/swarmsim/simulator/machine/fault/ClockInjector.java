@@ -52,7 +52,7 @@ public final class ClockInjector {
       injection.log(
           "the clock of %s is set %s by %s"
               .formatted(
-                  name, byNanos > 0 ? "forward" : "back", Durations.format(Math.abs(byNanos))));
+                  name, byNanos > 0 ? "forward" : "back", Durations.withDays(Math.abs(byNanos))));
     }
     infrastructure.changed();
     return injection;
