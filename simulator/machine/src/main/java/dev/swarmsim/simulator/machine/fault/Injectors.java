@@ -128,7 +128,7 @@ public final class Injectors {
   public Injection heal(Optional<String> step) {
     var injection = new Injection(infrastructure);
     if (!active.heal(step, () -> links.heal(step))) {
-      injection.miss(step.orElse("all"), "nothing to heal");
+      injection.miss(step.orElse("all"), "no link fault or slowdown to heal");
     }
     infrastructure.changed();
     return injection;
@@ -136,8 +136,11 @@ public final class Injectors {
 
   /** Ends all faults of these machines and of the links among them; others keep theirs. */
   public void revive(List<String> names) {
+    boolean all = names.size() == infrastructure.names().size();
     infrastructure.log(
-        "%s are healed; other nodes keep their faults".formatted(String.join(", ", names)));
+        all
+            ? "all remaining faults end"
+            : "%s are healed; other nodes keep their faults".formatted(String.join(", ", names)));
     holds.release(names);
     links.clearAmong(names);
     clocks.removeDrift(names);
