@@ -167,7 +167,6 @@ public final class ReportCommand extends CliCommand {
         ShellQuoting.quote(selection.named().toString()),
         Seeds.format(result.seed()),
         result.failure().isPresent(),
-        FollowUpCommands.subjectOf(result),
         Optional.empty());
   }
 

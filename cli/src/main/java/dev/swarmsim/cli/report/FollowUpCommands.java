@@ -1,15 +1,8 @@
 package dev.swarmsim.cli.report;
 
-import dev.swarmsim.cli.text.ShellQuoting;
-import dev.swarmsim.simulator.explain.ElectionRecorder;
-import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.text.Durations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Follow-up commands to suggest after a run. All strings are already shell-quoted.
@@ -18,38 +11,10 @@ import java.util.regex.Pattern;
  * @param file the scenario's file
  * @param seed the seed of the run
  * @param failed whether the run has a failure that shrink and cause can search for
- * @param subject what to ask {@code explain} about
  * @param kept the directory of the recording, if the run was saved
  */
 public record FollowUpCommands(
-    String program,
-    String file,
-    String seed,
-    boolean failed,
-    String subject,
-    Optional<String> kept) {
-
-  private static final Pattern WORKLOAD =
-      Pattern.compile("\\b(?:running|replicas|pending|new)\\((?!on )([^\\s)]+)");
-
-  /**
-   * Returns the arguments of {@code explain} for a run: the workload that its failure names, or
-   * else the elections, at the time of the failure.
-   */
-  public static String subjectOf(RunResult result) {
-    return result
-        .failure()
-        .map(
-            failure -> {
-              Matcher named = WORKLOAD.matcher(failure.check());
-              long millis = Math.ceilDiv(failure.timeNanos(), 1_000_000);
-              return "%s --at %s"
-                  .formatted(
-                      named.find() ? ShellQuoting.quote(named.group(1)) : ElectionRecorder.SUBJECT,
-                      Durations.format(TimeUnit.MILLISECONDS.toNanos(millis)));
-            })
-        .orElse(ElectionRecorder.SUBJECT);
-  }
+    String program, String file, String seed, boolean failed, Optional<String> kept) {
 
   /** Returns the command that repeats the run. */
   public String repeat() {
@@ -71,7 +36,9 @@ public record FollowUpCommands(
     lines.add("repeat with: " + repeat());
     kept.ifPresent(directory -> lines.add("saved in:    " + directory));
     var suggestions = new ArrayList<Suggestion>();
-    suggestions.add(new Suggestion(command("explain") + " " + subject, "see why it happened"));
+    if (failed) {
+      suggestions.add(new Suggestion(command("explain"), "see why it happened"));
+    }
     kept.ifPresent(
         directory -> {
           suggestions.add(new Suggestion(command("replay"), "verify that it reproduces exactly"));

@@ -47,7 +47,13 @@ public final class GitHubAnnotations {
     }
     return ran.result().checks().stream()
         .filter(check -> check.outcome() == worst)
-        .map(check -> error(ran.file(), check.line(), check.name(), check.detail() + repeat))
+        .map(
+            check ->
+                error(
+                    ran.file(),
+                    check.line(),
+                    check.name(),
+                    String.join("\n", ran.details(check)) + repeat))
         .toList();
   }
 

@@ -88,7 +88,9 @@ final class JUnitReport {
         if (excused) {
           out.text("system-out", "broken as expected: " + message);
         } else {
-          out.text("failure", message, message + "\n" + String.join("\n", ran.followUp().lines()));
+          String details =
+              check.detail().isEmpty() ? message : String.join("\n", ran.details(check));
+          out.text("failure", message, details + "\n" + String.join("\n", ran.followUp().lines()));
         }
       }
       case UNDECIDED -> out.empty("skipped", "message", "undecided: " + check.detail());

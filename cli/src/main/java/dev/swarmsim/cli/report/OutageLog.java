@@ -76,12 +76,12 @@ final class OutageLog implements ClusterObserver {
 
   private void quorumChanged() {
     Quorum quorum = tracker.quorum();
-    if (quorum.writable()) {
+    if (quorum.isReached()) {
       end();
     } else if (hadQuorum && !quorum.voters().isEmpty()) {
       beforeLoss = Optional.of(startOfInstant());
     }
-    hadQuorum = quorum.writable();
+    hadQuorum = quorum.isReached();
   }
 
   private Census startOfInstant() {

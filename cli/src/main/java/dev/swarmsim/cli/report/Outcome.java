@@ -1,5 +1,6 @@
 package dev.swarmsim.cli.report;
 
+import dev.swarmsim.simulator.cause.FailureExplanation;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunResult;
@@ -20,13 +21,15 @@ public sealed interface Outcome {
    * @param log the log; empty unless {@code --verbose} was given
    * @param followUp suggested follow-up commands
    * @param wallNanos how long it took, in real nanoseconds; 0 if not measured
+   * @param explanations those of the failed checks
    */
   record Ran(
       String file,
       RunResult result,
       List<RunLogLine> log,
       FollowUpCommands followUp,
-      long wallNanos)
+      long wallNanos,
+      List<FailureExplanation> explanations)
       implements Outcome {
     public Ran {
       log = List.copyOf(log);
@@ -34,7 +37,7 @@ public sealed interface Outcome {
 
     /** Creates an outcome whose real time was not measured. */
     public Ran(String file, RunResult result, List<RunLogLine> log, FollowUpCommands followUp) {
-      this(file, result, log, followUp, 0);
+      this(file, result, log, followUp, 0, List.of());
     }
 
     @Override
@@ -45,6 +48,11 @@ public sealed interface Outcome {
       boolean gaveUp =
           count(CheckResult.Outcome.BROKEN) == 0 && count(CheckResult.Outcome.UNDECIDED) > 0;
       return gaveUp ? "undecided" : "broken";
+    }
+
+    /** Returns the lines to show under a check that has not passed. */
+    public List<String> details(CheckResult check) {
+      return FailureExplanation.linesFor(check, explanations);
     }
 
     /** Counts the checks with this outcome. */

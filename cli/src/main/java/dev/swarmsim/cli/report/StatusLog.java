@@ -135,8 +135,8 @@ public final class StatusLog implements ClusterObserver {
 
   private void reportQuorum(Quorum now) {
     // The members of a new cluster start one after the other, so it has no quorum to lose at first.
-    formed |= now.writable();
-    if (!formed || now.voters().isEmpty() || now.writable() == lost.isEmpty()) {
+    formed |= now.isReached();
+    if (!formed || now.voters().isEmpty() || now.isReached() == lost.isEmpty()) {
       return;
     }
     String what =
@@ -146,11 +146,11 @@ public final class StatusLog implements ClusterObserver {
                         ? "the quorum is back"
                         : "a new cluster has a quorum")
             .orElse("the quorum is lost");
-    lost = now.writable() ? Optional.empty() : Optional.of(now);
+    lost = now.isReached() ? Optional.empty() : Optional.of(now);
     sink.status(
         timeNanos,
         new Line(
-            now.writable(),
+            now.isReached(),
             "%s: %s of %s up and connected, %s needed"
                 .formatted(
                     what,

@@ -51,7 +51,7 @@ public final class TextReport {
     List<String> warnings = warnings(result);
     if (!listed.isEmpty() || !warnings.isEmpty()) {
       lines.accept("");
-      listed.forEach(this::check);
+      listed.forEach(check -> check(ran, check));
       warnings.forEach(lines);
     }
     lines.accept("");
@@ -104,7 +104,7 @@ public final class TextReport {
         if (!ran.result().held()) {
           ran.result().checks().stream()
               .filter(check -> check.outcome() != CheckResult.Outcome.HELD)
-              .forEach(this::check);
+              .forEach(check -> check(ran, check));
           lines.accept("  repeat with: " + ran.followUp().repeat());
           lines.accept("  " + ran.followUp().brief());
         }
@@ -141,7 +141,7 @@ public final class TextReport {
   }
 
   /** Prints one check, with the time and details if it did not hold. */
-  private void check(CheckResult check) {
+  private void check(Outcome.Ran ran, CheckResult check) {
     String head = "  " + word(check.outcome().name().toLowerCase(Locale.ROOT)) + check.name();
     switch (check.outcome()) {
       case HELD -> lines.accept(head + paint.faint(aside(check.detail())));
@@ -149,11 +149,11 @@ public final class TextReport {
         String when =
             check.timeNanos().map(VirtualTimes::clock).map(time -> "  at " + time).orElse("");
         lines.accept(head + paint.faint(when));
-        details(check);
+        details(ran.details(check));
       }
       case UNDECIDED -> {
         lines.accept(head);
-        details(check);
+        details(ran.details(check));
       }
     }
   }
@@ -162,8 +162,8 @@ public final class TextReport {
     return detail.isEmpty() ? "" : "  " + String.join(" ", detail.lines().toList());
   }
 
-  private void details(CheckResult check) {
-    check.detail().lines().map(line -> " ".repeat(OUTCOME_WIDTH + 2) + line).forEach(lines);
+  private void details(List<String> details) {
+    details.stream().map(line -> " ".repeat(OUTCOME_WIDTH + 2) + line).forEach(lines);
   }
 
   private static String counts(Outcome.Ran ran) {

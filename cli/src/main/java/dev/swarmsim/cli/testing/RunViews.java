@@ -5,6 +5,7 @@ import dev.swarmsim.cli.output.ReportSink;
 import dev.swarmsim.cli.recording.HtmlReportWriter;
 import dev.swarmsim.cli.report.ColumnLog;
 import dev.swarmsim.cli.text.Paint;
+import dev.swarmsim.simulator.cause.FailureExplanation;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.record.ClientLog;
 import dev.swarmsim.simulator.report.ReportRecorder;
@@ -43,6 +44,10 @@ final class RunViews {
     return columns;
   }
 
+  boolean writesReport() {
+    return html.isPresent();
+  }
+
   /** Returns the options with an observer for each requested view. */
   RunSettings on(RunSettings options, ScenarioSpec scenario, Paint paint, Consumer<String> lines) {
     html.ifPresent(ReportSink::requireWritable);
@@ -70,7 +75,8 @@ final class RunViews {
   }
 
   /** Writes the views after the run has ended. */
-  void done(Path file, ScenarioSpec scenario, RunResult result) {
+  void done(
+      Path file, ScenarioSpec scenario, RunResult result, List<FailureExplanation> explanations) {
     log.ifPresent(ColumnLog::end);
     if (history.isPresent()) {
       ReportSink.write(history.get(), out -> out.print(clients.page(scenario)));
@@ -78,7 +84,9 @@ final class RunViews {
     if (html.isPresent() && recorder.isPresent()) {
       ReportSink.write(
           html.get(),
-          out -> new HtmlReportWriter(context).write(file, scenario, result, recorder.get(), out));
+          out ->
+              new HtmlReportWriter(context, "", explanations)
+                  .write(file, scenario, result, recorder.get(), out));
     }
   }
 }

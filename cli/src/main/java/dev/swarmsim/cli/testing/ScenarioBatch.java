@@ -13,6 +13,8 @@ import dev.swarmsim.cli.report.TextReport;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.cli.text.ShellQuoting;
+import dev.swarmsim.simulator.cause.FailureExplainer;
+import dev.swarmsim.simulator.cause.FailureExplanation;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunResult;
@@ -169,8 +171,15 @@ final class ScenarioBatch {
     RunResult result = simulator.run(scenario, watched, log);
     long wallNanos = System.nanoTime() - beganNanos;
     printed.ifPresent(RunLog::end);
-    views.done(file, scenario, result);
-    return new Outcome.Ran(file.toString(), result, logLines, followUp(file, result), wallNanos);
+    // A failure that the scenario expects is explained only where somebody reads about it.
+    boolean explains = !result.held() || printsLog || views.writesReport();
+    List<FailureExplanation> explanations =
+        explains && !context.interrupted().getAsBoolean()
+            ? FailureExplainer.explain(scenario, options, result)
+            : List.of();
+    views.done(file, scenario, result, explanations);
+    return new Outcome.Ran(
+        file.toString(), result, logLines, followUp(file, result), wallNanos, explanations);
   }
 
   private FollowUpCommands followUp(Path file, RunResult result) {
@@ -179,7 +188,6 @@ final class ScenarioBatch {
         ShellQuoting.quote(file.toString()),
         Seeds.format(result.seed()),
         result.failure().isPresent(),
-        FollowUpCommands.subjectOf(result),
         kept.get().map(Path::toString).map(ShellQuoting::quote));
   }
 }

@@ -48,6 +48,26 @@ class DrawingTest {
   }
 
   @Test
+  void operatorCanChangeNothingWithAStalledDiskOrWithoutAnApiServer() throws Exception {
+    try (var page =
+        new ServedPage("orchestrator: kubernetes, managers: 1, workers: 1", SEED, Browser.WIDE)) {
+      page.apply(ServedPage.workload("Deployment", "shop", "web", 1, ""));
+      page.post("/step", "{stall: cp1, for: 5s}");
+      page.pass(1, 2);
+      page.browser.awaitText("[data-node=cp1]", "disk stalled");
+      page.browser.awaitText(".operator .actor-state", "can change nothing");
+
+      page.pass(1, 10);
+      page.browser.awaitText(".operator .actor-state", "can make changes");
+
+      page.post("/step", "{kill: cp1, process: api-server}");
+      page.pass(1, 2);
+      page.browser.awaitText(".stage-sentence", "no API server runs");
+      page.browser.awaitText(".operator .actor-state", "can change nothing");
+    }
+  }
+
+  @Test
   void visitorsFailAtADeadWorkerUntilTheMeshDropsIt() throws Exception {
     try (var page = new ServedPage("managers: 1, workers: 2", SEED, Browser.WIDE)) {
       page.post("/docker", WEB);

@@ -6,11 +6,34 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.cli.TestTerminal;
 import dev.swarmsim.cli.command.WorldSimulator;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ExplainCommandTest {
   private static final String SCENARIOS = "../scenarios/";
   private final TestTerminal shell = new TestTerminal(new WorldSimulator());
+
+  @Test
+  void runExplainAndReportGiveTheSameReason(@TempDir Path directory) throws IOException {
+    String failing = "../docs/examples/slow-failover.yaml";
+    String reason = "That is because no leader is elected yet, and the leader m1 has stopped.";
+    Path page = directory.resolve("run.html");
+
+    assertTrue(shell.type("explain", failing).out().contains(reason));
+    assertTrue(shell.type("run", failing, "--failures", "off").out().contains(reason));
+    assertEquals(1, shell.type("report", failing, "-o", page.toString()).exitCode());
+    assertTrue(Files.readString(page).contains(reason));
+  }
+
+  @Test
+  void runWithoutAFailureNeedsASubject() {
+    var result = shell.type("explain", SCENARIOS + "leader-crash.yaml");
+
+    assertTrue(result.out().startsWith("no check of leader-crash has failed; "), result.out());
+  }
 
   @Test
   void electionNamesCandidateReasonAndVoters() {

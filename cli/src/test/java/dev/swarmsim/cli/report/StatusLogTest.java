@@ -33,6 +33,15 @@ final class StatusLogTest {
           + " node.role==worker nginx}";
 
   @Test
+  void stalledDiskStopsWritesInSpiteOfAQuorum() throws ScenarioException {
+    assertEquals(
+        List.of(
+            "0:10.000 not writable: every write waits for the stalled disk of m1",
+            "0:30.000 writable again"),
+        lines("{managers: 1}", "{at: 10s, stall: m1, for: 20s}"));
+  }
+
+  @Test
   void minorityThatIsCutOffDoesNotCostTheQuorum() throws ScenarioException {
     assertEquals(List.of(), lines("{managers: 3}", "{at: 10s, partition: [[m1], [m2, m3]]}"));
   }

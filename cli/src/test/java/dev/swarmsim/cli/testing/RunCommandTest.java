@@ -269,10 +269,10 @@ class RunCommandTest {
             .endsWith(
                 """
                 repeat with: swarmsim run %1$s --seed 42
-                  swarmsim explain %1$s --seed 42 elections --at 5.6s  see why it happened
-                  swarmsim report %1$s --seed 42 -o run.html           write an HTML report
-                  swarmsim shrink %1$s --seed 42                       reduce it to a smaller scenario
-                  swarmsim cause %1$s --seed 42                        find when the failure became inevitable
+                  swarmsim explain %1$s --seed 42             see why it happened
+                  swarmsim report %1$s --seed 42 -o run.html  write an HTML report
+                  swarmsim shrink %1$s --seed 42              reduce it to a smaller scenario
+                  swarmsim cause %1$s --seed 42               find when the failure became inevitable
                 """
                     .formatted(TestTerminal.ONE)),
         result.out());

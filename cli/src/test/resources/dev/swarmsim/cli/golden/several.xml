@@ -12,10 +12,10 @@
     <testcase name="always log-matching" classname="one" file="src/test/resources/dev/swarmsim/cli/stories/one.yaml" line="8" time="SECONDS">
       <failure message="n1 and n2 &lt;differ&gt; at 4">n1 and n2 &lt;differ&gt; at 4
 repeat with: swarmsim run src/test/resources/dev/swarmsim/cli/stories/one.yaml --seed 42
-  swarmsim explain src/test/resources/dev/swarmsim/cli/stories/one.yaml --seed 42 elections --at 5.6s  see why it happened
-  swarmsim report src/test/resources/dev/swarmsim/cli/stories/one.yaml --seed 42 -o run.html           write an HTML report
-  swarmsim shrink src/test/resources/dev/swarmsim/cli/stories/one.yaml --seed 42                       reduce it to a smaller scenario
-  swarmsim cause src/test/resources/dev/swarmsim/cli/stories/one.yaml --seed 42                        find when the failure became inevitable</failure>
+  swarmsim explain src/test/resources/dev/swarmsim/cli/stories/one.yaml --seed 42             see why it happened
+  swarmsim report src/test/resources/dev/swarmsim/cli/stories/one.yaml --seed 42 -o run.html  write an HTML report
+  swarmsim shrink src/test/resources/dev/swarmsim/cli/stories/one.yaml --seed 42              reduce it to a smaller scenario
+  swarmsim cause src/test/resources/dev/swarmsim/cli/stories/one.yaml --seed 42               find when the failure became inevitable</failure>
     </testcase>
     <testcase name="within 1m of 3s: leader exists" classname="one" file="src/test/resources/dev/swarmsim/cli/stories/one.yaml" line="9" time="SECONDS">
     </testcase>

@@ -11,7 +11,6 @@
     </testcase>
     <testcase name="verdict" classname="one" file="src/test/resources/dev/swarmsim/cli/stories/one.yaml" time="SECONDS">
       <failure message="the run did not end with the expected verdict">repeat with: swarmsim run src/test/resources/dev/swarmsim/cli/stories/one.yaml --seed 42
-  swarmsim explain src/test/resources/dev/swarmsim/cli/stories/one.yaml --seed 42 elections   see why it happened
   swarmsim report src/test/resources/dev/swarmsim/cli/stories/one.yaml --seed 42 -o run.html  write an HTML report</failure>
     </testcase>
   </testsuite>

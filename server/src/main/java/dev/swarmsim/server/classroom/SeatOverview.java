@@ -38,7 +38,7 @@ final class SeatOverview {
 
   private static JsonObject summary(LiveWorld live, SimStage stage) {
     Quorum quorum = live.recorder().quorum();
-    boolean writable = quorum.writable();
+    boolean reached = quorum.isReached();
     List<NodeView> nodes = stage.nodes();
     JsonObject json =
         status(quorum, stage.cluster().writeObstacle())
@@ -50,7 +50,7 @@ final class SeatOverview {
                         node ->
                             new JsonObject()
                                 .put("name", node.name())
-                                .put("state", state(node, quorum, writable))
+                                .put("state", state(node, quorum, reached))
                                 .build())
                     .toList());
     live.lesson()
@@ -65,11 +65,11 @@ final class SeatOverview {
     return json;
   }
 
-  private static String state(NodeView node, Quorum quorum, boolean writable) {
+  private static String state(NodeView node, Quorum quorum, boolean reached) {
     if (!node.up()) {
       return "down";
     }
-    return writable && node.name().equals(quorum.leaderName()) ? "leader" : "up";
+    return reached && node.name().equals(quorum.leaderName()) ? "leader" : "up";
   }
 
   private static JsonObject status(Quorum quorum, Optional<FactReason> obstacle) {
@@ -77,7 +77,7 @@ final class SeatOverview {
     if (quorum.up().isEmpty()) {
       return status("bad", "No manager is running");
     }
-    if (!quorum.writable()) {
+    if (!quorum.isReached()) {
       return status("bad", "No quorum: " + managers);
     }
     if (obstacle.filter(FactReason::blocksDespiteQuorum).isPresent()) {

@@ -141,7 +141,7 @@ final class PhaseTracker {
     int members = cluster.facts().managersReachable();
     if (!plane.hasQuorum()) {
       find(PLANE, KubernetesPhase.NO_QUORUM, "etcd has no quorum; running containers keep running");
-    } else if (!plane.commits()) {
+    } else if (!plane.commits() && plane.blockage().isEmpty()) {
       find(PLANE, KubernetesPhase.ETCD_ELECTION, "etcd elects a leader");
     } else if (!plane.acts(KubeNode.CONTROLLER_MANAGER) || !plane.acts(KubeNode.SCHEDULER)) {
       find(

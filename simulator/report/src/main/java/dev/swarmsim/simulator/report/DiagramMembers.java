@@ -183,7 +183,7 @@ final class DiagramMembers {
             .put("need", quorum.need())
             .put("up", quorum.up())
             .put("reach", quorum.reach())
-            .put("writable", quorum.writable())
+            .put("writable", quorum.isReached())
             .put("leader", quorum.leaderName())
             .put("term", quorum.leader().map(Quorum.Member::term).orElse(0L))
             .put("rival", quorum.rival().map(Quorum.Member::name).orElse(""))

@@ -77,7 +77,7 @@ function examineAll(state) {
   }
   /** @param {Health} health */
   const share = ({ready, desired}) => ready < desired ? ready / desired : 1;
-  const blocked = (!state.quorum?.writable || state.orchestrator.controlTrouble(state)?.[0] === "bad")
+  const blocked = (!state.quorum?.writable || !!state.quorum.blocked || state.orchestrator.controlTrouble(state)?.[0] === "bad")
     && {brief: "not replaced", text: `Nothing is replaced until the ${state.words.manager}s work again.`};
   return [...unitsOf].map(([name, units]) => examine(state, lost, name, units.sort(worstFirst), stored.get(name)))
     .map(health => blocked && health.ready < health.desired ? {...health, outlook: blocked} : health)

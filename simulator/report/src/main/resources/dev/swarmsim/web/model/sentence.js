@@ -103,6 +103,8 @@ function working(state, quorum) {
   const margin = spare > 0 ? `The ${words.cluster} can lose ${plural(spare, `more ${words.manager}`)}.` : `Losing a ${words.manager} now would end the quorum.`;
   const rule = need * 2 <= voters.length ? ` The quorum rule is unsafe: ${need} of ${voters.length} is not a majority.` : "";
   const trouble = workloadTrouble(state) || machineTrouble(state, quorum) || routeTrouble(state) || visitorTrouble(state), leads = `${leader} is ${words.leader}.`;
+  const obstacle = unitsOf(state).find(unit => unit.machine && unit.obstacle?.certain)?.obstacle;
+  if (trouble && obstacle) return ["tight", trouble, `A replacement will find no node: ${obstacle.text}.`];
   if (trouble && eviction < Infinity) {
     const one = state.machines.filter(({status}) => status === "down").length <= 1;
     return ["tight", trouble, `${words.name} waits for the ${one ? "node" : "nodes"} until ${clockText(eviction, 0)}, and then ${one ? "replaces its" : "begins to replace their"} ${words.unit}s.`];

@@ -79,7 +79,7 @@ cluster: {managers: 3, workers: 2}
     stage.crash(List.of("m2", "m3"));
     pass(60);
 
-    assertFalse(recorder.quorum().writable());
+    assertFalse(recorder.quorum().isReached());
     assertEquals(List.of("m1"), recorder.quorum().reach());
     assertEquals(100L, percentServed());
     assertEquals(4, running());

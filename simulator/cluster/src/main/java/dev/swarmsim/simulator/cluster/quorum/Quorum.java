@@ -134,7 +134,7 @@ public record Quorum(
   }
 
   /** Returns whether enough voters are connected to elect a leader and to commit. */
-  public boolean writable() {
+  public boolean isReached() {
     return reach.size() >= need;
   }
 

@@ -42,7 +42,7 @@ public record FactReason(Kind kind, List<String> names, String quote) {
     PROCESS_DOWN("processes are down on %s"),
     CERTIFICATE_INVALID("the certificate of %s has expired or is not yet valid"),
     LOCKED("the Raft log of %s is locked"),
-    NODE_FAILED("%s has stopped on an error"),
+    NODE_FAILED("an error has stopped %s"),
     NODE_CUT_OFF("the leader cannot be reached from %s"),
     UNNOTICED("the swarm has not marked %s as down yet"),
     UNREPORTED("the leader has no recent report from %s"),

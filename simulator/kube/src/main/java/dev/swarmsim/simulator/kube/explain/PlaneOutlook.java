@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.wire.ProcessTimers;
 import dev.swarmsim.simulator.net.PacketFilters;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,6 +23,14 @@ public record PlaneOutlook(KubeSoftware cluster) {
   /** Returns whether etcd commits the writes that reach it. */
   public boolean commits() {
     return cluster.commits();
+  }
+
+  /** Returns what keeps etcd from committing, unless that is an election or a lost quorum. */
+  public Optional<String> blockage() {
+    return cluster
+        .writeObstacle()
+        .filter(found -> found.blocksDespiteQuorum() && !commits())
+        .map(found -> found.clause(OrchestratorProfile.KUBERNETES.words()));
   }
 
   private int needed() {
@@ -93,6 +102,8 @@ public record PlaneOutlook(KubeSoftware cluster) {
           : "its API server is down, so the connection is refused";
     } else if (hasQuorum() && node.etcd().filter(one -> one.store().isAlarmed()).isPresent()) {
       return "responds to reads, and fails each write for lack of space";
+    } else if (node.etcd().isPresent() && blockage().isPresent()) {
+      return "fails each write, because " + blockage().get();
     }
     return (node.etcd().isEmpty()
             ? "its member of etcd does not run"
@@ -116,6 +127,15 @@ public record PlaneOutlook(KubeSoftware cluster) {
       return new SpaceReasons(cluster)
           .alarm()
           .or(new DiskReasons(cluster)::ofAllWrites)
+          .or(
+              () ->
+                  blockage()
+                      .map(
+                          clause ->
+                              new Conclusion(
+                                  clause,
+                                  "etcd gives a write 7 s to reach the disks of a quorum",
+                                  "repair that; waiting does not help")))
           .or(
               () ->
                   Optional.of(
