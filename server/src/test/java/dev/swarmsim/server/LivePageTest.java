@@ -54,6 +54,18 @@ class LivePageTest {
   }
 
   @Test
+  void stalledDiskIsNotWritableInTheStateOrTheMetrics() {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, 0)) {
+      swarm.step("{stall: m1}");
+
+      List<String> metrics = swarm.control("GET", "/metrics").body().lines().toList();
+
+      assertEquals(false, quorum(swarm).get("writable"));
+      assertTrue(metrics.containsAll(List.of("swarmsim_writable 0", "swarmsim_quorum_writable 0")));
+    }
+  }
+
+  @Test
   void stateCanOmitTheCutLinksAmongWorkers() {
     try (ServedSwarm swarm = ServedSwarm.swarm(1, 2, 0, 0)) {
       swarm.step("{isolate: w1}");

@@ -103,6 +103,11 @@ final class Metrics {
     out.single(
         "swarmsim_quorum_writable",
         "gauge",
+        "Like swarmsim_writable, but also 1 while a quorum elects its leader.",
+        world.recorder().hasWorkingQuorum() ? 1 : 0);
+    out.single(
+        "swarmsim_writable",
+        "gauge",
         "Whether a write would commit now.",
         stage.facts().writable() ? 1 : 0);
   }

@@ -80,6 +80,7 @@ public final class LiveState {
             .put("recording", recording)
             .put("breaches", breaches())
             .put("quorum", quorum(quorum))
+            .put("writable", stage.facts().writable())
             .put("teller", sourceManager.orElse(""))
             .put("nodes", nodes(store))
             .put("moreNodes", Math.max(0, stage.names().size() - MAX_NODES))
@@ -161,7 +162,7 @@ public final class LiveState {
         .put("needed", quorum.need())
         .put("tolerance", quorum.tolerance())
         .put("leader", leader(quorum))
-        .put("writable", stage.facts().writable())
+        .put("writable", world.recorder().hasWorkingQuorum())
         .build();
   }
 

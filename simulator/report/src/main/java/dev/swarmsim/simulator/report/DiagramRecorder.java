@@ -128,6 +128,12 @@ public final class DiagramRecorder implements ClusterObserver {
     return lines;
   }
 
+  /** Returns whether the cluster is writable, or lacks only an election for that. */
+  public boolean hasWorkingQuorum() {
+    return quorum().isReached()
+        && cluster.writeObstacle().filter(FactReason::blocksDespiteQuorum).isEmpty();
+  }
+
   /** Returns the quorum as it is drawn. */
   public Quorum quorum() {
     return tracker.quorum();
