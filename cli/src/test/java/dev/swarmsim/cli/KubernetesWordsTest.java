@@ -195,14 +195,20 @@ class KubernetesWordsTest {
             expect: {at: [{time: 90s, that: running(web) == 2}]}
             """);
 
-    String suggested =
-        printed("run", file)
-            .lines()
-            .filter(line -> line.startsWith("  swarmsim explain "))
-            .findFirst()
-            .orElseThrow()
-            .replaceAll("^  swarmsim |  .*", "");
+    String ofFailure = suggestedExplanation(printed("run", file));
+    String ofWorkload = suggestedExplanation(ofFailure);
 
-    assertTrue(printed(suggested.split(" ", -1)).contains("not replaced yet"), suggested);
+    assertTrue(ofFailure.contains("pods that were lost with w1"), ofFailure);
+    assertTrue(ofWorkload.contains("not replaced yet"), ofWorkload);
+  }
+
+  private String suggestedExplanation(String output) {
+    String line =
+        output
+            .lines()
+            .filter(one -> one.startsWith("  swarmsim explain "))
+            .findFirst()
+            .orElseThrow();
+    return printed(line.replaceAll("^  swarmsim |  .*", "").split(" ", -1));
   }
 }

@@ -9,6 +9,8 @@ import dev.swarmsim.cli.recording.RerunNotice;
 import dev.swarmsim.cli.recording.RunSelection;
 import dev.swarmsim.cli.recording.Session;
 import dev.swarmsim.cli.text.DurationConverter;
+import dev.swarmsim.cli.text.Seeds;
+import dev.swarmsim.cli.text.ShellQuoting;
 import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.simulator.cause.FailureExplainer;
 import dev.swarmsim.simulator.cause.FailureExplanation;
@@ -19,10 +21,12 @@ import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -113,7 +117,25 @@ public final class ExplainCommand extends CliCommand {
       CheckResult check = explanation.check();
       print(check.name() + "  failed at " + VirtualTimes.clock(check.timeNanos().orElseThrow()));
       explanation.lines().forEach(line -> print("  " + line));
+      explanation
+          .reason()
+          .condition()
+          .flatMap(that -> that.services().stream().findFirst())
+          .ifPresent(workload -> suggest(workload, result.seed(), check.timeNanos().orElseThrow()));
     }
+  }
+
+  /** Prints the command that shows the settings behind the state of a workload. */
+  private void suggest(String workload, long seed, long timeNanos) {
+    long millis = Math.ceilDiv(timeNanos, 1_000_000);
+    print(
+        "  %s explain %s --seed %s %s --at %s  see its history, and what to change"
+            .formatted(
+                ShellQuoting.quote(context.command()),
+                ShellQuoting.quote(selection.named().toString()),
+                Seeds.format(seed),
+                ShellQuoting.quote(workload),
+                Durations.withDays(TimeUnit.MILLISECONDS.toNanos(millis))));
   }
 
   private Explainer ofSession(Session session) {
