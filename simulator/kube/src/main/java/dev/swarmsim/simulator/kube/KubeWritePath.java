@@ -63,6 +63,11 @@ record KubeWritePath(KubeSoftware cluster) implements WritePath {
 
   @Override
   public boolean timedOut(String node, String leader) {
+    // The leader's own server has the shortest way, so the others can expect no better.
+    return timedOut(node) || (serves(leader) && timedOut(leader));
+  }
+
+  private boolean timedOut(String node) {
     return cluster.node(node).apiServer().filter(ApiServerProcess::hasTimedOut).isPresent();
   }
 }
