@@ -19,7 +19,7 @@ public record SwarmWritePath(SimWorld world) implements WritePath {
 
   @Override
   public List<String> managers() {
-    return new WorldTargets(world).managers();
+    return world.daemons().everManagers().stream().filter(world::isManager).toList();
   }
 
   @Override

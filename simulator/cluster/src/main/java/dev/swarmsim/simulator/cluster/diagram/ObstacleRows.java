@@ -2,6 +2,8 @@ package dev.swarmsim.simulator.cluster.diagram;
 
 import dev.swarmsim.simulator.explain.PlacementObstacle;
 import dev.swarmsim.simulator.text.json.JsonObject;
+import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.SortedMap;
 
 /** Writes the {@code obstacle} rows: why a unit, or its replacement, finds no node. */
@@ -13,7 +15,11 @@ public final class ObstacleRows {
   /** Replaces all rows. The keys are those of the {@code task} rows. */
   public static void write(DiagramRows rows, SortedMap<String, PlacementObstacle> obstacles) {
     rows.retain(KIND, obstacles.keySet());
-    obstacles.forEach((unit, obstacle) -> rows.set(KIND, unit, json(obstacle).build()));
+    // Many units share one obstacle, whose text takes as long as it has nodes.
+    var values = new IdentityHashMap<PlacementObstacle, Map<String, Object>>();
+    obstacles.forEach(
+        (unit, obstacle) ->
+            rows.set(KIND, unit, values.computeIfAbsent(obstacle, first -> json(first).build())));
   }
 
   private static JsonObject json(PlacementObstacle obstacle) {

@@ -11,6 +11,7 @@ import dev.swarmsim.kubernetes.scheduling.PodForecast;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.explain.PlacementObstacle;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -55,14 +56,18 @@ public final class PodObstacles {
       }
     }
     Map<String, PodForecast.Blocked> blocked = PodForecast.of(objects, lost, scheduled);
+    var ofBatch = new IdentityHashMap<PodForecast.Blocked, PlacementObstacle>();
     for (Tree pod : scheduled) {
       PodForecast.Blocked why = blocked.get(pod.uid());
       if (why == null) {
         continue;
       }
-      var obstacle =
-          new PlacementObstacle(
-              selector(pod.tree("spec")), why.lost(), why.rejected(), why.certain());
+      PlacementObstacle obstacle =
+          ofBatch.computeIfAbsent(
+              why,
+              first ->
+                  new PlacementObstacle(
+                      selector(pod.tree("spec")), why.lost(), why.rejected(), why.certain()));
       if (!isUnschedulable(pod) || obstacle.addsToMessage()) {
         obstacles.put(pod.uid(), obstacle);
       }

@@ -2,15 +2,19 @@ package dev.swarmsim.simulator.world.daemon;
 
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.simulator.machine.SimProcess;
+import dev.swarmsim.simulator.text.NaturalOrder;
 import dev.swarmsim.simulator.world.manager.Manager;
 import dev.swarmsim.simulator.world.node.Environment;
 import dev.swarmsim.simulator.world.node.Machine;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /** The running daemons, at most one on each machine. */
 public final class Daemons {
@@ -21,6 +25,7 @@ public final class Daemons {
    */
   private final List<Daemon> managers = new ArrayList<>();
 
+  private final SortedSet<String> everManagers = new TreeSet<>(NaturalOrder.INSTANCE);
   private final MutualTls tls = new MutualTls(running, managers);
 
   public MutualTls tls() {
@@ -44,6 +49,7 @@ public final class Daemons {
   private void noteManager(Machine machine) {
     Daemon daemon = running.get(machine.hostname());
     if (daemon != null && machine.isManager() && !managers.contains(daemon)) {
+      everManagers.add(machine.hostname());
       managers.add(daemon);
       managers.sort(Comparator.comparing(Daemon::hostname));
     }
@@ -89,5 +95,10 @@ public final class Daemons {
       }
     }
     return live;
+  }
+
+  /** Returns the machines on which a manager has run, including those that are off. */
+  public SortedSet<String> everManagers() {
+    return Collections.unmodifiableSortedSet(everManagers);
   }
 }
