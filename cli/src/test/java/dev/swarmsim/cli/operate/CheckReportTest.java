@@ -96,7 +96,7 @@ class CheckReportTest {
         .type("check", "../docs/examples/shop.swarm", "-o", page.toString());
 
     try (Browser browser = Browser.open(page.toUri().toString(), Browser.WIDE)) {
-      browser.awaitText("[data-workload=shop_db].tone-bad", "no suitable node");
+      browser.awaitText("[data-workload=shop_db].tone-bad", "allows only worker-7, which is lost");
 
       assertEquals(
           8L, browser.eval("document.querySelectorAll('.finding:has(.run):has(.patch)').length"));
