@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
@@ -205,7 +206,7 @@ class FactsAgreeWithClientsTest {
       writable.clear();
       writable.add(stage.facts().writable());
       boolean written = write();
-      if (!writable.contains(written)) {
+      if (!writable.contains(written) && !(written && wasLucky())) {
         disagreements.add(
             "%s: writable is %s (%s)".formatted(title, writable, stage.cluster().writeObstacle()));
       }
@@ -213,18 +214,27 @@ class FactsAgreeWithClientsTest {
       return writable.size() > 1 ? "changing" : Boolean.toString(written);
     }
 
-    private boolean write() {
-      for (String node : stage.scenario().cluster().names().subList(0, stage.names().size() - 2)) {
-        writes++;
-        if (succeeds(
-            node,
-            swarm
-                ? "node update --label-add a=" + writes + " m1"
-                : "create configmap c" + writes)) {
-          return true;
-        }
+    /**
+     * Syncs take a random time, so on a disk that is too slow some writes still succeed. False is
+     * then right if a further write through the leader, the best placed manager, fails.
+     */
+    private boolean wasLucky() {
+      if (stage.cluster().writeObstacle().orElseThrow().kind() != FactReason.Kind.DISK_SLOW) {
+        return false;
       }
-      return false;
+      String leader = stage.facts().leader().orElseThrow();
+      return !(write(leader) && write(leader) && write(leader));
+    }
+
+    private boolean write() {
+      return stage.names().stream().limit(stage.names().size() - 2L).anyMatch(this::write);
+    }
+
+    private boolean write(String node) {
+      writes++;
+      return succeeds(
+          node,
+          swarm ? "node update --label-add a=" + writes + " m1" : "create configmap c" + writes);
     }
 
     private void compareAnswers(String node, List<String> disagreements) {
