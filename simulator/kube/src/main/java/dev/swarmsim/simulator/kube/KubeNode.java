@@ -244,6 +244,11 @@ public final class KubeNode implements NodeSoftware {
     infrastructure.changed();
   }
 
+  /** Returns whether its member of etcd has stopped, or cannot start, because of its disk. */
+  public boolean hasEtcdFailed() {
+    return etcdFailed;
+  }
+
   private void etcdFailed() {
     etcd = Optional.empty();
     etcdFailed = true;

@@ -120,8 +120,12 @@ final class FactReasons {
 
   /** An election only delays what the cluster does next. */
   private List<FactReason> ofLastingObstacle() {
-    return cluster.writeObstacle().filter(found -> found.kind() != Kind.NO_LEADER).stream()
-        .toList();
+    Optional<FactReason> obstacle =
+        cluster.writeObstacle().filter(found -> found.kind() != Kind.NO_LEADER);
+    if (obstacle.isEmpty()) {
+      return List.of();
+    }
+    return List.of(Kind.FROZEN.of().quoting(obstacle.get().clause(cluster.orchestrator().words())));
   }
 
   private List<FactReason> commits() {
@@ -207,10 +211,10 @@ final class FactReasons {
   // ---- Workloads
 
   private List<FactReason> ofWorkload(String workload) {
-    if (view.liveMembers().isEmpty()) {
-      return ofWrites();
-    }
-    int surplus = facts.running(Optional.of(workload), Optional.empty()) - facts.replicas(workload);
+    int desired = facts.replicas(workload);
+    // Without a running manager, a swarm reports no replicas at all.
+    boolean known = desired > 0 || facts.writable();
+    int surplus = known ? facts.running(Optional.of(workload), Optional.empty()) - desired : 0;
     List<FactReason> missing = FactReason.merged(cluster.diagnosis().ofMissingUnits(workload));
     var reasons = new ArrayList<>(ofLastingObstacle());
     if (surplus > 0) {
@@ -219,7 +223,7 @@ final class FactReasons {
       reasons.add(missing.getFirst());
     } else if (surplus < 0) {
       reasons.add(Kind.NOT_CREATED.of(workload));
-    } else {
+    } else if (known) {
       return List.of(Kind.AS_SPECIFIED.of(workload));
     }
     return reasons;

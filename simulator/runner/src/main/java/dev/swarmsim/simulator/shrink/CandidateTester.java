@@ -1,6 +1,8 @@
 package dev.swarmsim.simulator.shrink;
 
 import dev.swarmsim.simulator.scenario.Fault;
+import dev.swarmsim.simulator.scenario.FaultCatalogue;
+import dev.swarmsim.simulator.scenario.FaultKind;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
@@ -11,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -47,7 +51,9 @@ final class CandidateTester {
   private final AtomicInteger runs = new AtomicInteger();
   private final AtomicInteger repeats = new AtomicInteger();
   private Reproduction best;
-  private volatile boolean needsFault;
+
+  /** The kinds of fault without which a candidate must not fail; empty for no such rule. */
+  private volatile Set<String> neededKinds = Set.of();
 
   CandidateTester(
       Trial trial,
@@ -74,18 +80,37 @@ final class CandidateTester {
     return best;
   }
 
-  /** If the best scenario fails only with its faults, accepts only such candidates from now on. */
+  /**
+   * Finds the kinds of fault that the best scenario needs to fail. From now on a candidate must
+   * need them too, so that a fault which was harmless cannot take their place in a smaller cluster.
+   */
   void keepNeedForFault() {
-    needsFault = !failsWithoutFaults(best());
+    var all = new TreeSet<String>();
+    best().steps().forEach(step -> faultKind(step).ifPresent(all::add));
+    var needed = new TreeSet<>(all);
+    needed.removeIf(kind -> timedOut() || failsWithout(best(), Set.of(kind)));
+    // If several kinds each suffice, none is needed by itself.
+    Set<String> kinds = needed.isEmpty() ? all : needed;
+    neededKinds = failsWithout(best(), kinds) ? Set.of() : kinds;
   }
 
   private boolean keepsNeedForFault(Reproduction candidate) {
-    return !needsFault || !failsWithoutFaults(candidate.scenario());
+    return neededKinds.isEmpty() || !failsWithout(candidate.scenario(), neededKinds);
   }
 
-  private boolean failsWithoutFaults(ScenarioSpec scenario) {
+  private static Optional<String> faultKind(Step step) {
+    return step.action() instanceof Fault fault
+            && !FaultCatalogue.has(fault, FaultKind.Trait.RECOVERY)
+        ? Optional.of(FaultCatalogue.kindOf(fault).name())
+        : Optional.empty();
+  }
+
+  /** Returns whether a failing scenario also fails its check without the faults of some kinds. */
+  private boolean failsWithout(ScenarioSpec scenario, Set<String> kinds) {
     List<Step> others =
-        scenario.steps().stream().filter(step -> !(step.action() instanceof Fault)).toList();
+        scenario.steps().stream()
+            .filter(step -> faultKind(step).filter(kinds::contains).isEmpty())
+            .toList();
     if (others.size() == scenario.steps().size()) {
       return true;
     }

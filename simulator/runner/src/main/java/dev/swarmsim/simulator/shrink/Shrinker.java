@@ -94,9 +94,9 @@ public final class Shrinker {
     if (RunResult.invariant(failure.check()).isEmpty()) {
       round.pass = MADE_CONCRETE;
       tester.improve(List.of(concrete.apply(first.scenario()).getLast()));
+      round.pass(new CutTheEnd());
       tester.keepNeedForFault();
       // Once "leader" is resolved to a name, a fault that has only moved the leader seems needed.
-      round.pass(new CutTheEnd());
       round.pass(FewerSteps.faults());
     }
     round.pass = MADE_CONCRETE;

@@ -112,6 +112,19 @@ class FailureExplainerTest {
   }
 
   @Test
+  void missingContainerHasItsReasonWhileNoManagerRuns() {
+    FailureExplanation explanation =
+        explain(
+            SWARM,
+            "at: [{time: 60s, that: running(web) == 4}]",
+            WEB,
+            "{at: 20s, crash: managers}",
+            "{at: 21s, crash: w1}");
+
+    assertEquals("node-lost+frozen", explanation.reason().key());
+  }
+
+  @Test
   void impossibleExpectationBlamesNoStep() {
     FailureExplanation explanation =
         explain(SWARM, "at: [{time: 22s, that: running(web) == 5}]", WEB, "{at: 20s, crash: w1}");

@@ -39,6 +39,17 @@ class SameReasonTest {
         OptionalInt.empty(), tester.improve(List.of(scenario(2, expect, "{at: 20s, crash: m2}"))));
   }
 
+  @Test
+  void harmlessFaultDoesNotTakeThePlaceOfTheCause() {
+    String expect = "always: [{that: writable, from: 10s, to: 30s}]";
+    CandidateTester tester =
+        tester(scenario(5, expect, "{at: 15s, kill: m5}, {at: 20s, crash: m1}"));
+    tester.keepNeedForFault();
+
+    assertEquals(
+        OptionalInt.empty(), tester.improve(List.of(scenario(3, expect, "{at: 15s, kill: m1}"))));
+  }
+
   @ParameterizedTest
   @CsvSource({
     "always: writable: writable: writable is false, true",

@@ -39,7 +39,7 @@ public record SwarmDiagnosis(SimWorld world) implements Diagnosis {
 
   @Override
   public List<FactReason> ofMissingUnits(String workload) {
-    Optional<Store> store = new WorldFacts(world).store();
+    Optional<Store> store = new WorldFacts(world).store().or(world.groups()::latestStore);
     if (store.isEmpty()) {
       return List.of();
     }

@@ -66,6 +66,9 @@ public record FactReason(Kind kind, List<String> names, String quote) {
     AS_SPECIFIED("%s has as many tasks as its specification asks for"),
     PLACED("the scheduler has placed the tasks in this way"),
 
+    // What keeps a workload or a node as it is.
+    FROZEN("nothing can be changed at present"),
+
     // Where a request ends.
     NOT_FORWARDED("requests to %s are passed to no container"),
     ROUTED_TO_LOST_NODE("requests are still routed to the lost %s"),

@@ -20,7 +20,7 @@ import java.util.Optional;
 record KubeDiagnosis(KubeSoftware cluster) implements Diagnosis {
   @Override
   public Optional<FactReason> ofNode(String node) {
-    if (cluster.controlPlanes().contains(node) && cluster.node(node).etcd().isEmpty()) {
+    if (cluster.node(node).hasEtcdFailed()) {
       return Optional.of(Kind.NODE_FAILED.of(node).quoting("etcd cannot use its log on disk"));
     }
     boolean cutOff =

@@ -324,6 +324,7 @@ public final class Manager implements RaftHost.Application, MemberList {
   private void publishCommit(Entry entry, List<StoreEvent<?>> events) {
     daemon.applied(store(), events);
     if (world.groups().firstToCommit(group, entry.index())) {
+      world.groups().committedTo(store());
       world
           .listener()
           .committed(

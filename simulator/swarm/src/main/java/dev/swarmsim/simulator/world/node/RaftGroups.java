@@ -1,8 +1,10 @@
 package dev.swarmsim.simulator.world.node;
 
 import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.scheduler.store.Store;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -23,6 +25,8 @@ public final class RaftGroups {
 
   /** The groups that began with a backup, and those that were forced from them. */
   private final Set<String> restored = new TreeSet<>();
+
+  private Store latestStore;
 
   public RaftGroups(RandomGenerator memberIds) {
     this.memberIds = memberIds;
@@ -99,5 +103,15 @@ public final class RaftGroups {
     }
     highest[0] = index;
     return true;
+  }
+
+  /** Notes the store to which the newest commit was applied. */
+  public void committedTo(Store store) {
+    latestStore = store;
+  }
+
+  /** Returns the store with the newest commit, even if its manager has stopped since. */
+  public Optional<Store> latestStore() {
+    return Optional.ofNullable(latestStore);
   }
 }
