@@ -18,6 +18,7 @@ import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -223,7 +224,7 @@ class FactsAgreeWithClientsTest {
         return false;
       }
       String leader = stage.facts().leader().orElseThrow();
-      return !(write(leader) && write(leader) && write(leader));
+      return !Collections.nCopies(3, leader).stream().allMatch(this::write);
     }
 
     private boolean write() {
