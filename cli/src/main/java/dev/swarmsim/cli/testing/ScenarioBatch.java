@@ -171,7 +171,7 @@ final class ScenarioBatch {
     RunResult result = simulator.run(scenario, watched, log);
     long wallNanos = System.nanoTime() - beganNanos;
     printed.ifPresent(RunLog::end);
-    // A failure that the scenario expects is explained only where somebody reads about it.
+    // A failure that the scenario expects is explained only in the log and the HTML report.
     boolean explains = !result.held() || printsLog || views.writesReport();
     List<FailureExplanation> explanations =
         explains && !context.interrupted().getAsBoolean()

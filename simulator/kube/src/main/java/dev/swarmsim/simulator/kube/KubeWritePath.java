@@ -56,7 +56,7 @@ record KubeWritePath(KubeSoftware cluster) implements WritePath {
   }
 
   @Override
-  public boolean serves(String node) {
+  public boolean serves(String node, String leader) {
     return cluster.node(node).isLive(KubeNode.API_SERVER)
         && cluster.reachesApi(PacketFilters.OUTSIDE, node);
   }
@@ -64,7 +64,7 @@ record KubeWritePath(KubeSoftware cluster) implements WritePath {
   @Override
   public boolean timedOut(String node, String leader) {
     // The leader's own server has the shortest way, so the others can expect no better.
-    return timedOut(node) || (serves(leader) && timedOut(leader));
+    return timedOut(node) || (serves(leader, leader) && timedOut(leader));
   }
 
   private boolean timedOut(String node) {

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.verdict;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.cluster.RunSettings;
@@ -26,6 +27,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -98,6 +100,26 @@ class FactsAgreeWithClientsTest {
 
     assertEquals("false", new Trial(orchestrator, List.of(fault), seed).compare(disagreements));
     assertEquals(List.of(), disagreements);
+  }
+
+  @Test
+  void onlyApiServerCannotWriteWithoutItsOwnDisk() {
+    var trial =
+        new Trial("kubernetes", List.of("{stall: m2}", "{kill: [m1, m3], process: api-server}"), 1);
+    var disagreements = new ArrayList<String>();
+
+    assertEquals("false", trial.compare(disagreements));
+    assertEquals(List.of(), disagreements);
+  }
+
+  @Test
+  void leaderOfASwarmCannotWriteWithoutItsOwnDisk() {
+    // A slow follower only makes the cluster one of three managers.
+    var trial = new Trial("swarm", List.of("{stall: m1}", "{slow-disk: m2, factor: 2}"), 1);
+
+    assertEquals(Optional.of("m1"), trial.stage.facts().leader());
+    assertFalse(trial.stage.facts().writable());
+    assertFalse(trial.write("m1"));
   }
 
   /** Returns what {@code random: from:} accepts: a fault's name, or else its example. */

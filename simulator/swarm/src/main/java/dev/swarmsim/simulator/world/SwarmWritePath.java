@@ -51,6 +51,11 @@ public record SwarmWritePath(SimWorld world) implements WritePath {
   }
 
   @Override
+  public boolean serves(String node, String leader) {
+    return node.equals(leader);
+  }
+
+  @Override
   public boolean timedOut(String node, String leader) {
     return manager(leader).leadership().orElseThrow().hasOverdueRequest();
   }

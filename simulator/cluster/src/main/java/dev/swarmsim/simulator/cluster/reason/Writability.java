@@ -110,13 +110,25 @@ public final class Writability {
   private Optional<FactReason> obstacleOfClients(List<String> voters, String decisive) {
     FactReason obstacle = Kind.NO_API_SERVER.of();
     for (String server : voters) {
-      if (path.serves(server)) {
-        long nanos = roundTripNanos(server) + acknowledgementNanos(decisive);
+      if (!path.serves(server, centre)) {
+        continue;
+      }
+      // A server responds when its own member has applied the entry, and so has synced it.
+      if (disk(server).faults().stalled()) {
+        obstacle = Kind.DISK_STALLED.of(server);
+      } else if (disk(server).faults().failsNextCall()) {
+        obstacle = Kind.DISK_FAILING.of(server);
+      } else {
+        String slower =
+            acknowledgementNanos(server) > acknowledgementNanos(decisive) ? server : decisive;
+        long nanos =
+            roundTripNanos(server)
+                + Math.max(acknowledgementNanos(decisive), disk(server).meanSyncNanos());
         boolean near = nanos >= path.timeoutNanos() / QUEUED_WRITES;
         if (nanos < path.timeoutNanos() && !(near && path.timedOut(server, centre))) {
           return Optional.empty();
         }
-        obstacle = slowness(roundTripNanos(server) > nanos / 2 ? server : decisive, voters);
+        obstacle = slowness(slower, voters);
       }
     }
     return Optional.of(obstacle);

@@ -33,10 +33,10 @@ public interface WritePath {
     return Optional.empty();
   }
 
-  /** Returns whether a client can send a write to the machine of a live member. */
-  default boolean serves(String node) {
-    return true;
-  }
+  /**
+   * Returns whether a live member's machine can receive a write, and responds from its own store.
+   */
+  boolean serves(String node, String leader);
 
   /** Returns whether the latest write through a machine that {@link #serves} has timed out. */
   boolean timedOut(String node, String leader);
