@@ -11,6 +11,11 @@ public interface AuditRule {
   /** Returns the harms whose cause its findings name. */
   RuleScope scope();
 
+  /** Returns the kind of its subjects, if its scope is {@link RuleScope#NAMED}. */
+  default String subjectKind() {
+    return "";
+  }
+
   /** Returns one text for several subjects; empty if each finding gets its own entry. */
   Optional<String> summary(List<String> subjects);
 

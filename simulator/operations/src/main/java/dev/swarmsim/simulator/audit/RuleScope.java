@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.audit;
 
+import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
 
 /** The harms whose cause a rule's finding names, so that they need no finding of their own. */
@@ -14,7 +15,7 @@ public enum RuleScope {
   ROOM,
   /** Any lack of addresses. A node that gets none does not name the network. */
   ADDRESSES,
-  /** Any harm whose text names its subject, such as a budget. */
+  /** Any harm whose reason names its subject, such as a budget. */
   NAMED,
   /** Harm to its subject when nodes are taken away; if that is a place, any harm without it. */
   PLACE,
@@ -40,8 +41,8 @@ public enum RuleScope {
       case SUBJECT -> true;
       case QUORUM -> harm.is(Harm.Kind.QUORUM);
       case ROOM -> event.kind().takesNodes() && harm.lacksRoom();
-      case NAMED -> !harm.is(Harm.Kind.ROUTE) && names(harm, finding.subject());
-      case ADDRESSES -> harm.reason().text().contains("addresses");
+      case NAMED -> names(harm, new Harm.Subject(finding.rule().subjectKind(), finding.subject()));
+      case ADDRESSES -> harm.reason().is(Cause.NO_ADDRESS);
       case PLACE -> event.kind().takesNodes();
       case GAP -> harm.is(Harm.Kind.GAP);
       case UPDATE -> event.kind() == EverydayEvent.Kind.UPDATE;
@@ -49,13 +50,8 @@ public enum RuleScope {
     };
   }
 
-  /** Within a namespace, a message has the name alone, in quotes. */
-  private static boolean names(Harm harm, String subject) {
-    int name = subject.indexOf('/') + 1;
-    String reason = harm.reason().text();
-    return (" " + reason.replace(',', ' ') + " ").contains(" " + subject + " ")
-        || (harm.is(Harm.Kind.DATA_DELETED) && harm.subject().name().equals(subject))
-        || (harm.subject().name().startsWith(subject.substring(0, name))
-            && reason.contains("claim \"" + subject.substring(name) + "\""));
+  private static boolean names(Harm harm, Harm.Subject subject) {
+    return harm.reason().named().contains(subject)
+        || (harm.is(Harm.Kind.DATA_DELETED) && harm.subject().equals(subject));
   }
 }

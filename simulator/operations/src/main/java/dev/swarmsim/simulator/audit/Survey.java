@@ -226,7 +226,7 @@ final class Survey {
     return now
         ? new ExaminedWeakness(weakness, "", Optional.empty(), Optional.empty())
         : new ExaminedWeakness(
-            weakness.causedBy(harm.reason().text()),
+            weakness.causedBy(harm.reason()),
             outcome.run().isPresent() ? "" : "Computed, and not seen in a run.",
             outcome.run(),
             Optional.empty());

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.audit;
 
 import dev.swarmsim.simulator.assumption.UserAssumptions;
+import dev.swarmsim.simulator.harm.Harm;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -96,25 +97,10 @@ public record Weakness(
         cause);
   }
 
-  /**
-   * Returns this weakness with a reason that others in its namespace may share. What a message says
-   * of the single replica, such as its requests, is left out.
-   */
-  public Weakness causedBy(String reason) {
-    return new Weakness(
-        rule,
-        severity,
-        subject,
-        text,
-        proof,
-        remedies,
-        advice,
-        dependsOn,
-        reason.isEmpty()
-            ? ""
-            : subject.substring(0, subject.indexOf('/') + 1)
-                + " "
-                + reason.replaceFirst("(, requested: |(?<=\"): |: must specify ).*", ""));
+  /** Returns this weakness with a reason that others in its namespace may share. */
+  public Weakness causedBy(Harm.Reason reason) {
+    String namespace = subject.substring(0, subject.indexOf('/') + 1);
+    return sharing(reason.gist().isEmpty() ? "" : namespace + " " + reason.gist());
   }
 
   /** Returns this weakness with a cause that others share, in any namespace. */

@@ -3,11 +3,11 @@ package dev.swarmsim.simulator.harm;
 import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.JsonObject;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * Something that an event has made worse.
@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
  * @param effect a clause that names the subject, such as "web stays at 2/3"
  */
 public record Harm(Kind kind, Subject subject, String effect, Reason reason, Extent extent) {
-  private static final Pattern NO_ROOM = Pattern.compile("(?i)insufficient |too many pods");
 
   /** The kinds of harm, the worst first. */
   public enum Kind {
@@ -64,12 +63,50 @@ public record Harm(Kind kind, Subject subject, String effect, Reason reason, Ext
    * Why it is harmed.
    *
    * @param text a clause; may be empty
+   * @param gist the text without the details of one replica, and so equal for harms with one origin
+   * @param named the objects that are to blame
    * @param doubt what the copy lacks, and may prevent the harm in the real cluster
    */
-  public record Reason(String text, Optional<String> doubt) {
+  public record Reason(
+      Cause cause, String text, String gist, List<Subject> named, Optional<String> doubt) {
+    /** The reason of a harm that needs none. */
+    public static final Reason NONE = of("");
+
     /** Returns a reason that depends on nothing unknown. */
+    public static Reason of(Cause cause, String text) {
+      return new Reason(cause, text, text, List.of(), Optional.empty());
+    }
+
+    /** Returns a reason with the cause {@link Cause#OTHER}. */
     public static Reason of(String text) {
-      return new Reason(text, Optional.empty());
+      return of(Cause.OTHER, text);
+    }
+
+    /** Returns whether it has one of these causes. */
+    public boolean is(Cause... causes) {
+      return List.of(causes).contains(cause);
+    }
+
+    /** Returns this reason with a doubt, unless it has one. */
+    public Reason dependingOn(Optional<String> absent) {
+      return new Reason(cause, text, gist, named, doubt.or(() -> absent));
+    }
+
+    /** Returns this reason with a further object that is to blame. */
+    public Reason naming(String kind, String name) {
+      var all = new ArrayList<>(named);
+      all.add(new Subject(kind, name));
+      return new Reason(cause, text, gist, List.copyOf(all), doubt);
+    }
+
+    /** Returns this reason with a shorter gist. */
+    public Reason withGist(String shorter) {
+      return new Reason(cause, text, shorter, named, doubt);
+    }
+
+    /** Returns this reason with words before and after its text. */
+    public Reason within(String prefix, String suffix) {
+      return new Reason(cause, prefix + text + suffix, prefix + gist + suffix, named, doubt);
     }
   }
 
@@ -94,7 +131,7 @@ public record Harm(Kind kind, Subject subject, String effect, Reason reason, Ext
 
   /** Returns whether a scheduler has found no room. */
   public boolean lacksRoom() {
-    return NO_ROOM.matcher(reason.text()).find();
+    return reason.is(Cause.NO_ROOM);
   }
 
   /** Identifies it in all runs and commands. */

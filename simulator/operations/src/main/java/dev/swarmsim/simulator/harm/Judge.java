@@ -50,7 +50,7 @@ public final class Judge {
               named(subject) + " is deleted",
               Harm.Reason.of(detail));
       case Observation.LeftData data ->
-          add(Harm.Kind.DATA_LEFT, data.subject(), data.text(), Harm.Reason.of(""));
+          add(Harm.Kind.DATA_LEFT, data.subject(), data.text(), Harm.Reason.NONE);
       case Observation.Waiting(var operation, var subject, var reason) ->
           add(
               Harm.Kind.PROGRESS,
@@ -69,7 +69,7 @@ public final class Judge {
           Harm.Kind.QUORUM,
           subject,
           control.name() + (control.before() ? " loses its quorum" : " has no quorum"),
-          Harm.Reason.of(""));
+          Harm.Reason.NONE);
     } else if (control.before()) {
       control
           .meanwhile()
@@ -79,7 +79,7 @@ public final class Judge {
                       Harm.Kind.QUORUM_GAP,
                       subject,
                       control.name() + " has no quorum while " + node + " is down",
-                      Harm.Reason.of("")));
+                      Harm.Reason.NONE));
     }
   }
 
@@ -130,7 +130,7 @@ public final class Judge {
               subject.name()
                   + " is interrupted"
                   + (nanos == 0 ? "" : " for about " + Prose.duration(nanos)),
-              Harm.Reason.of(""),
+              Harm.Reason.NONE,
               new Harm.Extent(after.ready(), desired, nanos)));
     }
   }

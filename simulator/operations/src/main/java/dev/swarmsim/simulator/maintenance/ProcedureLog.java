@@ -32,7 +32,7 @@ public final class ProcedureLog {
   private final Set<Finding> notes = new LinkedHashSet<>();
 
   /** Why each workload first had a replica without a node, by name. */
-  private final Map<String, String> waits = new HashMap<>();
+  private final Map<String, Harm.Reason> waits = new HashMap<>();
 
   private Optional<String> withoutQuorum = Optional.empty();
 
@@ -53,12 +53,12 @@ public final class ProcedureLog {
   }
 
   /** Notes that a replica of a workload waits for a node. */
-  public void waits(String workload, Supplier<String> reason) {
+  public void waits(String workload, Supplier<Harm.Reason> reason) {
     waits.computeIfAbsent(workload, unused -> reason.get());
   }
 
   /** Returns why a replica of a workload first had to wait. */
-  public Optional<String> waited(String workload) {
+  public Optional<Harm.Reason> waited(String workload) {
     return Optional.ofNullable(waits.get(workload));
   }
 
@@ -123,7 +123,7 @@ public final class ProcedureLog {
                           gap.name(),
                           gap.lowPoint(),
                           startTime.apply(gap),
-                          waited(gap.name()).map(text -> "; " + text).orElse(""))));
+                          waited(gap.name()).map(why -> "; " + why.text()).orElse(""))));
     }
     Set<String> harmed =
         harms.stream()
@@ -133,6 +133,7 @@ public final class ProcedureLog {
     for (I impact : impacts) {
       waited(impact.name())
           .filter(any -> !harmed.contains(impact.name()))
+          .map(Harm.Reason::text)
           .ifPresent(
               text ->
                   findings.add(

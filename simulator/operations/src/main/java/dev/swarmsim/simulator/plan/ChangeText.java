@@ -44,8 +44,10 @@ public final class ChangeText {
       if (rollout.ending() != Rollout.Ending.CONVERGED) {
         effects.add(
             new Block.Paragraph(
-                forecast.isToBlame(rollout) && rollout.doubt().isEmpty() ? Tone.BAD : Tone.WARNING,
-                same.qualify(ending(rollout, forecast) + ": " + rollout.reason())));
+                forecast.isToBlame(rollout) && rollout.reason().doubt().isEmpty()
+                    ? Tone.BAD
+                    : Tone.WARNING,
+                same.qualify(ending(rollout, forecast) + ": " + rollout.reason().text())));
       }
     }
     effects.addAll(wording.warnings(runs));

@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.plan;
 
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.rehearsal.ServiceImpact;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * What a cluster does with a workload's tasks or pods after a command.
@@ -14,16 +14,10 @@ import java.util.Optional;
  * @param desired how many tasks should run in the end
  * @param pending how many stay pending
  * @param ending how it ends
- * @param reason why it does not converge; empty if it does
- * @param doubt why the real one may converge nevertheless
+ * @param reason why it does not converge; without a text if it does
  */
 public record Rollout(
-    ServiceImpact impact,
-    int desired,
-    int pending,
-    Ending ending,
-    String reason,
-    Optional<String> doubt) {
+    ServiceImpact impact, int desired, int pending, Ending ending, Harm.Reason reason) {
   /** Orders the rollouts of one service from the least harmful to the most. */
   public static final Comparator<Rollout> BY_HARM =
       Comparator.comparing(Rollout::ending).thenComparing(Rollout::impact, ServiceImpact.BY_HARM);
@@ -67,6 +61,6 @@ public record Rollout(
     return json.put("desired", desired)
         .put("pending", pending)
         .put("ending", Prose.word(ending))
-        .put("reason", reason);
+        .put("reason", reason.text());
   }
 }

@@ -2,9 +2,11 @@ package dev.swarmsim.simulator.survive;
 
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.assumption.UserAssumptions;
+import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Threshold;
 import dev.swarmsim.simulator.text.Prose;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -51,6 +53,7 @@ public record LossOutcome(
                     harm.subject().name(),
                     harm.extent().ready(),
                     harm.extent().desired(),
+                    harm.reason().cause(),
                     harm.reason().text(),
                     harm.isCertain()))
         .toList();
@@ -118,7 +121,8 @@ public record LossOutcome(
               outcome -> outcome.fullest.orElse(null), Comparator.nullsFirst(Fill.ORDER));
 
   /** A service that stays short of tasks, and why. */
-  public record Shortage(String service, int running, int desired, String reason, boolean certain) {
+  public record Shortage(
+      String service, int running, int desired, Cause cause, String reason, boolean certain) {
     /** Returns, for example, "web 4/6". */
     public String brief() {
       return service + " " + running + "/" + desired;
@@ -154,19 +158,24 @@ public record LossOutcome(
 
   /** Returns the harm that rescheduling ends or hides, or that the user accepts, in words. */
   public List<String> warnings() {
-    return Stream.concat(
-            Stream.concat(
-                accepted.stream().map(harm -> harm.effect() + " (accepted)"),
-                withoutData().stream().map(name -> name + " moves without its volume")),
-            gapNanos().entrySet().stream()
-                .map(
-                    gap ->
-                        gap.getKey()
-                            + " is interrupted"
-                            + (gap.getValue() > 0
-                                ? " for about " + Prose.duration(gap.getValue())
-                                : "")))
-        .toList();
+    return warnings(true);
+  }
+
+  List<String> warnings(boolean withTimes) {
+    var warnings = new ArrayList<String>();
+    for (Harm harm : accepted) {
+      boolean untimed = !withTimes && harm.extent().gapNanos() > 0;
+      warnings.add(
+          untimed ? harm.subject().name() + " is interrupted" : harm.effect() + " (accepted)");
+    }
+    withoutData().forEach(name -> warnings.add(name + " moves without its volume"));
+    gapNanos()
+        .forEach(
+            (name, nanos) -> {
+              String time = withTimes && nanos > 0 ? " for about " + Prose.duration(nanos) : "";
+              warnings.add(name + " is interrupted" + time);
+            });
+    return warnings;
   }
 
   /** Returns the severity. */

@@ -159,10 +159,7 @@ public final class SurvivalAdvice<N> {
   }
 
   private static List<String> findings(LossOutcome outcome) {
-    return Stream.concat(
-            outcome.harm().stream(),
-            outcome.warnings().stream().map(text -> text.replaceFirst(" for about .*", "")))
-        .toList();
+    return Stream.concat(outcome.harm().stream(), outcome.warnings(false).stream()).toList();
   }
 
   private Block.Row row(SurvivalTable.Case<N> one) {

@@ -33,8 +33,7 @@ class JudgeTest {
         traits.contains("updated"),
         traits.contains("gap") ? OptionalLong.of(5) : OptionalLong.empty(),
         () ->
-            new Harm.Reason(
-                "no room", Optional.of("an autoscaler").filter(any -> traits.contains("doubt"))));
+            WHY.dependingOn(Optional.of("an autoscaler").filter(any -> traits.contains("doubt"))));
   }
 
   private static String kinds(Observation... seen) {

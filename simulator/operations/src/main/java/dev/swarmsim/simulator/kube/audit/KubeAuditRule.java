@@ -77,6 +77,15 @@ public enum KubeAuditRule implements AuditRule {
   }
 
   @Override
+  public String subjectKind() {
+    return switch (this) {
+      case CLAIM_DELETED -> "claim";
+      case DRAIN_BLOCKED -> "budget";
+      default -> "";
+    };
+  }
+
+  @Override
   public Optional<String> summary(List<String> subjects) {
     return this == NO_HEALTH_CHECK
         ? Optional.of(

@@ -6,6 +6,7 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.audit.EverydayEvent;
 import dev.swarmsim.simulator.audit.EverydayEvents;
 import dev.swarmsim.simulator.audit.Weakness;
+import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Judge;
 import dev.swarmsim.simulator.harm.Observation;
@@ -17,7 +18,6 @@ import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.kube.rehearsal.NodeDrain;
-import dev.swarmsim.simulator.kube.rehearsal.PodShortfalls;
 import dev.swarmsim.simulator.kube.rehearsal.WorkloadWatch;
 import dev.swarmsim.simulator.kube.survive.KubeLosses;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
@@ -291,8 +291,8 @@ final class KubeEveryday implements EverydayEvents {
   @Override
   public boolean accepts(EverydayEvent event, Harm harm) {
     KubeWorkload workload = workloads.get(harm.subject());
-    String reason = harm.reason().text();
-    boolean unplaced = reason.contains("nodes are available");
+    Harm.Reason reason = harm.reason();
+    boolean unplaced = reason.cause().isUnplaced();
     // It is the job of an operator to replace and label its pods, and that of a node autoscaler to
     // make room for growth.
     boolean othersJob =
@@ -308,10 +308,7 @@ final class KubeEveryday implements EverydayEvents {
     }
     // Pods that are kept apart, or keep their identity, are meant to wait for their node while the
     // others serve.
-    boolean waitsForNode =
-        (unplaced && !harm.lacksRoom())
-            || List.of(PodShortfalls.STATEFUL, PodShortfalls.SPARED, PodShortfalls.TOLERATES)
-                .contains(reason);
+    boolean waitsForNode = reason.is(Cause.NO_PLACE, Cause.STRANDED);
     // What needs the only control plane is part of the finding about the quorum.
     boolean needsPlane =
         state.controlPlanes().equals(List.of(event.target()))
@@ -325,14 +322,14 @@ final class KubeEveryday implements EverydayEvents {
 
   /** Returns whether nothing suggests that a dead route is meant to work with these objects. */
   private boolean isUnused(Harm harm) {
-    String reason = harm.reason().text();
+    Harm.Reason reason = harm.reason();
     if (!harm.subject().kind().equals("service")) {
-      return reason.endsWith(KubeRoutes.ABSENT) && !cluster.hasOwnNodes();
+      return reason.is(Cause.NO_SERVICE) && !cluster.hasOwnNodes();
     }
     Tree service = state.objects().find(ApiKind.SERVICE, harm.subject().name()).orElseThrow();
     boolean internal = PodTraits.entrance(cluster, service).isEmpty();
-    if (!reason.equals(KubeRoutes.NO_POD)) {
-      return internal && reason.startsWith("the network policy");
+    if (!reason.is(Cause.NO_BACKEND)) {
+      return internal && reason.is(Cause.NETWORK_POLICY);
     }
     return incomplete
         || !cluster.knowsTargetOf(service)

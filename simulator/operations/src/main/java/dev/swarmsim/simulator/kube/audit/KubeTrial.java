@@ -66,7 +66,7 @@ record KubeTrial(
                           impact.name(),
                           impact.after(),
                           Prose.count(impact.before(), "pod"),
-                          PodShortfalls.reason(after, workload)));
+                          PodShortfalls.reason(after, workload).text()));
     }
 
     /** Returns the harm if a workload has no ready pod in the end. */
@@ -84,7 +84,8 @@ record KubeTrial(
     /** Returns the harm if a workload's rollout has not finished. */
     Optional<String> unfinished(KubeWorkload workload) {
       return harmed(workload, Harm.Kind.PROGRESS, Harm.Kind.REPLICAS)
-          .map(any -> "the rollout never finishes: " + PodShortfalls.reason(after, workload));
+          .map(
+              any -> "the rollout never finishes: " + PodShortfalls.reason(after, workload).text());
     }
   }
 

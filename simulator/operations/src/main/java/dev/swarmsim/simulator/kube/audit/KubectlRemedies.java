@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -204,15 +203,6 @@ final class KubectlRemedies {
                     Tree.EMPTY.with(POD + "containers", containers),
                     "set " + String.join(" and ", changes))
                 .provided("Compare with kubectl top first: the pods must really need no more."));
-  }
-
-  /** Returns "cpu" or "memory", whichever one of the scheduler's texts calls insufficient first. */
-  static Optional<String> scarce(String reasons) {
-    return Pattern.compile("Insufficient (cpu|memory)")
-        .matcher(reasons)
-        .results()
-        .map(found -> found.group(1))
-        .findFirst();
   }
 
   /** Returns the ways to let a pod run outside some nodes: by a label, or without its selectors. */

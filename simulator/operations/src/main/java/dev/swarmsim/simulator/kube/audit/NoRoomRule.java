@@ -10,6 +10,7 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
+import dev.swarmsim.simulator.kube.rehearsal.KubeMessages;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.survive.Loss;
@@ -122,7 +123,7 @@ final class NoRoomRule {
     KubeState state = cluster.state();
     var remedies = new ArrayList<>(KubectlRemedies.uncordon(cluster).toList());
     Optional<String> scarce =
-        KubectlRemedies.scarce(String.join(",", overflow.pods().getFirst().reasons()));
+        KubeMessages.scarceResource(String.join(",", overflow.pods().getFirst().reasons()));
     if (scarce.isEmpty()) {
       return remedies;
     }

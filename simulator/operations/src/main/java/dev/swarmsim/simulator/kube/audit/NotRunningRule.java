@@ -9,7 +9,10 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
+import dev.swarmsim.simulator.harm.Cause;
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.kube.harm.PodLevels;
+import dev.swarmsim.simulator.kube.rehearsal.KubeMessages;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.kube.rehearsal.PodShortfalls;
@@ -69,9 +72,9 @@ final class NotRunningRule {
       return Optional.empty();
     }
     List<Tree> pending = state.pending(workload);
-    String reason = PodShortfalls.reason(state, workload);
+    Harm.Reason reason = PodShortfalls.reason(state, workload);
     // Programs that fail alike may still do so for different reasons.
-    boolean ofProgram = reason.matches("a pod (runs|stays) .*|the container .*");
+    boolean ofProgram = reason.is(Cause.PROGRAM);
     return Optional.of(
         new Weakness(
                 KubeAuditRule.NOT_RUNNING,
@@ -82,14 +85,14 @@ final class NotRunningRule {
                         workload.label(),
                         ready,
                         Prose.count(state.desired(workload), "pod"),
-                        reason),
+                        reason.text()),
                 pods(state, workload),
                 () -> remedies(cluster, workload),
                 pending.isEmpty()
                     ? "The pods' events and logs show the cause."
                     : "Or provide a node that meets its requirements.",
                 doubts(cluster, workload))
-            .causedBy(ofProgram ? "" : reason));
+            .causedBy(ofProgram ? Harm.Reason.NONE : reason));
   }
 
   /** Returns what may admit or place a workload's missing pods in the real cluster. */
@@ -148,7 +151,7 @@ final class NotRunningRule {
       if (cluster.eligible(pod).isEmpty()) {
         KubectlRemedies.morePlaces(cluster, object, pod, List.of()).forEach(remedies::add);
       }
-      KubectlRemedies.scarce(PodShortfalls.reason(state, workload))
+      KubeMessages.scarceResource(PodShortfalls.reason(state, workload).text())
           .flatMap(resource -> KubectlRemedies.requestLess(object, resource, 50))
           .ifPresent(remedies::add);
     }

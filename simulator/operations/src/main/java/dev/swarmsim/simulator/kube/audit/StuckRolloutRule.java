@@ -10,6 +10,7 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.kube.harm.PodLevels;
+import dev.swarmsim.simulator.kube.rehearsal.KubeMessages;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import java.util.ArrayList;
@@ -77,8 +78,7 @@ final class StuckRolloutRule {
               // A new node is in one of the same zones.
               if (!workload.is(ApiKind.DAEMON_SET)
                   && (refusal.lacksRoom() || !byZone)
-                  && refusal.reasons().stream()
-                      .noneMatch(reason -> reason.contains("ReadWriteOncePod"))) {
+                  && refusal.reasons().stream().noneMatch(KubeMessages::blamesExclusiveClaim)) {
                 doubts.addAll(cluster.placementDoubts(refusal.pod(), List.of()));
                 doubts.addAll(cluster.nodeDoubts());
               }

@@ -54,7 +54,7 @@ final class UnfinishedRolloutRule {
                 workload.label(),
                 state.ready(workload).size(),
                 Prose.count(state.desired(workload), "pod"),
-                PodShortfalls.reason(state, workload)),
+                PodShortfalls.reason(state, workload).text()),
         NotRunningRule.pods(state, workload),
         () ->
             Stream.concat(

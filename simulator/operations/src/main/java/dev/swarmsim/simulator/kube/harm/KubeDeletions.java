@@ -120,7 +120,7 @@ final class KubeDeletions {
           case POD ->
               Optional.of(object)
                   .filter(pod -> !Pods.node(pod).isEmpty() && !after.isUp(Pods.node(pod)))
-                  .map(pod -> Harm.Reason.of(PodShortfalls.terminating(after, pod)));
+                  .map(pod -> PodShortfalls.terminating(after, pod));
           case CLAIM ->
               after.objects().withStorage(ApiKind.POD, object.key()).stream()
                   .filter(pod -> !Pods.node(pod).isEmpty())
@@ -131,7 +131,8 @@ final class KubeDeletions {
                               "a pod of " + after.workload(pod).label() + " still uses it"));
           case VOLUME ->
               Optional.of(
-                      Harm.Reason.of("it is bound to the claim " + VolumeMatching.claimKey(object)))
+                      Harm.Reason.of("it is bound to the claim " + VolumeMatching.claimKey(object))
+                          .naming("claim", VolumeMatching.claimKey(object)))
                   .filter(any -> object.text("status.phase").equals("Bound"));
           case NAMESPACE ->
               Stream.of(ApiKind.values())
@@ -143,18 +144,16 @@ final class KubeDeletions {
                   .min(Comparator.comparing(reason -> reason.doubt().isPresent()));
           default -> Optional.empty();
         };
-    return own.orElseGet(
-        () ->
-            new Harm.Reason(
-                "the %s %s waits for the finalizers %s"
-                    .formatted(
-                        kind.resource().singular(),
-                        object.name(),
-                        Prose.list(
-                            finalizers.isEmpty() ? object.texts("spec.finalizers") : finalizers)),
-                finalizers.stream()
-                    .filter(KubeUnknowns::isForeignFinalizer)
-                    .findFirst()
-                    .map(unknowns::ofFinalizer)));
+    if (own.isPresent()) {
+      return own.get();
+    }
+    String awaited =
+        Prose.list(finalizers.isEmpty() ? object.texts("spec.finalizers") : finalizers);
+    Optional<String> foreign =
+        finalizers.stream().filter(KubeUnknowns::isForeignFinalizer).findFirst();
+    String text =
+        "the %s %s waits for the finalizers %s"
+            .formatted(kind.resource().singular(), object.name(), awaited);
+    return Harm.Reason.of(text).dependingOn(foreign.map(unknowns::ofFinalizer));
   }
 }

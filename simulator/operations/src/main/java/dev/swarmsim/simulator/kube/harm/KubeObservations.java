@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.kube.harm;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Judge;
 import dev.swarmsim.simulator.harm.Observation;
@@ -26,7 +27,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -202,31 +202,23 @@ public final class KubeObservations {
 
   private Harm.Reason reason(KubeWorkload workload) {
     if (isPaused(workload) && PodLevels.of(after, workload).complete()) {
-      return Harm.Reason.of(PAUSED);
+      return Harm.Reason.of(Cause.PAUSED, PAUSED);
     }
     return withSecrets(PodReplacements.reason(after, workload, unknowns, lostZones));
   }
 
   /** The real cluster may have a secret that the copy lacks, unless the event has written it. */
   private Harm.Reason withSecrets(Harm.Reason reason) {
-    boolean lacksSecret =
-        reason.text().matches("secret .*|.* in Secret .*")
-            && watch.writes().stream()
-                .noneMatch(
-                    write ->
-                        write.request().kind() == ApiKind.SECRET
-                            && reason
-                                .text()
-                                .matches(".*[\"/]" + Pattern.quote(write.name()) + "(\".*)?"));
-    return new Harm.Reason(
-        reason.text(),
-        reason
-            .doubt()
-            .or(
-                () ->
-                    unknowns.unread().anywhere(ApiKind.SECRET).stream()
-                        .filter(any -> lacksSecret)
-                        .findFirst()));
+    if (!reason.is(Cause.SECRET)) {
+      return reason;
+    }
+    for (UserWrite write : watch.writes()) {
+      var written = new Harm.Subject("secret", write.request().namespace() + "/" + write.name());
+      if (write.request().kind() == ApiKind.SECRET && reason.named().contains(written)) {
+        return reason;
+      }
+    }
+    return reason.dependingOn(unknowns.unread().anywhere(ApiKind.SECRET).stream().findFirst());
   }
 
   /** Returns how the rollout of a workload has ended. */
@@ -237,17 +229,17 @@ public final class KubeObservations {
         impact.durationNanos() == 0
             && after.object(workload).tree("spec").equals(before.object(workload).tree("spec"));
     if (untouched || level(workload).complete() || (workload.is(ApiKind.POD) && desired == 0)) {
-      return new Rollout(impact, desired, 0, Rollout.Ending.CONVERGED, "", Optional.empty());
+      return new Rollout(impact, desired, 0, Rollout.Ending.CONVERGED, Harm.Reason.NONE);
     }
     List<Tree> waiting = PodLevels.waiting(after, workload);
     int pending = (int) waiting.stream().filter(pod -> Pods.node(pod).isEmpty()).count();
     Harm.Reason reason = reason(workload);
     Rollout.Ending ending =
-        reason.text().equals(PAUSED) ? Rollout.Ending.PAUSED : Rollout.Ending.UNFINISHED;
+        reason.is(Cause.PAUSED) ? Rollout.Ending.PAUSED : Rollout.Ending.UNFINISHED;
     if (!waiting.isEmpty()) {
       ending = pending > 0 ? Rollout.Ending.PENDING : Rollout.Ending.FAILING;
     }
-    return new Rollout(impact, desired, pending, ending, reason.text(), reason.doubt());
+    return new Rollout(impact, desired, pending, ending, reason);
   }
 
   /** Returns the pods that a drain has tried to evict, and that are still there. */
@@ -262,11 +254,12 @@ public final class KubeObservations {
                 new Observation.Waiting(
                     "drain",
                     after.workload(blocker.pod()).subject(),
-                    new Harm.Reason(
-                        blocker.reason(),
-                        run.doubts().stream()
-                            .findFirst()
-                            .or(() -> unknowns.ofBlocker(after, blocker)))))
+                    blocker
+                        .reason()
+                        .dependingOn(
+                            run.doubts().stream()
+                                .findFirst()
+                                .or(() -> unknowns.ofBlocker(after, blocker)))))
         .toList();
   }
 

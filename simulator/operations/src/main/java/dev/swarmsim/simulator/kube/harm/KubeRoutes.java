@@ -6,6 +6,7 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.proxy.NetworkPolicies;
 import dev.swarmsim.kubernetes.proxy.ServiceRoutes;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Observation;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
@@ -31,11 +32,6 @@ import java.util.stream.Stream;
  * changed to a port which its pods do not declare, although they declare others.
  */
 public final class KubeRoutes {
-  /** The reason for a service for which no workload has pods. */
-  public static final String NO_POD = "its selector matches no pod";
-
-  /** The end of the reason for an ingress without its service. */
-  public static final String ABSENT = " does not exist";
 
   private final KubeState state;
   private final KubeUnknowns unknowns;
@@ -58,8 +54,12 @@ public final class KubeRoutes {
     /** It leads to something that the copy does not know. */
     static final Path ELSEWHERE = new Path(List.of(), Optional.empty(), false);
 
-    static Path broken(String reason) {
-      return new Path(List.of(), Optional.of(Harm.Reason.of(reason)), false);
+    boolean lacksWorkload() {
+      return idle || dead.filter(reason -> reason.is(Cause.NO_BACKEND)).isPresent();
+    }
+
+    static Path broken(Cause cause, String reason) {
+      return new Path(List.of(), Optional.of(Harm.Reason.of(cause, reason)), false);
     }
   }
 
@@ -121,12 +121,7 @@ public final class KubeRoutes {
               // A new service may come before its workload. A webhook is needed even if its
               // workload was removed.
               Stream<Path> counted =
-                  paths.stream()
-                      .filter(
-                          path ->
-                              !behind.isEmpty()
-                                  || !(path.idle()
-                                      || path.dead().equals(Optional.of(Harm.Reason.of(NO_POD)))));
+                  paths.stream().filter(path -> !behind.isEmpty() || !path.lacksWorkload());
               boolean requested =
                   !behind.isEmpty()
                       && !subject.kind().equals("webhook")
@@ -157,9 +152,9 @@ public final class KubeRoutes {
         .findFirst()
         .map(
             service ->
-                new Harm.Reason(
-                    "the service " + service.key() + " does not lead to it",
-                    ofLabels(service, pod)));
+                Harm.Reason.of(
+                        Cause.NOT_ROUTED, "the service " + service.key() + " does not lead to it")
+                    .dependingOn(ofLabels(service, pod)));
   }
 
   private boolean reaches(Tree service, Tree pod) {
@@ -227,7 +222,7 @@ public final class KubeRoutes {
             .orElse(Tree.EMPTY);
     if (service.isEmpty()) {
       return unknowns.unread().knows(ApiKind.SERVICE, namespace)
-          ? Path.broken(named + ABSENT)
+          ? Path.broken(Cause.NO_SERVICE, named + " does not exist")
           : Path.ELSEWHERE;
     } else if (service.text("spec.type").equals("ExternalName")) {
       return Path.ELSEWHERE;
@@ -245,15 +240,12 @@ public final class KubeRoutes {
             path ->
                 new Path(
                     path.ends(),
-                    path.dead()
-                        .map(
-                            why ->
-                                new Harm.Reason(
-                                    "it leads to " + named + ", and " + why.text(), why.doubt())),
+                    path.dead().map(why -> why.within("it leads to " + named + ", and ", "")),
                     true))
         .orElseGet(
             () ->
                 Path.broken(
+                    Cause.OTHER,
                     named
                         + " has no port "
                         + port.text("name", Long.toString(port.number("number")))));
@@ -278,6 +270,7 @@ public final class KubeRoutes {
     End first = ends.getFirst();
     if (open.isEmpty()) {
       return Path.broken(
+          Cause.NETWORK_POLICY,
           "the network policy %s lets no client reach the port %s of its pods"
               .formatted(
                   Prose.list(
@@ -287,6 +280,7 @@ public final class KubeRoutes {
     return open.stream().anyMatch(end -> listens(service, end))
         ? new Path(open, Optional.empty(), false)
         : Path.broken(
+            Cause.OTHER,
             "it now leads to the port %s/%s, which its pods do not declare"
                 .formatted(first.port(), first.protocol()));
   }
@@ -358,17 +352,18 @@ public final class KubeRoutes {
             pod ->
                 state.serves(pod)
                     && Pods.port(pod, port.get("targetPort"), port.text("protocol")) == 0)) {
-      return Path.broken("its pods have no port named " + port.text("targetPort"));
+      return Path.broken(Cause.OTHER, "its pods have no port named " + port.text("targetPort"));
     }
     boolean idle = !pods.isEmpty() || hasTemplate(state, service.namespace(), selector);
     Optional<String> doubt =
         earlierEnds(service)
             .flatMap(end -> earlier.orElseThrow().ofLabels(service, end.pod()).stream())
             .findFirst();
-    return new Path(
-        List.of(),
-        Optional.of(new Harm.Reason(idle ? "none of its pods is ready" : NO_POD, doubt)),
-        idle);
+    Harm.Reason reason =
+        idle
+            ? Harm.Reason.of("none of its pods is ready")
+            : Harm.Reason.of(Cause.NO_BACKEND, "its selector matches no pod");
+    return new Path(List.of(), Optional.of(reason.dependingOn(doubt)), idle);
   }
 
   /** Returns whether a selector matches the pods that some workload would create. */

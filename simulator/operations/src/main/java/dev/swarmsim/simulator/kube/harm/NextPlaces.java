@@ -9,6 +9,8 @@ import dev.swarmsim.kubernetes.rules.LimitRanges;
 import dev.swarmsim.kubernetes.rules.RuleTable;
 import dev.swarmsim.kubernetes.scheduling.PlacementModel;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.kube.rehearsal.KubeMessages;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,7 +22,7 @@ public final class NextPlaces {
   private PlacementModel model;
 
   /** A pod whose successor has no node; of a cron job, its next pod. */
-  public record Homeless(Tree pod, String reason) {}
+  public record Homeless(Tree pod, Harm.Reason reason) {}
 
   /** The objects must not change afterwards. */
   public NextPlaces(ObjectCache objects) {
@@ -60,11 +62,11 @@ public final class NextPlaces {
         .isPresent();
   }
 
-  Optional<String> refusal(Tree old, Tree pod) {
+  Optional<Harm.Reason> refusal(Tree old, Tree pod) {
     if (model == null) {
       model = new PlacementModel(objects);
     }
-    return model.refusalInPlaceOf(old, pod);
+    return model.refusalInPlaceOf(old, pod).map(message -> KubeMessages.ofScheduler(pod, message));
   }
 
   private Tree podOfCronJob(Tree cron) {

@@ -4,6 +4,7 @@ import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.scheduling.PlacementModel;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Observation;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
@@ -215,15 +216,12 @@ public final class PodReplacements {
                     state.isUp(Pods.node(pod))
                         && before.version(ApiKind.POD, pod).map(Pods::node).orElse("").isEmpty())
             .findFirst()
-            .map(pod -> Harm.Reason.of(PodShortfalls.unready(state, pod)))
+            .map(pod -> PodShortfalls.unready(state, pod))
             .orElseGet(() -> reason(state, owner, run.unknowns(), lostZones));
     boolean crowdedOut =
-        state.pending(owner).stream()
-            .anyMatch(
-                pod ->
-                    reason.text().contains("nodes are available")
-                        && places.refusal(old, pod).isEmpty());
-    if (!crowdedOut && !reason.text().contains("Multi-Attach")) {
+        reason.cause().isUnplaced()
+            && state.pending(owner).stream().anyMatch(pod -> places.refusal(old, pod).isEmpty());
+    if (!crowdedOut && !reason.is(Cause.DISK_IN_USE)) {
       failed.put(workload, reason);
     }
   }
@@ -237,11 +235,11 @@ public final class PodReplacements {
     boolean stranded =
         state.pending(workload).isEmpty()
             && state.pods(workload).stream().anyMatch(pod -> !state.isUp(Pods.node(pod)));
-    return new Harm.Reason(
-        PodShortfalls.reason(state, workload),
-        unknowns
-            .ofShortfall(state, workload, lostZones)
-            .or(() -> stranded ? unknowns.ofStranded(state.object(workload)) : Optional.empty())
-            .filter(any -> state.hasQuorum()));
+    return PodShortfalls.reason(state, workload)
+        .dependingOn(
+            unknowns
+                .ofShortfall(state, workload, lostZones)
+                .or(() -> stranded ? unknowns.ofStranded(state.object(workload)) : Optional.empty())
+                .filter(any -> state.hasQuorum()));
   }
 }

@@ -31,7 +31,7 @@ record KubePlanWording(
 
   @Override
   public String ending(Rollout rollout) {
-    String verb = rollout.doubt().isPresent() ? "may" : "would";
+    String verb = rollout.reason().doubt().isPresent() ? "may" : "would";
     return switch (rollout.ending()) {
       case CONVERGED -> "it would converge";
       case PENDING -> Prose.count(rollout.pending(), "pod") + " " + verb + " stay pending";

@@ -6,6 +6,7 @@ import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.cluster.CommandEnd;
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.rehearsal.SteppedRun;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
@@ -37,9 +38,9 @@ public record NodeDrain(
    * A pod that a drain cannot remove.
    *
    * @param budgets those that prevent its eviction; none if it was evicted and does not end
-   * @param reason a clause that names the cause
+   * @param reason why it stays
    */
-  public record Blocker(Tree pod, List<Tree> budgets, String reason) {}
+  public record Blocker(Tree pod, List<Tree> budgets, Harm.Reason reason) {}
 
   static NodeDrain run(KubeRehearsal rehearsal, String node) {
     KubeState state = rehearsal.state();
@@ -115,34 +116,40 @@ public record NodeDrain(
   /** Explains a pod that its eviction has not removed. */
   public static Blocker blocker(KubeState state, Tree pod) {
     List<Tree> budgets = pod.isDeleting() ? List.of() : state.budgets(pod);
-    return new Blocker(pod, budgets, reason(state, pod, budgets));
+    Harm.Reason reason = reason(state, pod, budgets);
+    for (Tree budget : budgets) {
+      reason = reason.naming("budget", budget.key());
+    }
+    return new Blocker(pod, budgets, reason);
   }
 
-  private static String reason(KubeState state, Tree pod, List<Tree> budgets) {
+  private static Harm.Reason reason(KubeState state, Tree pod, List<Tree> budgets) {
     if (!state.hasQuorum()) {
-      return "etcd has no quorum";
+      return Harm.Reason.of("etcd has no quorum");
     } else if (pod.isDeleting()) {
       return PodShortfalls.terminating(state, pod);
     } else if (budgets.size() != 1) {
-      return budgets.isEmpty()
-          ? "the eviction of " + pod.key() + " fails"
-          : "the budgets %s select the same pods, and Kubernetes evicts no pod that has more than one"
-              .formatted(Prose.list(budgets.stream().map(Tree::key).toList()));
+      return Harm.Reason.of(
+          budgets.isEmpty()
+              ? "the eviction of " + pod.key() + " fails"
+              : "the budgets %s select the same pods, and Kubernetes evicts no pod that has more than one"
+                  .formatted(Prose.list(budgets.stream().map(Tree::key).toList())));
     }
     Tree budget = budgets.getFirst();
     Tree allowed = Conditions.find(budget, "DisruptionAllowed");
     if (allowed.text("reason").equals("SyncFailed")) {
-      return "the budget %s cannot count its pods, so it allows no eviction"
-          .formatted(budget.key());
+      return Harm.Reason.of(
+          "the budget %s cannot count its pods, so it allows no eviction".formatted(budget.key()));
     }
     KubeWorkload workload = state.workload(pod);
-    return "the budget %s needs %s and has %s%s"
-        .formatted(
-            budget.key(),
-            Prose.count(budget.number("status.desiredHealthy"), "healthy pod"),
-            budget.number("status.currentHealthy"),
-            state.ready(workload).size() < state.desired(workload)
-                ? "; " + PodShortfalls.reason(state, workload)
-                : "");
+    String text =
+        "the budget %s needs %s and has %s"
+            .formatted(
+                budget.key(),
+                Prose.count(budget.number("status.desiredHealthy"), "healthy pod"),
+                budget.number("status.currentHealthy"));
+    return state.ready(workload).size() < state.desired(workload)
+        ? PodShortfalls.reason(state, workload).within(text + "; ", "")
+        : Harm.Reason.of(text);
   }
 }

@@ -8,6 +8,8 @@ import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.security.PodSecurity;
+import dev.swarmsim.simulator.harm.Cause;
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.kube.PodState;
 import dev.swarmsim.simulator.kube.imported.ObservedPrograms;
 import java.util.List;
@@ -22,102 +24,90 @@ import java.util.stream.Stream;
  */
 public final class PodShortfalls {
   /** The reason for a pod that cannot be replaced for lack of a leader. */
-  public static final String NO_QUORUM = "no pod is replaced without a quorum";
+  public static final Harm.Reason NO_QUORUM = Harm.Reason.of("no pod is replaced without a quorum");
 
   /** The reason for a pod that has no controller. */
-  public static final String UNMANAGED = "the pod has no controller, so nothing replaces it";
+  public static final Harm.Reason UNMANAGED =
+      Harm.Reason.of("the pod has no controller, so nothing replaces it");
 
   /** The reason for a pod of a stateful set on a lost node. */
-  public static final String STATEFUL =
-      "a stateful set replaces no pod of a lost node until you delete the pod with --force, or the"
-          + " node";
+  public static final Harm.Reason STATEFUL =
+      Harm.Reason.of(
+          Cause.STRANDED,
+          "a stateful set replaces no pod of a lost node until you delete the pod with --force, or"
+              + " the node");
 
   /** The reason for a pod that stays on a lost node because of its tolerations. */
-  public static final String TOLERATES = "its pods tolerate a lost node, and are not evicted";
+  public static final Harm.Reason TOLERATES =
+      Harm.Reason.of(Cause.STRANDED, "its pods tolerate a lost node, and are not evicted");
 
   /** The reason for a pod on a node that gets no taint. */
-  public static final String SPARED = "so many nodes are lost that Kubernetes evicts nothing";
+  public static final Harm.Reason SPARED =
+      Harm.Reason.of(Cause.STRANDED, "so many nodes are lost that Kubernetes evicts nothing");
 
   /** The reason for a daemon set without pods. */
-  public static final String NO_NODE = "no live node matches this daemon set";
+  public static final Harm.Reason NO_NODE = Harm.Reason.of("no live node matches this daemon set");
 
   private PodShortfalls() {}
 
   /** Returns the main reason for a workload that is known to be short. */
-  public static String reason(KubeState state, KubeWorkload workload) {
+  public static Harm.Reason reason(KubeState state, KubeWorkload workload) {
     if (!state.hasQuorum()) {
       return NO_QUORUM;
     }
+    List<Tree> pending = state.pending(workload);
+    if (!pending.isEmpty()) {
+      return unscheduled(state, pending.getFirst());
+    }
     List<Tree> unready = state.pods(workload).stream().filter(pod -> !state.serves(pod)).toList();
-    return state.pending(workload).stream()
-        .findFirst()
-        .map(pod -> unscheduled(state, pod, Conditions.find(pod, "PodScheduled").text("message")))
-        .or(
-            () ->
-                unready.stream()
-                    .filter(pod -> !pod.isDeleting() && state.isUp(Pods.node(pod)))
-                    .findFirst()
-                    .map(pod -> unready(state, pod)))
-        .or(() -> rejection(state, workload))
-        .or(
-            () ->
-                unready.stream()
-                    .map(Pods::node)
-                    .filter(
-                        node ->
-                            workload.is(ApiKind.DAEMON_SET)
-                                && !state.isUp(node)
-                                && !state.ready(workload).isEmpty())
-                    .findFirst()
-                    .map(node -> "the daemon set waits for its pod on " + node + ", which is down"))
-        .or(
-            () ->
-                unready.stream()
-                    .filter(pod -> !pod.isDeleting())
-                    .findFirst()
-                    .map(pod -> onLostNode(workload, pod)))
-        .or(
-            () ->
-                unready.stream()
-                    .filter(
-                        pod ->
-                            workload.is(ApiKind.STATEFUL_SET)
-                                || state
-                                    .object(workload)
-                                    .text("spec.strategy.type")
-                                    .equals("Recreate"))
-                    .findFirst()
-                    .map(
-                        pod ->
-                            state.isUp(Pods.node(pod)) || !workload.is(ApiKind.STATEFUL_SET)
-                                ? terminating(state, pod)
-                                : STATEFUL))
-        .orElseGet(() -> notCreated(state, workload));
+    for (Tree pod : unready) {
+      if (!pod.isDeleting() && state.isUp(Pods.node(pod))) {
+        return unready(state, pod);
+      }
+    }
+    return rejection(state, workload).orElseGet(() -> notReplaced(state, workload, unready));
   }
 
-  /**
-   * Explains a pod without a node.
-   *
-   * @param message the scheduler's; empty if it has not tried
-   */
-  public static String unscheduled(KubeState state, Tree pod, String message) {
-    if (pod.has("spec.schedulingGates")) {
-      return "a pod waits for its scheduling gates";
-    } else if (message.isEmpty()) {
-      return "a pod waits for the scheduler " + pod.text("spec.schedulerName");
+  /** Explains a workload whose unready pods are all deleted or on lost nodes. */
+  private static Harm.Reason notReplaced(
+      KubeState state, KubeWorkload workload, List<Tree> unready) {
+    boolean servingDaemon = workload.is(ApiKind.DAEMON_SET) && !state.ready(workload).isEmpty();
+    for (Tree pod : unready) {
+      if (servingDaemon && !state.isUp(Pods.node(pod))) {
+        return Harm.Reason.of(
+            "the daemon set waits for its pod on " + Pods.node(pod) + ", which is down");
+      }
     }
-    String filters =
-        message.split("\\.? (no new claims|preemption:)", -1)[0].replaceFirst("\\.$", "");
-    return state.volumes(pod).stream()
-        .filter(
-            volume ->
-                volume.has("spec.nodeAffinity")
-                    && filters.contains("PersistentVolume's node affinity"))
-        .findFirst()
-        .map(
-            volume ->
-                "its volume %s is tied to %s (%s)".formatted(volume.name(), place(volume), filters))
-        .orElse(filters);
+    for (Tree pod : unready) {
+      if (!pod.isDeleting()) {
+        return onLostNode(workload, pod);
+      }
+    }
+    boolean stateful = workload.is(ApiKind.STATEFUL_SET);
+    boolean recreates = state.object(workload).text("spec.strategy.type").equals("Recreate");
+    if (unready.isEmpty() || !(stateful || recreates)) {
+      return notCreated(state, workload);
+    }
+    Tree pod = unready.getFirst();
+    return stateful && !state.isUp(Pods.node(pod)) ? STATEFUL : terminating(state, pod);
+  }
+
+  /** Explains a pod without a node. */
+  public static Harm.Reason unscheduled(KubeState state, Tree pod) {
+    String message = Conditions.find(pod, "PodScheduled").text("message");
+    if (pod.has("spec.schedulingGates")) {
+      return Harm.Reason.of("a pod waits for its scheduling gates");
+    } else if (message.isEmpty()) {
+      return Harm.Reason.of("a pod waits for the scheduler " + pod.text("spec.schedulerName"));
+    }
+    Harm.Reason filters = KubeMessages.ofScheduler(pod, message);
+    for (Tree volume : state.volumes(pod)) {
+      if (volume.has("spec.nodeAffinity") && KubeMessages.blamesVolumeAffinity(filters.text())) {
+        return filters.within(
+            "its volume %s is tied to %s (".formatted(volume.name(), place(volume)), ")");
+      }
+    }
+    return filters;
   }
 
   private static String place(Tree volume) {
@@ -133,39 +123,40 @@ public final class PodShortfalls {
   }
 
   /** Explains a pod that is on a live node, and is not ready. */
-  public static String unready(KubeState state, Tree pod) {
+  public static Harm.Reason unready(KubeState state, Tree pod) {
     return withoutDisk(state, pod).or(() -> withoutFiles(state, pod)).orElseGet(() -> failing(pod));
   }
 
-  private static Optional<String> withoutDisk(KubeState state, Tree pod) {
-    return DiskUse.awaitedBy(state.objects(), pod).stream()
-        .flatMap(
-            disk ->
-                disk
-                    .holderAgainst(Pods.node(pod))
-                    .map(
-                        holder ->
-                            state.isUp(holder)
-                                ? "its ReadWriteOnce disk stays attached to %s, where another pod uses it (Multi-Attach)"
-                                    .formatted(holder)
-                                : diskOnLostNode(holder))
-                    .or(
-                        () ->
-                            Optional.of(disk.attachError(Pods.node(pod)))
-                                .filter(error -> !error.isEmpty())
-                                .map(error -> "its disk cannot be attached: " + error))
-                    .stream())
-        .findFirst();
+  private static Optional<Harm.Reason> withoutDisk(KubeState state, Tree pod) {
+    for (DiskUse disk : DiskUse.awaitedBy(state.objects(), pod)) {
+      Optional<String> holder = disk.holderAgainst(Pods.node(pod));
+      if (holder.isPresent()) {
+        return holder.map(node -> state.isUp(node) ? diskInUse(node) : diskOnLostNode(node));
+      }
+      String error = disk.attachError(Pods.node(pod));
+      if (!error.isEmpty()) {
+        return Optional.of(Harm.Reason.of("its disk cannot be attached: " + error));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Harm.Reason diskInUse(String node) {
+    return Harm.Reason.of(
+        Cause.DISK_IN_USE,
+        "its ReadWriteOnce disk stays attached to %s, where another pod uses it (Multi-Attach)"
+            .formatted(node));
   }
 
   /** Explains a pod whose predecessor keeps their disk on a lost node. */
-  public static String diskOnLostNode(String node) {
-    return "its ReadWriteOnce disk stays attached to %s until that node gets the taint out-of-service, or is deleted"
-        .formatted(node);
+  public static Harm.Reason diskOnLostNode(String node) {
+    return Harm.Reason.of(
+        "its ReadWriteOnce disk stays attached to %s until that node gets the taint out-of-service, or is deleted"
+            .formatted(node));
   }
 
   /** Only an event names the object that a volume lacks. */
-  private static Optional<String> withoutFiles(KubeState state, Tree pod) {
+  private static Optional<Harm.Reason> withoutFiles(KubeState state, Tree pod) {
     return pod.trees("spec.volumes").stream()
         .filter(any -> Pods.phase(pod).equals("Pending"))
         .flatMap(
@@ -173,7 +164,8 @@ public final class PodShortfalls {
                 Stream.concat(
                     missing(state, pod, ApiKind.CONFIG_MAP, volume.tree("configMap")),
                     missing(state, pod, ApiKind.SECRET, volume.tree("secret"))))
-        .findFirst();
+        .findFirst()
+        .map(message -> KubeMessages.ofKubelet(pod, message));
   }
 
   private static Stream<String> missing(KubeState state, Tree pod, ApiKind kind, Tree source) {
@@ -186,55 +178,54 @@ public final class PodShortfalls {
         .map(name -> "%s \"%s\" not found".formatted(kind.resource().singular(), name));
   }
 
-  private static String failing(Tree pod) {
+  private static Harm.Reason failing(Tree pod) {
     Optional<Tree> waiting = PodState.waiting(pod);
     String reason = waiting.map(status -> status.text("state.waiting.reason")).orElse("");
     if (reason.contains("Image")) {
-      return "the image " + waiting.orElseThrow().text("image") + " cannot be pulled";
+      return Harm.Reason.of(
+          Cause.IMAGE, "the image " + waiting.orElseThrow().text("image") + " cannot be pulled");
     } else if (reason.startsWith("CreateContainer")) {
-      return waiting
-          .orElseThrow()
-          .text("state.waiting.message")
-          .replaceFirst("pod: \"[^\"]*\", ", "");
+      return KubeMessages.ofKubelet(pod, waiting.orElseThrow().text("state.waiting.message"));
     }
     for (Tree status : ObservedPrograms.statuses(pod)) {
       Tree ended =
           status.tree(status.has("state.terminated") ? "state.terminated" : "lastState.terminated");
       Optional<String> port = PodState.unknownProbePort(pod, status);
       if (port.isPresent()) {
-        return "a probe of the container %s asks for the port %s, which it does not have"
-            .formatted(status.text("name"), port.get());
+        return Harm.Reason.of(
+            "a probe of the container %s asks for the port %s, which it does not have"
+                .formatted(status.text("name"), port.get()));
       } else if (!status.flag("ready") && !ended.isEmpty()) {
-        return "the container %s keeps exiting with code %s%s"
-            .formatted(
-                status.text("name"),
-                ended.number("exitCode"),
-                ended.text("reason").equals("OOMKilled") ? ", for lack of memory" : "");
+        return Harm.Reason.of(
+            Cause.PROGRAM,
+            "the container %s keeps exiting with code %s%s"
+                .formatted(
+                    status.text("name"),
+                    ended.number("exitCode"),
+                    ended.text("reason").equals("OOMKilled") ? ", for lack of memory" : ""));
       }
     }
     if (!reason.isEmpty()) {
-      return "a container cannot start: " + reason;
+      return Harm.Reason.of("a container cannot start: " + reason);
     }
-    return ObservedPrograms.statuses(pod).stream().allMatch(ObservedPrograms::isCreating)
-        ? "a pod stays in ContainerCreating, as when a volume, secret or config map is missing"
-        : "a pod runs and does not become ready";
+    return Harm.Reason.of(
+        Cause.PROGRAM,
+        ObservedPrograms.statuses(pod).stream().allMatch(ObservedPrograms::isCreating)
+            ? "a pod stays in ContainerCreating, as when a volume, secret or config map is missing"
+            : "a pod runs and does not become ready");
   }
 
   /** Returns why the API server rejects a workload's pods, as for a quota. */
-  public static Optional<String> rejection(KubeState state, KubeWorkload workload) {
+  public static Optional<Harm.Reason> rejection(KubeState state, KubeWorkload workload) {
     Tree object = state.object(workload);
-    return Optional.of(Conditions.find(object, "ReplicaFailure").text("message"))
-        .filter(message -> Conditions.holds(object, "ReplicaFailure"))
-        .map(
-            message ->
-                "its pods are rejected: "
-                    + message.replaceFirst("^pods \"[^\"]*\" is forbidden: ", ""))
-        .or(
-            () ->
-                state
-                    .rejection(object)
-                    .map(message -> "its pods are rejected: " + message)
-                    .filter(any -> lacksPods(state, workload)));
+    if (Conditions.holds(object, "ReplicaFailure")) {
+      return Optional.of(
+          KubeMessages.ofAdmission(Conditions.find(object, "ReplicaFailure").text("message")));
+    }
+    Optional<String> message = state.rejection(object);
+    return message.isPresent() && lacksPods(state, workload)
+        ? message.map(KubeMessages::ofAdmission)
+        : Optional.empty();
   }
 
   /** Stateful sets, daemon sets and jobs have no condition that says so. */
@@ -252,14 +243,14 @@ public final class PodShortfalls {
   }
 
   /** Returns why Pod Security rejects the next pod of an object that has a template. */
-  public static Optional<String> podSecurity(KubeState state, Tree owner) {
+  public static Optional<Harm.Reason> podSecurity(KubeState state, Tree owner) {
     return new PodSecurity(state.objects())
         .rejection(owner.namespace(), owner.tree("spec.template"))
-        .map(cause -> "its pods are rejected: " + cause);
+        .map(KubeMessages::ofAdmission);
   }
 
   /** Explains a pod on a lost node that is not evicted. */
-  public static String onLostNode(KubeWorkload workload, Tree pod) {
+  public static Harm.Reason onLostNode(KubeWorkload workload, Tree pod) {
     if (workload.is(ApiKind.DAEMON_SET)) {
       return NO_NODE;
     }
@@ -276,22 +267,25 @@ public final class PodShortfalls {
   }
 
   /** Explains a pod that was deleted and does not end. */
-  public static String terminating(KubeState state, Tree pod) {
-    return "%s stays Terminating, because %s"
-        .formatted(
-            pod.key(),
-            state.isUp(Pods.node(pod))
-                ? "of the finalizers " + String.join(", ", pod.texts(Owners.FINALIZERS))
-                : Pods.node(pod) + " is down");
+  public static Harm.Reason terminating(KubeState state, Tree pod) {
+    return Harm.Reason.of(
+        "%s stays Terminating, because %s"
+            .formatted(
+                pod.key(),
+                state.isUp(Pods.node(pod))
+                    ? "of the finalizers " + String.join(", ", pod.texts(Owners.FINALIZERS))
+                    : Pods.node(pod) + " is down"));
   }
 
   /** Explains a workload that does not create the pods that it lacks. */
-  public static String notCreated(KubeState state, KubeWorkload workload) {
+  public static Harm.Reason notCreated(KubeState state, KubeWorkload workload) {
     if (workload.is(ApiKind.POD)) {
       return UNMANAGED;
     } else if (state.object(workload).isEmpty()) {
-      return "its controller does not run on the copy";
+      return Harm.Reason.of("its controller does not run on the copy");
     }
-    return workload.is(ApiKind.DAEMON_SET) ? NO_NODE : "its controller creates no further pod";
+    return workload.is(ApiKind.DAEMON_SET)
+        ? NO_NODE
+        : Harm.Reason.of("its controller creates no further pod");
   }
 }

@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.kube.survive;
 
 import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.control.DiskUse;
-import dev.swarmsim.kubernetes.object.Conditions;
 import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Pods;
@@ -10,6 +9,7 @@ import dev.swarmsim.kubernetes.object.Quantity;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Judge;
 import dev.swarmsim.simulator.harm.Observation;
@@ -43,7 +43,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -128,154 +127,165 @@ public final class KubeLosses implements LossStudy<Tree> {
 
   @Override
   public List<LossOutcome> outcomes(Loss<Tree> loss) {
-    Set<String> lost = names(loss);
-    boolean quorum =
-        before.hasQuorum()
-            && before.controlPlanes().stream().filter(lost::contains).count()
-                <= before.spareManagers();
-    var model = new Rescheduling(before, lost);
-    var stuck = new TreeMap<KubeWorkload, String>();
-    var gaps = new HashMap<KubeWorkload, Long>();
-    Map<Boolean, List<Tree>> byEviction =
-        new HashMap<>(Map.of(true, new ArrayList<>(), false, new ArrayList<>()));
-    for (Tree node : loss.nodes()) {
-      boolean tainted = quorum && !isSpared(node, lost);
-      before.objects().podsOn(node.name()).stream()
-          .filter(pod -> Pods.isActive(pod) && !KubeWorkload.isMirror(pod))
-          .forEach(
-              pod ->
-                  byEviction
-                      .get(tainted && PodShortfalls.toleratedNanos(pod).isPresent())
-                      .add(pod));
+    return List.of(new Computation(loss).result());
+  }
+
+  /**
+   * Computes one failure: evicts the lost pods, schedules their replacements, and observes each
+   * workload.
+   */
+  private final class Computation {
+    private final Loss<Tree> loss;
+    private final Set<String> lost;
+    private final boolean quorum;
+    private final Rescheduling model;
+    private final Map<KubeWorkload, Harm.Reason> stuck = new HashMap<>();
+    private final Map<KubeWorkload, Long> gaps = new HashMap<>();
+    private final Set<KubeWorkload> interrupted = new HashSet<>();
+    private final List<Observation> seen = new ArrayList<>();
+
+    Computation(Loss<Tree> loss) {
+      this.loss = loss;
+      this.lost = names(loss);
+      long lostPlanes = before.controlPlanes().stream().filter(lost::contains).count();
+      this.quorum = before.hasQuorum() && lostPlanes <= before.spareManagers();
+      this.model = new Rescheduling(before, lost);
     }
-    for (Tree pod : byEviction.get(false)) {
-      KubeWorkload workload = before.workload(pod);
-      stuck.put(
-          workload, quorum ? PodShortfalls.onLostNode(workload, pod) : PodShortfalls.NO_QUORUM);
+
+    LossOutcome result() {
+      evict();
+      if (quorum) {
+        model.run();
+        model.add(unknowns.additions(model.objects(), model.objects().podsOn(""), this::isUp));
+      }
+      Map<KubeWorkload, List<Tree>> created =
+          model.replacements().stream()
+              .collect(Collectors.groupingBy(before::workload, TreeMap::new, Collectors.toList()));
+      seen.add(
+          new Observation.Control(
+              KubeObservations.CONTROL, before.hasQuorum(), Optional.empty(), quorum));
+      var remaining = new NextPlaces(model.objects());
+      for (KubeWorkload workload : before.workloads()) {
+        List<Tree> pods = observeReplicas(workload, created.getOrDefault(workload, List.of()));
+        if (quorum && !workload.is(ApiKind.DAEMON_SET) && replaceable.contains(workload)) {
+          remaining
+              .of(before.object(workload), pods)
+              .ifPresent(next -> observeNext(workload, next));
+        }
+      }
+      return outcome(
+          Judge.harms(seen),
+          model.objects(),
+          lost,
+          unknowns.ofNewPods(before, created, model.objects()::podsOn, interrupted::contains));
     }
-    var quotas = new QuotaRoom(before.objects(), byEviction.get(true));
-    for (Tree pod : byEviction.get(true)) {
-      KubeWorkload workload = before.workload(pod);
+
+    private boolean isUp(String node) {
+      return before.isUp(node) && !lost.contains(node);
+    }
+
+    private void evict() {
+      var evicted = new ArrayList<Tree>();
+      for (Tree node : loss.nodes()) {
+        boolean tainted = quorum && !isSpared(node, lost);
+        for (Tree pod : before.objects().podsOn(node.name())) {
+          if (!Pods.isActive(pod) || KubeWorkload.isMirror(pod)) {
+            continue;
+          }
+          if (tainted && PodShortfalls.toleratedNanos(pod).isPresent()) {
+            evicted.add(pod);
+          } else {
+            KubeWorkload workload = before.workload(pod);
+            stuck.put(
+                workload,
+                quorum ? PodShortfalls.onLostNode(workload, pod) : PodShortfalls.NO_QUORUM);
+          }
+        }
+      }
+      var quotas = new QuotaRoom(before.objects(), evicted);
+      evicted.forEach(pod -> replace(pod, quotas));
+    }
+
+    private void replace(Tree pod, QuotaRoom quotas) {
+      Optional<Harm.Reason> obstacle = obstacle(pod);
       QuotaRoom.Admission admission =
-          obstacle(pod)
-              .map(reason -> new QuotaRoom.Admission(Optional.of(reason), 0))
-              .orElseGet(() -> quotas.admit(pod));
+          obstacle.isPresent() ? new QuotaRoom.Admission(obstacle, 0) : quotas.admit(pod);
       model.evict(pod, admission.rejection().isEmpty());
-      admission
-          .rejection()
-          .ifPresentOrElse(
-              reason -> stuck.put(workload, reason),
-              () ->
-                  gaps.merge(
-                      workload,
-                      Nodes.GRACE_NANOS
-                          + PodShortfalls.toleratedNanos(pod).orElseThrow()
-                          + taintDelayNanos(pod, lost)
-                          + admission.delayNanos()
-                          + unknowns.startNanos(pod).orElse(0L),
-                      Math::min));
+      if (admission.rejection().isPresent()) {
+        stuck.put(before.workload(pod), admission.rejection().get());
+        return;
+      }
+      long nanos =
+          Nodes.GRACE_NANOS
+              + PodShortfalls.toleratedNanos(pod).orElseThrow()
+              + taintDelayNanos(pod, lost)
+              + admission.delayNanos()
+              + unknowns.startNanos(pod).orElse(0L);
+      gaps.merge(before.workload(pod), nanos, Math::min);
     }
-    Predicate<String> isUp = node -> before.isUp(node) && !lost.contains(node);
-    if (quorum) {
-      model.run();
-      model.add(unknowns.additions(model.objects(), model.objects().podsOn(""), isUp));
-    }
-    Map<KubeWorkload, List<Tree>> created =
-        model.replacements().stream()
-            .collect(Collectors.groupingBy(before::workload, TreeMap::new, Collectors.toList()));
-    var seen = new ArrayList<Observation>();
-    seen.add(
-        new Observation.Control(
-            KubeObservations.CONTROL, before.hasQuorum(), Optional.empty(), quorum));
-    var remaining = new NextPlaces(model.objects());
-    var interrupted = new HashSet<KubeWorkload>();
-    for (KubeWorkload workload : before.workloads()) {
+
+    /** Returns the pods that are ready in the end. */
+    private List<Tree> observeReplicas(KubeWorkload workload, List<Tree> fresh) {
       List<Tree> ready = before.ready(workload);
-      List<Tree> fresh = created.getOrDefault(workload, List.of());
-      List<Tree> kept =
-          ready.stream()
-              .filter(
-                  pod ->
-                      !lost.contains(Pods.node(pod))
-                          && model.objects().find(ApiKind.POD, pod.key()).isPresent())
-              .toList();
-      List<Tree> placed =
-          fresh.stream()
-              .filter(pod -> !Pods.node(pod).isEmpty() && !lost.contains(Pods.node(pod)))
-              .filter(pod -> lostHolder(pod, lost).isEmpty())
-              .toList();
-      fresh.forEach(
-          pod ->
-              lostHolder(pod, lost)
-                  .ifPresent(node -> stuck.put(workload, PodShortfalls.diskOnLostNode(node))));
-      Optional<Tree> pending = fresh.stream().filter(pod -> Pods.node(pod).isEmpty()).findFirst();
+      List<Tree> kept = ready.stream().filter(this::survives).toList();
+      var placed = new ArrayList<Tree>();
+      for (Tree pod : fresh) {
+        Optional<String> holder = lostHolder(pod, lost);
+        if (holder.isPresent()) {
+          stuck.put(workload, PodShortfalls.diskOnLostNode(holder.get()));
+        } else if (!Pods.node(pod).isEmpty() && !lost.contains(Pods.node(pod))) {
+          placed.add(pod);
+        }
+      }
       if (kept.isEmpty()) {
         interrupted.add(workload);
       }
       if (kept.size() < ready.size() && before.isSteady(workload)) {
         boolean daemon = workload.is(ApiKind.DAEMON_SET);
-        int now = Math.min(ready.size(), kept.size() + placed.size());
+        int count = Math.min(ready.size(), kept.size() + placed.size());
         Observation.Level old = PodLevels.of(before, workload);
-        Supplier<Harm.Reason> reason =
-            () ->
-                pending
-                    .map(
-                        pod ->
-                            new Harm.Reason(
-                                PodShortfalls.unscheduled(
-                                    before,
-                                    pod,
-                                    Conditions.find(pod, "PodScheduled").text("message")),
-                                unknowns.ofPending(before, pod, zones(loss))))
-                    .orElseGet(
-                        () ->
-                            new Harm.Reason(
-                                stuck.getOrDefault(
-                                    workload, PodShortfalls.notCreated(before, workload)),
-                                ofReplacement(workload).filter(any -> quorum)));
+        var now = new Observation.Level(count, daemon ? count : old.desired(), true);
+        OptionalLong gap =
+            kept.isEmpty() ? OptionalLong.of(gapNanos(workload, placed)) : OptionalLong.empty();
         seen.add(
             new Observation.Replicas(
-                workload.subject(),
-                daemon,
-                old,
-                new Observation.Level(now, daemon ? now : old.desired(), true),
-                false,
-                kept.isEmpty()
-                    ? OptionalLong.of(
-                        now == 0
-                            ? 0
-                            : gaps.getOrDefault(workload, Times.SECOND)
-                                + placed.stream()
-                                    .mapToLong(pod -> delayNanos(pod, lost))
-                                    .min()
-                                    .orElse(0))
-                    : OptionalLong.empty(),
-                reason));
+                workload.subject(), daemon, old, now, false, gap, () -> reason(workload, fresh)));
       }
-      if (quorum && !workload.is(ApiKind.DAEMON_SET) && replaceable.contains(workload)) {
-        Tree object = before.object(workload);
-        remaining
-            .of(object, Stream.concat(kept.stream(), placed.stream()).toList())
-            .filter(
-                next -> unknowns.additions(model.objects(), List.of(next.pod()), isUp).isEmpty())
-            .ifPresent(
-                next ->
-                    seen.add(
-                        new Observation.FailedStart(
-                            workload.subject(),
-                            "pod",
-                            !failing.containsKey(workload) && places.of(object, ready).isEmpty(),
-                            new Harm.Reason(
-                                next.reason(),
-                                unknowns.ofPending(before, next.pod(), zones(loss))))));
-      }
+      return Stream.concat(kept.stream(), placed.stream()).toList();
     }
-    return List.of(
-        outcome(
-            Judge.harms(seen),
-            model.objects(),
-            lost,
-            unknowns.ofNewPods(before, created, model.objects()::podsOn, interrupted::contains)));
+
+    private boolean survives(Tree pod) {
+      return !lost.contains(Pods.node(pod))
+          && model.objects().find(ApiKind.POD, pod.key()).isPresent();
+    }
+
+    private long gapNanos(KubeWorkload workload, List<Tree> placed) {
+      OptionalLong delay = placed.stream().mapToLong(pod -> delayNanos(pod, lost)).min();
+      return delay.isEmpty() ? 0 : gaps.getOrDefault(workload, Times.SECOND) + delay.getAsLong();
+    }
+
+    private Harm.Reason reason(KubeWorkload workload, List<Tree> fresh) {
+      for (Tree pod : fresh) {
+        if (Pods.node(pod).isEmpty()) {
+          return PodShortfalls.unscheduled(before, pod)
+              .dependingOn(unknowns.ofPending(before, pod, zones(loss)));
+        }
+      }
+      Harm.Reason reason = stuck.getOrDefault(workload, PodShortfalls.notCreated(before, workload));
+      return quorum ? reason.dependingOn(ofReplacement(workload)) : reason;
+    }
+
+    private void observeNext(KubeWorkload workload, NextPlaces.Homeless next) {
+      if (!unknowns.additions(model.objects(), List.of(next.pod()), this::isUp).isEmpty()) {
+        return;
+      }
+      boolean workedBefore =
+          !failing.containsKey(workload)
+              && places.of(before.object(workload), before.ready(workload)).isEmpty();
+      Harm.Reason reason =
+          next.reason().dependingOn(unknowns.ofPending(before, next.pod(), zones(loss)));
+      seen.add(new Observation.FailedStart(workload.subject(), "pod", workedBefore, reason));
+    }
   }
 
   /**
@@ -293,7 +303,7 @@ public final class KubeLosses implements LossStudy<Tree> {
   }
 
   /** Returns why an evicted pod gets no replacement, whatever the quotas allow. */
-  private Optional<String> obstacle(Tree pod) {
+  private Optional<Harm.Reason> obstacle(Tree pod) {
     KubeWorkload workload = before.workload(pod);
     return isReplaced(pod)
         ? PodShortfalls.podSecurity(before, before.owner(pod)).or(() -> failedStart(workload))
@@ -307,10 +317,9 @@ public final class KubeLosses implements LossStudy<Tree> {
    * Quotas and places are computed for each failure, and a service does not keep a pod from
    * starting.
    */
-  private Optional<String> failedStart(KubeWorkload workload) {
+  private Optional<Harm.Reason> failedStart(KubeWorkload workload) {
     return Optional.ofNullable(failing.get(workload))
-        .map(Harm.Reason::text)
-        .filter(text -> !text.matches(".*( quota: |nodes are available).*|the service .*"));
+        .filter(why -> !why.cause().isUnplaced() && !why.is(Cause.QUOTA, Cause.NOT_ROUTED));
   }
 
   /**

@@ -9,6 +9,8 @@ import dev.swarmsim.kubernetes.rules.LimitRanges;
 import dev.swarmsim.kubernetes.rules.QuotaScopes;
 import dev.swarmsim.kubernetes.rules.ResourceUse;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.harm.Cause;
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +33,7 @@ final class QuotaRoom {
    * @param rejection why it is never created
    * @param delayNanos how long it waits at least for the room of the lost pod
    */
-  record Admission(Optional<String> rejection, long delayNanos) {}
+  record Admission(Optional<Harm.Reason> rejection, long delayNanos) {}
 
   private final ObjectCache objects;
 
@@ -64,14 +66,13 @@ final class QuotaRoom {
       List<String> unstated = unstated(quota, pod);
       List<String> exceeded = exceeded(quota, used(late, quota), use);
       if (!unstated.isEmpty() || !exceeded.isEmpty()) {
-        return new Admission(
-            Optional.of(
-                unstated.isEmpty()
-                    ? "its pods are rejected: the quota %s has no room for %s"
-                        .formatted(quota.name(), Prose.list(exceeded))
-                    : "its pods are rejected: the quota %s needs %s of each container"
-                        .formatted(quota.name(), Prose.list(unstated))),
-            0);
+        String text =
+            unstated.isEmpty()
+                ? "its pods are rejected: the quota %s has no room for %s"
+                    .formatted(quota.name(), Prose.list(exceeded))
+                : "its pods are rejected: the quota %s needs %s of each container"
+                    .formatted(quota.name(), Prose.list(unstated));
+        return new Admission(Optional.of(Harm.Reason.of(Cause.QUOTA, text)), 0);
       }
       waits |= !exceeded(quota, used(early, quota), use).isEmpty();
     }

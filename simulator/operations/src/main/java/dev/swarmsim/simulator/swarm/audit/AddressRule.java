@@ -131,7 +131,7 @@ final class AddressRule {
           return run.on(service)
               .filter(impact -> impact.failed() > 0)
               .flatMap(impact -> Shortfalls.lastError(run.after(), service))
-              .map(error -> "tasks fail: " + error);
+              .map(error -> "tasks fail: " + error.text());
         });
   }
 

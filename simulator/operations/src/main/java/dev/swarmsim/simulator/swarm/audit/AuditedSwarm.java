@@ -5,6 +5,7 @@ import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.audit.Weakness;
+import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.imported.ImportGap;
 import dev.swarmsim.simulator.imported.RootExpiry;
 import dev.swarmsim.simulator.imported.SwarmFile;
@@ -25,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -168,10 +168,10 @@ final class AuditedSwarm {
             .min(Comparator.comparingInt(zone -> zone.nodes().size()));
   }
 
-  /** Returns the smallest and then worst failure that leaves a service short for some reason. */
-  Optional<Setback> setback(Service service, Predicate<String> reason) {
+  /** Returns the smallest and then worst failure that leaves a service short with this cause. */
+  Optional<Setback> setback(Service service, Cause cause) {
     return setbacks.getOrDefault(ObjectKind.SERVICE.name(service), List.of()).stream()
-        .filter(one -> reason.test(one.shortage().reason()))
+        .filter(one -> one.shortage().cause() == cause)
         .min(
             Comparator.comparing((Setback one) -> !isNode(one.loss()))
                 .thenComparingInt(one -> one.shortage().running()));

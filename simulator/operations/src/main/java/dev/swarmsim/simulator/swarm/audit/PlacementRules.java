@@ -9,6 +9,7 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
+import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.survive.Loss;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
@@ -111,7 +112,7 @@ final class PlacementRules {
 
   static Optional<Weakness> noRoom(AuditedSwarm swarm, Service service) {
     return swarm
-        .setback(service, reason -> reason.contains("insufficient resources"))
+        .setback(service, Cause.NO_ROOM)
         .filter(
             setback ->
                 service.getSpec().hasReplicated()

@@ -16,6 +16,8 @@ import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.engine.ImageName;
+import dev.swarmsim.simulator.harm.Cause;
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.scenario.ContainerFault;
 import dev.swarmsim.simulator.swarm.rehearsal.Shortfalls;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
@@ -63,20 +65,20 @@ final class TaskHealthRules {
     if (!waits && !fails) {
       return Optional.empty();
     }
-    String reason = Shortfalls.reason(state, service);
+    Harm.Reason reason = Shortfalls.reason(state, service);
     return Optional.of(
         new Weakness(
             SwarmRule.NOT_RUNNING,
             running == 0 || state.isRestarting(service) ? Severity.CRITICAL : Severity.HIGH,
             name(service),
             state.isRestarting(service)
-                ? "The tasks of %s keep failing: %s.".formatted(name(service), reason)
+                ? "The tasks of %s keep failing: %s.".formatted(name(service), reason.text())
                 : "%s runs %s of %s: %s."
                     .formatted(
                         name(service),
                         running,
                         Prose.count(state.desired(service), "task"),
-                        reason),
+                        reason.text()),
             new Weakness.Visible("service", "ps", "--no-trunc", name(service)),
             () -> {
               var remedies = new ArrayList<Remedy>();
@@ -87,7 +89,7 @@ final class TaskHealthRules {
                 remedies.add(
                     DockerRemedies.update(service, "--force")
                         .provided("The cause of the failure must be gone."));
-              } else if (reason.contains("insufficient resources")) {
+              } else if (reason.is(Cause.NO_ROOM)) {
                 remedies.addAll(PlacementRemedies.moreRoom(swarm, service));
               } else if (swarm.eligible(service).isEmpty()
                   && SwarmState.localVolumes(service).isEmpty()) {
@@ -139,7 +141,7 @@ final class TaskHealthRules {
             : DockerRemedies.update(service, "--restart-max-attempts", "0")
                 .inSource(ofStack(service, "remove deploy.restart_policy.max_attempts"));
     return swarm
-        .setback(service, Shortfalls.NOT_REPLACED::equals)
+        .setback(service, Cause.RESTART_POLICY)
         .map(
             setback ->
                 new Weakness(

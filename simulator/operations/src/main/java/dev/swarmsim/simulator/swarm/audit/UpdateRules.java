@@ -163,7 +163,7 @@ final class UpdateRules {
                 name(service),
                 tasks(swarm, service),
                 Prose.count(swarm.state().desired(service), "task"),
-                Shortfalls.reason(swarm.state(), service)),
+                Shortfalls.reason(swarm.state(), service).text()),
         new Weakness.Visible("service", "ps", "--no-trunc", name(service)),
         () -> remedies,
         "Or make room for its new task.");

@@ -73,7 +73,7 @@ record WeaknessTrial(
 
     /** Docker's message alone; the details name just one of the nodes. */
     String brief(Service service) {
-      return Shortfalls.reason(after, service).replaceFirst("\\); on .*", ")");
+      return Shortfalls.brief(after, service);
     }
 
     /** Returns the harm if none of a service's tasks runs for a while. */

@@ -5,6 +5,7 @@ import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.UpdateStatus;
 import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Judge;
 import dev.swarmsim.simulator.harm.Observation;
@@ -38,7 +39,9 @@ public record SwarmObservations(SwarmState before, SwarmState after) {
    * @param withoutQuorum a node that was down while there was no quorum
    */
   public List<Harm> harms(
-      List<Impact> impacts, Optional<String> withoutQuorum, Function<Service, String> whyShort) {
+      List<Impact> impacts,
+      Optional<String> withoutQuorum,
+      Function<Service, Harm.Reason> whyShort) {
     var seen = new ArrayList<Observation>();
     seen.add(
         new Observation.Control(CONTROL, before.hasQuorum(), withoutQuorum, after.hasQuorum()));
@@ -60,7 +63,7 @@ public record SwarmObservations(SwarmState before, SwarmState after) {
   /**
    * The tasks of a job or of a restart loop come and go, so only a change of such a service counts.
    */
-  private Optional<Observation> replicas(Impact impact, Function<Service, String> whyShort) {
+  private Optional<Observation> replicas(Impact impact, Function<Service, Harm.Reason> whyShort) {
     Service service = impact.service();
     Optional<Service> old = before.store().get(ObjectKind.SERVICE, service.getId());
     boolean updated = old.filter(one -> !isUpdated(one, impact)).isEmpty();
@@ -86,10 +89,9 @@ public record SwarmObservations(SwarmState before, SwarmState after) {
             updated,
             impact.gap(),
             () ->
-                Harm.Reason.of(
-                    rollout.pending() > 0 || rollout.reason().isEmpty()
-                        ? whyShort.apply(service)
-                        : rollout.reason())));
+                rollout.pending() > 0 || rollout.reason().text().isEmpty()
+                    ? whyShort.apply(service)
+                    : rollout.reason()));
   }
 
   /**
@@ -140,7 +142,8 @@ public record SwarmObservations(SwarmState before, SwarmState after) {
                         .get(ObjectKind.SERVICE, service.getId())
                         .filter(old -> Shortfalls.eligibleNodes(before, old).isEmpty())
                         .isEmpty(),
-                    Harm.Reason.of("its node is paused, and no active node suits it")))
+                    Harm.Reason.of(
+                        Cause.NO_PLACE, "its node is paused, and no active node suits it")))
         .toList();
   }
 
@@ -148,18 +151,19 @@ public record SwarmObservations(SwarmState before, SwarmState after) {
   public static Rollout rollout(Impact impact, SwarmState after) {
     Service service = impact.service();
     if (after.store().get(ObjectKind.SERVICE, service.getId()).isEmpty()) {
-      return new Rollout(impact, 0, 0, Rollout.Ending.CONVERGED, "", Optional.empty());
+      return new Rollout(impact, 0, 0, Rollout.Ending.CONVERGED, Harm.Reason.NONE);
     }
     int pending = Shortfalls.pending(after, service).size();
     Rollout.Ending ending = pending > 0 ? Rollout.Ending.PENDING : ending(impact, after);
-    String reason =
+    Harm.Reason reason =
         switch (ending) {
-          case CONVERGED -> "";
+          case CONVERGED -> Harm.Reason.NONE;
           case PENDING -> Shortfalls.reason(after, service);
           case ROLLED_BACK, PAUSED, UNFINISHED, FAILING ->
-              Shortfalls.lastError(after, service).orElse(service.getUpdateStatus().getMessage());
+              Shortfalls.lastError(after, service)
+                  .orElse(Harm.Reason.of(service.getUpdateStatus().getMessage()));
         };
-    return new Rollout(impact, after.desired(service), pending, ending, reason, Optional.empty());
+    return new Rollout(impact, after.desired(service), pending, ending, reason);
   }
 
   private static Rollout.Ending ending(Impact impact, SwarmState after) {

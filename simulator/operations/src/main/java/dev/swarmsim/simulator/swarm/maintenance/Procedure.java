@@ -6,6 +6,7 @@ import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.cluster.CommandEnd;
+import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.maintenance.Attempt;
 import dev.swarmsim.simulator.maintenance.ProcedureLog;
@@ -141,7 +142,7 @@ final class Procedure {
     }
   }
 
-  private String whyShort(Service service) {
+  private Harm.Reason whyShort(Service service) {
     List<String> unavailable =
         before.nodes().stream()
             .filter(
@@ -155,6 +156,7 @@ final class Procedure {
             .map(before::name)
             .toList();
     return Shortfalls.confinement(before, service, unavailable)
+        .map(text -> Harm.Reason.of(Cause.NO_PLACE, text))
         .orElseGet(() -> Shortfalls.reason(state, service));
   }
 

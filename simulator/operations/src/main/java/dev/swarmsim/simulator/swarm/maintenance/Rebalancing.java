@@ -145,7 +145,7 @@ public final class Rebalancing {
             .findFirst();
     if (completed.isEmpty()) {
       return Optional.of(
-          "its update would not complete: " + Shortfalls.reason(procedure.state(), service));
+          "its update would not complete: " + Shortfalls.reason(procedure.state(), service).text());
     }
     if (!SpreadModel.measure(before, procedure.state(), service).isPositive()) {
       return Optional.of("its update would spread the tasks no better");

@@ -6,6 +6,7 @@ import dev.swarmsim.scheduler.model.UpdateStatus;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Observation;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.plan.ChangeText;
@@ -179,7 +180,7 @@ record SwarmPlanWording(
         .rollout()
         .filter(
             rollout ->
-                rollout.reason().contains("non-zero exit")
+                rollout.reason().is(Cause.PROGRAM)
                     && hasScript(Impact.of(rollout.impact()).service()))
         .isPresent()) {
       remarks.add(

@@ -199,7 +199,7 @@ final class RecoveryAttempt {
                   running.size(),
                   after.desired(service),
                   Shortfalls.confinement(before, service, down)
-                      .orElseGet(() -> Shortfalls.reason(after, service))));
+                      .orElseGet(() -> Shortfalls.reason(after, service).text())));
     }
     // Includes tasks on machines that were already down, which the watch never saw running.
     var left = new TreeSet<String>();

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.swarm.rehearsal;
 
 import dev.swarmsim.scheduler.allocator.AllocationExplanation;
+import dev.swarmsim.scheduler.allocator.AllocationReason;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskSpec;
@@ -10,6 +11,8 @@ import dev.swarmsim.scheduler.placement.NodeVerdict;
 import dev.swarmsim.scheduler.placement.PlacementExplainer;
 import dev.swarmsim.scheduler.placement.PlacementExplanation;
 import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.simulator.harm.Cause;
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.text.NaturalOrder;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
@@ -22,13 +25,16 @@ import java.util.stream.Collectors;
 /** Explains why a service runs fewer tasks than it should. */
 public final class Shortfalls {
   /** The reason for a task that its restart policy does not replace. */
-  public static final String NOT_REPLACED = "its restart policy allows no replacement";
+  public static final Harm.Reason NOT_REPLACED =
+      Harm.Reason.of(Cause.RESTART_POLICY, "its restart policy allows no replacement");
 
   /** The reason for a task that cannot be replaced for lack of a leader. */
-  public static final String NO_QUORUM = "no task is replaced without a quorum";
+  public static final Harm.Reason NO_QUORUM =
+      Harm.Reason.of("no task is replaced without a quorum");
 
   /** The reason for a global service without tasks. */
-  public static final String NO_NODE = "no available node matches this global service";
+  public static final Harm.Reason NO_NODE =
+      Harm.Reason.of("no available node matches this global service");
 
   /** The filters whose result does not depend on other tasks. */
   private static final List<String> STATIC_FILTERS =
@@ -49,30 +55,42 @@ public final class Shortfalls {
   }
 
   /** Returns the main reason for a service that is known to be short. */
-  public static String reason(SwarmState state, Service service) {
+  public static Harm.Reason reason(SwarmState state, Service service) {
+    return explain(state, service, true);
+  }
+
+  /** Like {@link #reason}, with Docker's message alone; the details name just one of the nodes. */
+  public static String brief(SwarmState state, Service service) {
+    return explain(state, service, false).text();
+  }
+
+  private static Harm.Reason explain(SwarmState state, Service service, boolean withNode) {
     if (!state.hasQuorum()) {
       return NO_QUORUM;
     }
     return pending(state, service).stream()
         .findFirst()
-        .map(task -> whyPending(state, task))
+        .map(task -> whyPending(state, task, withNode))
         .or(() -> lastError(state, service))
         .orElse(service.getSpec().hasGlobal() ? NO_NODE : NOT_REPLACED);
   }
 
   /** Returns the error of the latest task that failed or was rejected. */
-  public static Optional<String> lastError(SwarmState state, Service service) {
+  public static Optional<Harm.Reason> lastError(SwarmState state, Service service) {
     return state.store().tasksOfService(service.getId()).stream()
         .filter(Quiescence::hasEnded)
         .map(Task::getStatus)
         .filter(status -> !status.getErr().isEmpty())
         .max(Comparator.comparingLong(TaskStatus::getTimestamp))
-        .map(TaskStatus::getErr);
+        .map(status -> SwarmMessages.ofTask(status.getErr()));
   }
 
-  private static String whyPending(SwarmState state, Task task) {
+  private static Harm.Reason whyPending(SwarmState state, Task task, boolean withNode) {
     if (task.getStatus().getState() == TaskState.NEW) {
-      return AllocationExplanation.join(AllocationExplanation.of(state.store(), task));
+      List<AllocationReason> reasons = AllocationExplanation.of(state.store(), task);
+      Cause cause =
+          reasons.stream().anyMatch(Shortfalls::lacksAddress) ? Cause.NO_ADDRESS : Cause.OTHER;
+      return Harm.Reason.of(cause, AllocationExplanation.join(reasons));
     }
     PlacementExplanation explanation = PlacementExplainer.explain(state.store(), task, 0);
     Optional<NodeVerdict> nearest =
@@ -82,10 +100,15 @@ public final class Shortfalls {
                 Comparator.comparing((NodeVerdict node) -> !isEligible(node))
                     .thenComparingInt(node -> node.refusals().size())
                     .thenComparingLong(node -> -node.memoryBytes()));
-    return explanation.refusal()
-        + nearest
-            .map(node -> "; on " + state.name(node.nodeId()) + ": " + details(node))
-            .orElse("");
+    String details =
+        nearest.map(node -> "; on " + state.name(node.nodeId()) + ": " + details(node)).orElse("");
+    return SwarmMessages.ofScheduler(explanation.refusal()).within("", withNode ? details : "");
+  }
+
+  private static boolean lacksAddress(AllocationReason reason) {
+    return reason instanceof AllocationReason.NoAddress
+        || (reason instanceof AllocationReason.ServiceWaits waits
+            && waits.reasons().stream().anyMatch(Shortfalls::lacksAddress));
   }
 
   private static String details(NodeVerdict node) {

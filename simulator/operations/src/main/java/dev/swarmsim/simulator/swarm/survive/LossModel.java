@@ -18,6 +18,7 @@ import dev.swarmsim.simulator.harm.Observation;
 import dev.swarmsim.simulator.survive.LossOutcome;
 import dev.swarmsim.simulator.swarm.harm.SwarmObservations;
 import dev.swarmsim.simulator.swarm.rehearsal.Shortfalls;
+import dev.swarmsim.simulator.swarm.rehearsal.SwarmMessages;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -48,7 +49,7 @@ public final class LossModel {
   private final Set<String> replaced = new HashSet<>();
 
   private final Map<String, Integer> restartsByTask = new HashMap<>();
-  private final Map<String, String> reasonsByService = new HashMap<>();
+  private final Map<String, Harm.Reason> reasonsByService = new HashMap<>();
 
   /** One task without a place for each service that has any. */
   private final Map<String, Task> unplacedByService = new TreeMap<>();
@@ -157,10 +158,9 @@ public final class LossModel {
               false,
               kept == 0 ? OptionalLong.of(0) : OptionalLong.empty(),
               () ->
-                  Harm.Reason.of(
-                      quorum
-                          ? reasonsByService.getOrDefault(serviceId, Shortfalls.NO_NODE)
-                          : Shortfalls.NO_QUORUM)));
+                  quorum
+                      ? reasonsByService.getOrDefault(serviceId, Shortfalls.NO_NODE)
+                      : Shortfalls.NO_QUORUM));
       SwarmState.dataLeftOn(
               service,
               ran.stream()
@@ -208,7 +208,9 @@ public final class LossModel {
     unplacedByService.forEach(
         (id, task) ->
             reasonsByService.put(
-                id, scheduler().place(List.of(task)).explanation().noSuitableNode()));
+                id,
+                SwarmMessages.ofScheduler(
+                    scheduler().place(List.of(task)).explanation().noSuitableNode())));
   }
 
   /** The tasks that are yet to move stay on the node, where spread preferences count them. */

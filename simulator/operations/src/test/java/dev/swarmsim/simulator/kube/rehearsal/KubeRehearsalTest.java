@@ -60,7 +60,7 @@ class KubeRehearsalTest {
   private static List<String> blockers(KubeRehearsal run, String node) {
     assertFalse(run.drain(node).finished());
     return NodeDrain.evictable(run.state(), node).stream()
-        .map(pod -> NodeDrain.blocker(run.state(), pod).reason())
+        .map(pod -> NodeDrain.blocker(run.state(), pod).reason().text())
         .toList();
   }
 

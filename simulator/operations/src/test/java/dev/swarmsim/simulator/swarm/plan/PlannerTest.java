@@ -141,7 +141,8 @@ class PlannerTest {
 
     assertEquals(2, rollout.pending());
     assertTrue(
-        rollout.reason().endsWith("on w2: needs 3 GiB of memory, 2 GiB left"), rollout.reason());
+        rollout.reason().text().endsWith("on w2: needs 3 GiB of memory, 2 GiB left"),
+        rollout.reason().text());
   }
 
   @Test

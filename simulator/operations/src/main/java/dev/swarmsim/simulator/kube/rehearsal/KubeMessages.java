@@ -1,0 +1,73 @@
+package dev.swarmsim.simulator.kube.rehearsal;
+
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.simulator.harm.Cause;
+import dev.swarmsim.simulator.harm.Harm;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Classifies the messages of Kubernetes' scheduler, kubelet and API server. */
+public final class KubeMessages {
+  private static final Pattern NO_ROOM = Pattern.compile("(?i)insufficient |too many pods");
+  private static final Pattern SCARCE = Pattern.compile("Insufficient (cpu|memory)");
+  private static final Pattern CLAIM = Pattern.compile("claim \"([^\"]+)\"");
+  private static final Pattern SECRET = Pattern.compile("(?:^secret \"| in Secret [^/]+/)([^\"]+)");
+
+  /** What a rejection says of the single pod, such as its requests. */
+  private static final Pattern DETAILS =
+      Pattern.compile("(, requested: |(?<=\"): |: must specify ).*");
+
+  private KubeMessages() {}
+
+  /** Classifies why a pod has no node, without the part on preemption. */
+  public static Harm.Reason ofScheduler(Tree pod, String message) {
+    String filters =
+        message.split("\\.? (no new claims|preemption:)", -1)[0].replaceFirst("\\.$", "");
+    Cause cause = Cause.OTHER;
+    if (NO_ROOM.matcher(filters).find()) {
+      cause = Cause.NO_ROOM;
+    } else if (filters.contains("nodes are available")
+        || filters.startsWith("no node is available")) {
+      cause = Cause.NO_PLACE;
+    }
+    Harm.Reason reason = Harm.Reason.of(cause, filters);
+    Matcher claim = CLAIM.matcher(filters);
+    return claim.find() ? reason.naming("claim", pod.namespace() + "/" + claim.group(1)) : reason;
+  }
+
+  /** Returns whether the scheduler has rejected a node that a volume does not reach. */
+  static boolean blamesVolumeAffinity(String message) {
+    return message.contains("PersistentVolume's node affinity");
+  }
+
+  /** Returns whether the scheduler blames a claim that only one pod may use. */
+  public static boolean blamesExclusiveClaim(String message) {
+    return message.contains("ReadWriteOncePod");
+  }
+
+  /** Returns "cpu" or "memory", whichever the scheduler calls insufficient first. */
+  public static Optional<String> scarceResource(String message) {
+    return SCARCE.matcher(message).results().map(found -> found.group(1)).findFirst();
+  }
+
+  /** Classifies why a container cannot be created. */
+  static Harm.Reason ofKubelet(Tree pod, String message) {
+    String text = message.replaceFirst("pod: \"[^\"]*\", ", "");
+    Matcher secret = SECRET.matcher(text);
+    return secret.find()
+        ? reason(Cause.SECRET, text).naming("secret", pod.namespace() + "/" + secret.group(1))
+        : reason(Cause.OTHER, text);
+  }
+
+  /** Classifies why the API server rejects a pod. */
+  static Harm.Reason ofAdmission(String message) {
+    String text = message.replaceFirst("^pods \"[^\"]*\" is forbidden: ", "");
+    return reason(
+        text.contains(" quota: ") ? Cause.QUOTA : Cause.OTHER, "its pods are rejected: " + text);
+  }
+
+  private static Harm.Reason reason(Cause cause, String text) {
+    return Harm.Reason.of(cause, text).withGist(DETAILS.matcher(text).replaceFirst(""));
+  }
+}
