@@ -228,6 +228,7 @@ public final class AuditReport {
     return switch (weakness.proof()) {
       case Weakness.Visible(var words) -> copy.terms().line(words);
       case Weakness.Trial trial -> showCommand.apply(weakness.id());
+      case Weakness.Observed() -> showCommand.apply(weakness.id());
       case Weakness.Unexamined() -> "";
     };
   }

@@ -6,7 +6,6 @@ import dev.swarmsim.simulator.rehearsal.StepWords;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * A running copy of a cluster, with the rules of its orchestrator. Only {@link #fresh} may be
@@ -79,8 +78,10 @@ public interface AuditedCopy {
   /** Returns the sentences that limit the verdict, each after a space. */
   String caveat();
 
-  /** Returns a key that is equal for the weaknesses that may share their runs. */
-  Object batch(Weakness weakness);
+  /** Returns whether the findings of different rules share the runs of their fixes. */
+  default boolean mixesRules() {
+    return false;
+  }
 
   /**
    * Returns whether a cluster of this size gets the runs of another batch by default.
@@ -89,9 +90,6 @@ public interface AuditedCopy {
    * @param ofAll its number among all batches
    */
   boolean affords(int ofRule, int ofAll);
-
-  /** Adds to the copy what these trials and their remedies need. */
-  default void prepare(List<Weakness.Trial> trials) {}
 
   /**
    * Runs a command of the client, without waiting for its effect.
@@ -107,12 +105,10 @@ public interface AuditedCopy {
   List<SideEffect> effectsOf(Runnable steps);
 
   /**
-   * Plays some of this copy's trials together.
+   * Plays an event on this copy, without its setup.
    *
-   * @param trials at least one
    * @param recovery runs after the cluster has settled
-   * @return the harm of each trial, as a clause
-   * @throws RehearsalException if they cannot be played
+   * @throws RehearsalException if it cannot be played
    */
-  Function<Weakness.Trial, Optional<String>> play(List<Weakness.Trial> trials, Runnable recovery);
+  Aftermath play(Event event, Runnable recovery);
 }

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Checks a cluster: plays its everyday events, lets the rules name the causes of their harms, and
@@ -61,24 +62,27 @@ public final class Auditor {
         copy.hasQuorum()
             && (request.only().isEmpty()
                 || request.only().stream().anyMatch(FindingPattern::needsEvents));
-    Optional<Survey> survey = Optional.of(copy).filter(any -> surveyed).map(this::survey);
+
     var suspects = new ArrayList<>(copy.suspects());
     var earlier = new ArrayList<>(before.map(AuditedCopy::suspects).orElse(List.of()));
     var selection = new Selection(copy.assumptions());
     List<Weakness> open = selection.open(suspects, earlier);
-    var findings =
-        new ArrayList<>(
-            examine(copy, open, ids(suspects), () -> survey.ifPresent(Survey::compute)));
+    var examination = new Examination(copy, open, ids(suspects));
+    var runs = new EventRuns(copy, examination.afforded, executor);
+    Optional<Survey> survey = surveyed ? Optional.of(survey(copy, runs)) : Optional.empty();
+    examination.start(runs);
+    survey.ifPresent(Survey::finish);
+    var findings = new ArrayList<>(examination.findings());
 
     // A suspect that its trial has cleared explains nothing.
     Set<String> cleared = ids(open);
     findings.forEach(one -> cleared.remove(one.weakness().id()));
     List<Weakness> causes = suspects.stream().filter(one -> !cleared.contains(one.id())).toList();
     List<ExaminedWeakness> others = survey.map(one -> one.unexplained(causes)).orElse(List.of());
-    if (!others.isEmpty()) {
-      before
-          .filter(AuditedCopy::hasQuorum)
-          .ifPresent(old -> earlier.addAll(weaknesses(survey(old).unexplained(earlier))));
+    if (!others.isEmpty() && before.isPresent() && before.get().hasQuorum()) {
+      Survey old = survey(before.get(), new EventRuns(before.get(), List.of(), executor));
+      old.finish();
+      earlier.addAll(weaknesses(old.unexplained(earlier)));
     }
     Set<String> reported = ids(selection.open(weaknesses(others), earlier));
     others.stream().filter(one -> reported.contains(one.weakness().id())).forEach(findings::add);
@@ -92,29 +96,21 @@ public final class Auditor {
     suspects.addAll(weaknesses(others));
 
     Set<String> ids = ids(suspects);
-    return new AuditReport(
-        request,
-        copy,
-        findings,
-        survey
-            .map(one -> new SurveyReport(one.outcomes(), one.accepted()))
-            .orElse(new SurveyReport(List.of(), Map.of())),
-        selection.waived,
-        request.waivers().stream()
-            .filter(
-                waiver ->
-                    (surveyed || !waiver.findings().needsEvents())
-                        && suspects.stream().noneMatch(waiver.findings()::matches))
-            .toList(),
-        before.map(
-            any ->
-                new AuditReport.Change(
-                    selection.old,
-                    earlier.stream().map(Weakness::id).filter(id -> !ids.contains(id)).toList())));
+    var unused = new ArrayList<>(request.waivers());
+    unused.removeIf(waiver -> !surveyed && waiver.findings().needsEvents());
+    unused.removeIf(waiver -> suspects.stream().anyMatch(waiver.findings()::matches));
+    List<String> resolved =
+        earlier.stream().map(Weakness::id).filter(id -> !ids.contains(id)).toList();
+    Optional<AuditReport.Change> change =
+        before.isPresent()
+            ? Optional.of(new AuditReport.Change(selection.old, resolved))
+            : Optional.empty();
+    SurveyReport events = survey.map(Survey::report).orElse(new SurveyReport(List.of(), Map.of()));
+    return new AuditReport(request, copy, findings, events, selection.waived, unused, change);
   }
 
-  private Survey survey(AuditedCopy copy) {
-    return new Survey(copy.events(request.all()), request.all(), executor);
+  private Survey survey(AuditedCopy copy, EventRuns runs) {
+    return new Survey(copy.events(request.all()), request.all(), runs);
   }
 
   private static Set<String> ids(List<Weakness> weaknesses) {
@@ -163,50 +159,62 @@ public final class Auditor {
     }
   }
 
-  private List<ExaminedWeakness> examine(
-      AuditedCopy copy, List<Weakness> suspects, Set<String> ids, Runnable meanwhile) {
-    var remedies = new HashMap<String, List<Remedy>>();
-    suspects.forEach(
-        one -> remedies.put(one.id(), one.isDecided() ? one.remedies().get() : List.of()));
-    var runs = new TrialRuns(copy, ids, remedies);
-    boolean unlimited = request.all() || !request.only().isEmpty();
-    var counts = new HashMap<AuditRule, Integer>();
-    int costly = 0;
-    var started = new ArrayList<CompletableFuture<List<ExaminedWeakness>>>();
-    var examined = new HashMap<String, ExaminedWeakness>();
-    for (List<Weakness> batch : batches(copy, suspects)) {
-      int ofRule = counts.merge(batch.getFirst().rule(), 1, Integer::sum);
-      boolean free =
-          batch.stream().allMatch(one -> one.trial().isEmpty() && remedies.get(one.id()).isEmpty());
-      if (unlimited || free || copy.affords(ofRule, ++costly)) {
-        started.add(CompletableFuture.supplyAsync(() -> runs.examine(batch), executor));
-      } else {
-        batch.forEach(
-            suspect ->
-                examined.put(
-                    suspect.id(),
-                    runs.untried(
-                        suspect,
-                        "in a %s of this size, that needs --only or --all"
-                            .formatted(copy.terms().cluster()))));
+  /** Confirms suspects and tries their fixes, as far as the size of the cluster allows. */
+  private final class Examination {
+    private final List<Weakness> suspects;
+    private final FixRuns fixes;
+    private final List<List<Weakness>> afforded = new ArrayList<>();
+    private final List<CompletableFuture<List<ExaminedWeakness>>> started = new ArrayList<>();
+    private final Map<String, ExaminedWeakness> examined = new HashMap<>();
+
+    Examination(AuditedCopy copy, List<Weakness> suspects, Set<String> knownIds) {
+      var remedies = new HashMap<String, List<Remedy>>();
+      suspects.forEach(
+          one -> remedies.put(one.id(), one.isDecided() ? one.remedies().get() : List.of()));
+      this.suspects = suspects;
+      this.fixes = new FixRuns(copy, knownIds, remedies);
+      boolean unlimited = request.all() || !request.only().isEmpty();
+      String why = "in a " + copy.terms().cluster() + " of this size, that needs --only or --all";
+      var counts = new HashMap<AuditRule, Integer>();
+      int costly = 0;
+      for (List<Weakness> batch : batches(copy.mixesRules(), suspects)) {
+        int ofRule = counts.merge(batch.getFirst().rule(), 1, Integer::sum);
+        boolean free =
+            batch.stream()
+                .allMatch(one -> one.trial().isEmpty() && remedies.get(one.id()).isEmpty());
+        if (unlimited || free || copy.affords(ofRule, ++costly)) {
+          afforded.add(batch);
+        } else {
+          batch.forEach(suspect -> examined.put(suspect.id(), fixes.untried(suspect, why)));
+        }
       }
     }
-    meanwhile.run();
-    Runs.join(started)
-        .forEach(batch -> batch.forEach(one -> examined.put(one.weakness().id(), one)));
-    return suspects.stream()
-        .map(Weakness::id)
-        .filter(examined::containsKey)
-        .map(examined::get)
-        .toList();
+
+    void start(EventRuns runs) {
+      for (List<Weakness> batch : afforded) {
+        Optional<Event> event = EventRuns.eventOf(batch);
+        started.add(
+            event.isPresent()
+                ? runs.start(event.get()).thenApplyAsync(run -> fixes.examine(batch, run), executor)
+                : CompletableFuture.supplyAsync(
+                    () -> fixes.withFixes(batch, Map.of(), Optional.empty()), executor));
+      }
+    }
+
+    List<ExaminedWeakness> findings() {
+      Runs.join(started)
+          .forEach(batch -> batch.forEach(one -> examined.put(one.weakness().id(), one)));
+      return suspects.stream().flatMap(one -> Stream.ofNullable(examined.get(one.id()))).toList();
+    }
   }
 
   /** Groups the suspects that share their runs. Two fixes for one subject would hide each other. */
-  private static Collection<List<Weakness>> batches(AuditedCopy copy, List<Weakness> suspects) {
+  private static Collection<List<Weakness>> batches(boolean mixed, List<Weakness> suspects) {
     var batches = new LinkedHashMap<List<Object>, List<Weakness>>();
     var repeats = new HashMap<List<Object>, Integer>();
     for (Weakness suspect : suspects) {
-      Object key = copy.batch(suspect);
+      Optional<Object> event = suspect.trial().map(trial -> trial.event().batch());
+      Object key = mixed ? event : List.of(suspect.rule(), event.orElse(suspect.id()));
       int repeat = repeats.merge(List.of(key, suspect.subject()), 1, Integer::sum);
       batches.computeIfAbsent(List.of(key, repeat), unused -> new ArrayList<>()).add(suspect);
     }

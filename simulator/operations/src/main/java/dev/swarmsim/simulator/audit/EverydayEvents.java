@@ -1,12 +1,22 @@
 package dev.swarmsim.simulator.audit;
 
 import dev.swarmsim.simulator.harm.Harm;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The everyday events of one cluster, and what its orchestrator knows about their harms. */
 public interface EverydayEvents {
   /** Returns the events; within a kind, the most telling first. */
-  List<EverydayEvent> all();
+  List<Event> all();
+
+  /** Computes the harms of a loss, or of the cluster as it is, without a run. */
+  List<Harm> compute(Event event);
 
   /** Returns the number of nodes and replicas, with which the cost of a run grows. */
   long size();
@@ -15,8 +25,23 @@ public interface EverydayEvents {
   String subject(Harm harm);
 
   /** Returns whether a lasting harm is no finding, since a sound cluster has it too. */
-  boolean accepts(EverydayEvent event, Harm harm);
+  boolean accepts(Event event, Harm harm);
 
   /** Returns the command that shows the subject of a harm on the real cluster. */
   Weakness.Visible show(Harm harm);
+
+  /** Orders nodes so that each has the most workloads that the earlier ones lack. */
+  static <N> List<N> byNovelty(List<N> nodes, Function<N, Stream<?>> workloadsOn) {
+    var left = new ArrayList<Map.Entry<N, Set<Object>>>();
+    nodes.forEach(
+        node -> left.add(Map.entry(node, new HashSet<>(workloadsOn.apply(node).toList()))));
+    var ordered = new ArrayList<N>();
+    while (!left.isEmpty()) {
+      left.sort(Comparator.comparingInt(one -> -one.getValue().size()));
+      Map.Entry<N, Set<Object>> next = left.removeFirst();
+      ordered.add(next.getKey());
+      left.forEach(one -> one.getValue().removeAll(next.getValue()));
+    }
+    return ordered;
+  }
 }

@@ -20,8 +20,4 @@ public record ExaminedWeakness(
    * @param effects sentences on what else it did
    */
   public record Fix(Remedy remedy, boolean tried, List<String> effects) {}
-
-  ExaminedWeakness with(Fix found) {
-    return new ExaminedWeakness(weakness, evidence, run, Optional.of(found));
-  }
 }

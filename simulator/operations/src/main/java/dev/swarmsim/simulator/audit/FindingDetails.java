@@ -109,7 +109,9 @@ final class FindingDetails {
       return failed;
     }
     boolean alone =
-        review || weakness.rule() instanceof HarmRule || advice.startsWith(Weakness.MANAGED);
+        review
+            || weakness.rule() instanceof HarmRule
+            || weakness.adviceRole() == Weakness.AdviceRole.REFERRAL;
     return (alone ? "" : failed + " ") + Prose.capitalized(advice);
   }
 

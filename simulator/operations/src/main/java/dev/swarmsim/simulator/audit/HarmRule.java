@@ -27,11 +27,11 @@ public enum HarmRule implements AuditRule {
         .orElseThrow();
   }
 
-  Severity severity(EverydayEvent event) {
-    if (this == DATA_LOST || event.kind() == EverydayEvent.Kind.NOTHING) {
+  Severity severity(Event event) {
+    if (this == DATA_LOST || event.kind() == Event.Kind.NOTHING) {
       return Severity.CRITICAL;
     }
-    return event.kind() == EverydayEvent.Kind.MAXIMUM ? Severity.MEDIUM : Severity.HIGH;
+    return event.kind() == Event.Kind.MAXIMUM ? Severity.MEDIUM : Severity.HIGH;
   }
 
   @Override

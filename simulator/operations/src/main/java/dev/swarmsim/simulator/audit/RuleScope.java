@@ -35,7 +35,7 @@ public enum RuleScope {
    * Unless it {@link #isWide}, the finding must be about the subject of the harm or the target of
    * the event.
    */
-  boolean covers(Weakness finding, EverydayEvent event, Harm harm) {
+  boolean covers(Weakness finding, Event event, Harm harm) {
     return switch (this) {
       case NONE -> false;
       case SUBJECT -> true;
@@ -45,7 +45,7 @@ public enum RuleScope {
       case ADDRESSES -> harm.reason().is(Cause.NO_ADDRESS);
       case PLACE -> event.kind().takesNodes();
       case GAP -> harm.is(Harm.Kind.GAP);
-      case UPDATE -> event.kind() == EverydayEvent.Kind.UPDATE;
+      case UPDATE -> event.kind() == Event.Kind.UPDATE;
       case DATA -> harm.is(Harm.Kind.DATA_LEFT);
     };
   }

@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.audit;
 
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Threshold;
-import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.NaturalOrder;
@@ -12,17 +11,15 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Plays the everyday events of a cluster, and finds the harms that no rule explains. */
@@ -34,10 +31,12 @@ final class Survey {
   private static final int MAX_RUNS = 16;
 
   private final EverydayEvents events;
-  private final List<EverydayEvent> unplayed = new ArrayList<>();
-  private final List<CompletableFuture<Outcome>> started = new ArrayList<>();
+  private final EventRuns runs;
+  private final List<Event> chosen = new ArrayList<>();
+  private final List<Event> unplayed = new ArrayList<>();
+  private final List<Outcome> outcomes = new ArrayList<>();
   private final Map<String, Harm> accepted = new TreeMap<>(NaturalOrder.INSTANCE);
-  private final Map<String, Outcome> repeated = new HashMap<>();
+  private final Set<Event> repeated = new HashSet<>();
 
   /** How many more runs may confirm a harm. */
   private int spareRuns;
@@ -50,7 +49,7 @@ final class Survey {
   }
 
   /** The harms of an event. Without a quorum, all others follow from that. */
-  record Outcome(EverydayEvent event, Method method, List<Harm> harms, Optional<ScenarioSpec> run) {
+  record Outcome(Event event, Method method, List<Harm> harms, Optional<ScenarioSpec> run) {
     List<Harm> causes() {
       return !harms.isEmpty() && harms.getFirst().is(Harm.Kind.QUORUM)
           ? harms.subList(0, 1)
@@ -63,71 +62,59 @@ final class Survey {
    *
    * @param all whether to play every event, however long that takes
    */
-  Survey(EverydayEvents events, boolean all, Executor executor) {
+  Survey(EverydayEvents events, boolean all, EventRuns runs) {
     this.events = events;
+    this.runs = runs;
     this.spareRuns =
         all
             ? Integer.MAX_VALUE
             : Math.clamp(BUDGET / Math.max(1, events.size()), MIN_RUNS, MAX_RUNS);
-    var counts = new EnumMap<EverydayEvent.Kind, Integer>(EverydayEvent.Kind.class);
-    var turns = new TreeMap<Integer, List<EverydayEvent>>();
-    // Of the events that can be computed, one of each kind is played, and the others only if runs
-    // are left.
-    events
-        .all()
-        .forEach(
-            event -> {
-              int turn = counts.merge(event.kind(), 1, Integer::sum);
-              turns
-                  .computeIfAbsent(
-                      turn > 1 && event.model().isPresent() ? MAX_RUNS + turn : turn,
-                      unused -> new ArrayList<>())
-                  .add(event);
-            });
-    int runs = 0;
-    for (EverydayEvent event : turns.values().stream().flatMap(List::stream).toList()) {
-      if (event.kind() == EverydayEvent.Kind.NOTHING) {
-        started.add(CompletableFuture.completedFuture(play(event, any -> true)));
-      } else if (runs++ < spareRuns) {
-        started.add(CompletableFuture.supplyAsync(() -> play(event, any -> true), executor));
+    for (Event event : inTurns(events.all())) {
+      if (event.kind() == Event.Kind.NOTHING) {
+        outcomes.add(new Outcome(event, Method.PLAYED, events.compute(event), Optional.empty()));
+      } else if (chosen.size() < spareRuns) {
+        chosen.add(event);
+        var unused = runs.start(event);
       } else {
         unplayed.add(event);
       }
     }
   }
 
+  /** Losses can be computed, so all but the first of each kind come last. */
+  private static List<Event> inTurns(List<Event> all) {
+    var counts = new EnumMap<Event.Kind, Integer>(Event.Kind.class);
+    var turns = new HashMap<Event, Integer>();
+    for (Event event : all) {
+      int turn = counts.merge(event.kind(), 1, Integer::sum);
+      turns.put(event, turn > 1 && event.kind().isLoss() ? MAX_RUNS + turn : turn);
+    }
+    return all.stream().sorted(Comparator.comparing(turns::get)).toList();
+  }
+
   /**
-   * Computes the events that have no run. The caller's thread does that, since the models share
-   * their objects with the rules.
+   * Computes the events that have no run, and waits for the others. The caller's thread computes,
+   * since the models share their objects with the rules.
    */
-  void compute() {
-    for (EverydayEvent event : unplayed) {
-      started.add(
-          CompletableFuture.completedFuture(
-              new Outcome(
-                  event,
-                  event.model().isPresent() ? Method.COMPUTED : Method.SKIPPED,
-                  event.model().map(Supplier::get).orElse(List.of()),
-                  Optional.empty())));
-    }
-    unplayed.clear();
+  void finish() {
+    List<Outcome> computed = unplayed.stream().map(this::compute).toList();
+    Runs.join(chosen.stream().map(runs::start).toList());
+    chosen.forEach(event -> outcomes.add(play(event)));
+    outcomes.addAll(computed);
+    outcomes.sort(Comparator.comparing(one -> one.event().kind()));
   }
 
-  private static Outcome play(EverydayEvent event, Predicate<Harm.Subject> selected) {
-    try {
-      EverydayEvent.Played played = event.player().apply(selected);
-      return new Outcome(event, Method.PLAYED, played.harms(), Optional.of(played.run()));
-    } catch (RehearsalException impossible) {
-      return new Outcome(event, Method.SKIPPED, List.of(), Optional.empty());
-    }
+  private Outcome compute(Event event) {
+    return event.kind().isLoss()
+        ? new Outcome(event, Method.COMPUTED, events.compute(event), Optional.empty())
+        : new Outcome(event, Method.SKIPPED, List.of(), Optional.empty());
   }
 
-  /** Waits for the runs, and returns all events by kind. */
-  List<Outcome> outcomes() {
-    compute();
-    return Runs.join(started).stream()
-        .sorted(Comparator.comparing(one -> one.event().kind()))
-        .toList();
+  private Outcome play(Event event) {
+    EventRuns.Result result = Runs.join(List.of(runs.start(event))).getFirst();
+    return result instanceof EventRuns.Played played && played.harms().isPresent()
+        ? new Outcome(event, Method.PLAYED, played.harms().get(), Optional.of(played.run()))
+        : new Outcome(event, Method.SKIPPED, List.of(), Optional.empty());
   }
 
   /**
@@ -136,15 +123,14 @@ final class Survey {
   List<ExaminedWeakness> unexplained(Collection<Weakness> known) {
     var bySubject = new HashMap<String, List<Weakness>>();
     Consumer<Weakness> learn =
-        one ->
-            bySubject
-                .computeIfAbsent(
-                    one.rule().scope().isWide() ? "" : one.subject(), unused -> new ArrayList<>())
-                .add(one);
+        one -> {
+          String key = one.rule().scope().isWide() ? "" : one.subject();
+          bySubject.computeIfAbsent(key, unused -> new ArrayList<>()).add(one);
+        };
     known.stream().filter(one -> !(one.proof() instanceof Weakness.Unexamined)).forEach(learn);
     var findings = new LinkedHashMap<String, ExaminedWeakness>();
-    for (Outcome outcome : outcomes()) {
-      EverydayEvent event = outcome.event();
+    for (Outcome outcome : outcomes) {
+      Event event = outcome.event();
       for (Harm harm : outcome.causes()) {
         String subject = events.subject(harm);
         String id = HarmRule.of(harm).id() + ":" + subject;
@@ -160,12 +146,9 @@ final class Survey {
               BinaryOperator.maxBy(Comparator.comparingLong(Harm::weight)));
         } else if (!findings.containsKey(id)
             || (harm.isCertain() && !findings.get(id).weakness().isDecided())) {
-          confirm(outcome, harm)
-              .ifPresent(
-                  finding -> {
-                    findings.put(finding.weakness().id(), finding);
-                    learn.accept(finding.weakness());
-                  });
+          Optional<ExaminedWeakness> finding = confirm(outcome, harm);
+          finding.ifPresent(one -> findings.put(one.weakness().id(), one));
+          finding.map(ExaminedWeakness::weakness).ifPresent(learn);
         }
       }
     }
@@ -176,64 +159,52 @@ final class Survey {
    * Plays an event that was computed, or that several workloads have shared, while runs are left.
    */
   private Optional<ExaminedWeakness> confirm(Outcome outcome, Harm harm) {
-    EverydayEvent event = outcome.event();
+    Event event = outcome.event();
     // A workload that grows may also take the room of another one.
     boolean alone =
         event.kind().isShared()
             && (harm.is(Harm.Kind.PROGRESS)
-                || (harm.is(Harm.Kind.REPLICAS) && event.kind() == EverydayEvent.Kind.UPDATE));
-    String text = alone ? event.kind().of(harm.subject().name()) : event.event();
-    if ((alone || outcome.method() == Method.COMPUTED)
-        && !repeated.containsKey(text)
-        && spareRuns > 0) {
+                || (harm.is(Harm.Kind.REPLICAS) && event.kind() == Event.Kind.UPDATE));
+    List<Harm.Subject> own = event.workloads().stream().filter(harm.subject()::equals).toList();
+    Event single = alone ? Event.of(event.kind(), harm.subject().name(), own) : event;
+    if ((alone || outcome.method() == Method.COMPUTED) && spareRuns > 0 && repeated.add(single)) {
       spareRuns--;
-      repeated.put(text, play(event, harm.subject()::equals));
     }
-    Outcome again = repeated.get(text);
-    if (again == null || again.method() == Method.SKIPPED) {
-      return Optional.of(finding(outcome, event.event(), harm));
+    if (!repeated.contains(single)) {
+      return Optional.of(finding(outcome, harm));
     }
-    Optional<ExaminedWeakness> confirmed =
-        again.harms().stream()
-            .filter(
-                one ->
-                    one.subject().equals(harm.subject())
-                        && (alone ? Threshold.CHECK.counts(one) : one.is(harm.kind())))
-            .findFirst()
-            .map(one -> finding(again, text, one));
+    Outcome again = play(single);
+    for (Harm one : again.harms()) {
+      boolean same = alone ? Threshold.CHECK.counts(one) : one.is(harm.kind());
+      if (same && one.subject().equals(harm.subject())) {
+        return Optional.of(finding(again, one));
+      }
+    }
     // The model has found one order of events, and the run may have had another.
-    return alone ? confirmed : confirmed.or(() -> Optional.of(finding(outcome, text, harm)));
+    boolean cleared = alone && again.method() == Method.PLAYED;
+    return cleared ? Optional.empty() : Optional.of(finding(outcome, harm));
   }
 
-  private ExaminedWeakness finding(Outcome outcome, String eventText, Harm harm) {
-    EverydayEvent event = outcome.event();
+  private ExaminedWeakness finding(Outcome outcome, Harm harm) {
+    Event event = outcome.event();
     HarmRule rule = HarmRule.of(harm);
-    boolean now = event.kind() == EverydayEvent.Kind.NOTHING;
+    boolean now = event.kind() == Event.Kind.NOTHING;
     String text =
         now || harm.is(Harm.Kind.REPLACEMENT)
             ? Prose.capitalized(harm.text())
-            : "With " + eventText + ", " + harm.text();
+            : "With " + event.text() + ", " + harm.text();
+    Weakness.Proof proof = outcome.run().isEmpty() ? events.show(harm) : new Weakness.Observed();
     Weakness weakness =
-        new Weakness(
-            rule,
-            rule.severity(event),
-            events.subject(harm),
-            text + ".",
-            now || outcome.run().isEmpty() ? events.show(harm) : event,
-            List::of,
-            "Remove that cause, or waive this.",
-            harm.reason().doubt().stream().toList());
-    return now
-        ? new ExaminedWeakness(weakness, "", Optional.empty(), Optional.empty())
-        : new ExaminedWeakness(
-            weakness.causedBy(harm.reason()),
-            outcome.run().isPresent() ? "" : "Computed, and not seen in a run.",
-            outcome.run(),
-            Optional.empty());
+        new Weakness(rule, rule.severity(event), events.subject(harm), text + ".", proof)
+            .advising("Remove that cause, or waive this.")
+            .dependingOn(harm.reason().doubt().stream().toList())
+            .causedBy(now ? Harm.Reason.NONE : harm.reason());
+    String evidence = outcome.method() == Method.COMPUTED ? "Computed, and not seen in a run." : "";
+    return new ExaminedWeakness(weakness, evidence, outcome.run(), Optional.empty());
   }
 
-  /** Returns the harms that {@link #unexplained} has accepted, by kind and subject. */
-  Map<String, Harm> accepted() {
-    return accepted;
+  /** Returns the events by kind, and the harms that {@link #unexplained} has accepted. */
+  SurveyReport report() {
+    return new SurveyReport(outcomes, accepted);
   }
 }

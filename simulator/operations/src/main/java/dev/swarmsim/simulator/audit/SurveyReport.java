@@ -88,7 +88,7 @@ record SurveyReport(List<Survey.Outcome> outcomes, Map<String, Harm> accepted) {
   }
 
   private Optional<String> events(Survey.Method method) {
-    var targets = new TreeMap<EverydayEvent.Kind, Set<String>>();
+    var targets = new TreeMap<Event.Kind, Set<String>>();
     outcomes.stream()
         .filter(one -> one.method() == method)
         .map(Survey.Outcome::event)

@@ -4,6 +4,7 @@ import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.harm.Harm;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
  * @param advice what else helps; it is not tried
  * @param dependsOn what the copy lacks and could change the result, which is then undecided
  * @param cause equal for the weaknesses of a rule that have one cause; empty if it has its own
+ * @param adviceRole what the advice is
  */
 public record Weakness(
     AuditRule rule,
@@ -27,9 +29,17 @@ public record Weakness(
     Supplier<List<Remedy>> remedies,
     String advice,
     List<String> dependsOn,
-    String cause) {
-  /** Begins the advice on an object that an operator manages, for which no fix is tried. */
-  public static final String MANAGED = "The object is managed by ";
+    String cause,
+    AdviceRole adviceRole) {
+  /** What the advice of a weakness is. */
+  public enum AdviceRole {
+    /** Another fix. */
+    ALTERNATIVE,
+    /** Where to look for the cause. */
+    DIAGNOSIS,
+    /** The operator that manages the object, for which no fix is tried. */
+    REFERRAL
+  }
 
   /** Creates a weakness with a cause of its own. */
   public Weakness(
@@ -41,7 +51,17 @@ public record Weakness(
       Supplier<List<Remedy>> remedies,
       String advice,
       List<String> dependsOn) {
-    this(rule, severity, subject, text, proof, remedies, advice, dependsOn, "");
+    this(
+        rule,
+        severity,
+        subject,
+        text,
+        proof,
+        remedies,
+        advice,
+        dependsOn,
+        "",
+        AdviceRole.ALTERNATIVE);
   }
 
   /** Creates a weakness that the copy can decide. */
@@ -56,17 +76,25 @@ public record Weakness(
     this(rule, severity, subject, text, proof, remedies, advice, List.of());
   }
 
+  /** Creates a weakness without fixes or advice. */
+  public Weakness(AuditRule rule, Severity severity, String subject, String text, Proof proof) {
+    this(rule, severity, subject, text, proof, List::of, "");
+  }
+
   /** How to show a weakness. */
   public sealed interface Proof {}
 
-  /** A failure or an operation that shows a weakness in a run. Only its own copy can play it. */
-  public non-sealed interface Trial extends Proof {
-    /** Returns a name that is equal for the trials that can share a run. */
-    String batch();
+  /**
+   * An event that shows a weakness in a run.
+   *
+   * @param clause what happens, such as "w1 loses power"
+   * @param explanation returns the harm as a clause; empty if there is none
+   */
+  public record Trial(Event event, String clause, Function<Aftermath, Optional<String>> explanation)
+      implements Proof {}
 
-    /** Returns what happens, as a clause such as "w1 loses power". */
-    String event();
-  }
+  /** A harm that the run of an everyday event has shown. */
+  record Observed() implements Proof {}
 
   /** A weakness that a command shows on the real cluster; the words follow the client's name. */
   public record Visible(List<String> words) implements Proof {
@@ -85,16 +113,12 @@ public record Weakness(
 
   /** Returns this weakness with more things on which it depends. */
   public Weakness dependingOn(List<String> absent) {
+    return withDoubts(Stream.concat(dependsOn.stream(), absent.stream()).distinct().toList());
+  }
+
+  private Weakness withDoubts(List<String> all) {
     return new Weakness(
-        rule,
-        severity,
-        subject,
-        text,
-        proof,
-        remedies,
-        advice,
-        Stream.concat(dependsOn.stream(), absent.stream()).distinct().toList(),
-        cause);
+        rule, severity, subject, text, proof, remedies, advice, all, cause, adviceRole);
   }
 
   /** Returns this weakness with a reason that others in its namespace may share. */
@@ -105,22 +129,32 @@ public record Weakness(
 
   /** Returns this weakness with a cause that others share, in any namespace. */
   public Weakness sharing(String common) {
-    return new Weakness(rule, severity, subject, text, proof, remedies, advice, dependsOn, common);
+    return new Weakness(
+        rule, severity, subject, text, proof, remedies, advice, dependsOn, common, adviceRole);
   }
 
   /** Returns this weakness with other fixes. */
-  public Weakness curedBy(Supplier<List<Remedy>> fixes, String otherwise) {
-    return new Weakness(rule, severity, subject, text, proof, fixes, otherwise, dependsOn, cause);
+  public Weakness curedBy(Supplier<List<Remedy>> fixes) {
+    return new Weakness(
+        rule, severity, subject, text, proof, fixes, advice, dependsOn, cause, adviceRole);
+  }
+
+  /** Returns this weakness with a fix that is not tried. */
+  public Weakness advising(String alternative) {
+    return advising(AdviceRole.ALTERNATIVE, alternative);
+  }
+
+  /** Returns this weakness with other advice. */
+  public Weakness advising(AdviceRole role, String other) {
+    return new Weakness(
+        rule, severity, subject, text, proof, remedies, other, dependsOn, cause, role);
   }
 
   /** Returns what remains of it once the user has ruled out harm from some things. */
   Optional<Weakness> under(UserAssumptions assumptions) {
     List<String> open = assumptions.open(dependsOn);
-    return open.equals(dependsOn)
-        ? Optional.of(this)
-        : Optional.of(
-                new Weakness(rule, severity, subject, text, proof, remedies, advice, open, cause))
-            .filter(any -> proof instanceof Unexamined && !open.isEmpty());
+    boolean remains = open.equals(dependsOn) || (proof instanceof Unexamined && !open.isEmpty());
+    return remains ? Optional.of(withDoubts(open)) : Optional.empty();
   }
 
   /** Returns whether the copy can decide it. */

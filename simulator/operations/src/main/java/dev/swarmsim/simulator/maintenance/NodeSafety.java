@@ -15,11 +15,12 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Tries operations on one node, each in several runs of its own. */
@@ -80,34 +81,33 @@ public final class NodeSafety {
       for (int run = 0; run < count; run++) {
         int number = run;
         boolean first = started.isEmpty();
+        Supplier<R> copy = () -> first ? opened : opened.fresh().shuffle(number);
         started.add(
             CompletableFuture.supplyAsync(
-                () ->
-                    upkeep.attempts(
-                        first ? opened : opened.fresh().shuffle(number), node, sequence, downNanos),
-                executor));
+                () -> upkeep.attempts(copy.get(), node, sequence, downNanos), executor));
         subjects.addAll(sequence);
       }
     }
     List<Attempt> results = Runs.join(started).stream().flatMap(List::stream).toList();
     var attempts = new LinkedHashMap<String, Attempts>();
     for (Operation operation : chosen) {
+      IntStream own = IntStream.range(0, results.size()).filter(i -> subjects.get(i) == operation);
       attempts.put(
-          Prose.word(operation),
-          new Attempts(
-              Runs.of(
-                  IntStream.range(0, results.size())
-                      .filter(i -> subjects.get(i) == operation)
-                      .mapToObj(results::get)
-                      .toList())));
+          Prose.word(operation), new Attempts(Runs.of(own.mapToObj(results::get).toList())));
     }
     Attempts worst = Collections.max(attempts.values(), Comparator.comparing(Attempts::tone));
 
     var blocks = new ArrayList<Block>();
+    var ratings = new ArrayList<String>();
+    var json = new ArrayList<Map<String, Object>>();
+    var doubts = new ArrayList<String>();
     attempts.forEach(
         (operation, tried) -> {
           Attempt shown = tried.worst();
-          blocks.add(new Block.Heading(operation + ": " + tried.rating()));
+          ratings.add(operation + ": " + tried.rating());
+          json.add(tried.json("operation", operation, shown).build());
+          doubts.addAll(tried.doubts());
+          blocks.add(new Block.Heading(ratings.getLast()));
           blocks.addAll(tried.findings());
           blocks.add(new Block.Paragraph(Tone.PLAIN, tried.cost(before.words().unit())));
           blocks.add(new Block.Commands(shown.assessment().commands()));
@@ -124,29 +124,15 @@ public final class NodeSafety {
               "At this size each run begins with the reboot, and continues on the same copy if all"
                   + " pods return as they were; --to tries one operation alone."));
     }
+    String title = "Is it safe to touch " + before.name(node) + "?";
+    String verdict = String.join("; ", ratings) + "." + upkeep.caveat(opened);
+    var data =
+        new JsonObject()
+            .put("node", before.name(node))
+            .put("runCount", count)
+            .put("operations", json);
     return new Advice(
-            "Is it safe to touch " + before.name(node) + "?",
-            worst.tone(),
-            attempts.entrySet().stream()
-                    .map(tried -> tried.getKey() + ": " + tried.getValue().rating())
-                    .collect(Collectors.joining("; ", "", "."))
-                + upkeep.caveat(opened),
-            blocks,
-            new JsonObject()
-                .put("node", before.name(node))
-                .put("runCount", count)
-                .put(
-                    "operations",
-                    attempts.entrySet().stream()
-                        .map(
-                            tried ->
-                                tried
-                                    .getValue()
-                                    .json("operation", tried.getKey(), tried.getValue().worst())
-                                    .build())
-                        .toList())
-                .build(),
-            Optional.of(worst.worst().run()))
-        .dependingOn(attempts.values().stream().flatMap(tried -> tried.doubts().stream()).toList());
+            title, worst.tone(), verdict, blocks, data.build(), Optional.of(worst.worst().run()))
+        .dependingOn(doubts);
   }
 }

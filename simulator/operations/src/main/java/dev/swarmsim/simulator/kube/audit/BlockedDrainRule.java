@@ -6,15 +6,16 @@ import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Selector;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.audit.Aftermath;
+import dev.swarmsim.simulator.audit.Event;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
-import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.kube.rehearsal.NodeDrain;
-import dev.swarmsim.simulator.scenario.Action;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -44,17 +45,12 @@ final class BlockedDrainRule {
         blockades.stream()
             .flatMap(one -> one.pods().stream().map(Pods::node).distinct())
             .collect(Collectors.groupingBy(node -> node, Collectors.counting()));
-    return blockades.stream()
-        .map(
-            one ->
-                weakness(
-                    cluster,
-                    one,
-                    one.pods().stream()
-                        .map(Pods::node)
-                        .sorted()
-                        .max(Comparator.comparing(counts::get))
-                        .orElseThrow()));
+    var found = new ArrayList<Weakness>();
+    for (Blockade one : blockades) {
+      List<String> nodes = one.pods().stream().map(Pods::node).sorted().toList();
+      found.add(weakness(cluster, one, Collections.max(nodes, Comparator.comparing(counts::get))));
+    }
+    return found.stream();
   }
 
   private static Optional<Blockade> blockade(AuditedKube cluster, Tree budget) {
@@ -78,58 +74,47 @@ final class BlockedDrainRule {
     for (Tree pod : pods) {
       List<Tree> all = state.budgets(pod);
       if (all.size() > 1 && !all.getFirst().name().equals(budget.name())) {
+        String cause =
+            "selects pods that %s also selects, and Kubernetes evicts no pod with two budgets"
+                .formatted(all.getFirst().key());
+        String source =
+            KubectlRemedies.inManifest(budget, "narrow spec.selector, or remove the budget");
+        Remedy delete =
+            KubectlRemedies.command(budget, "delete")
+                .provided("The other pods that this budget selects are then unprotected.");
         return Optional.of(
-            new Blockade(
-                budget,
-                List.of(pod),
-                "selects pods that %s also selects, and Kubernetes evicts no pod with two budgets"
-                    .formatted(all.getFirst().key()),
-                List.of(
-                    KubectlRemedies.command(budget, "delete")
-                        .provided("The other pods that this budget selects are then unprotected.")
-                        .inSource(
-                            KubectlRemedies.inManifest(
-                                budget, "narrow spec.selector, or remove the budget")))));
+            new Blockade(budget, List.of(pod), cause, List.of(delete.inSource(source))));
       }
     }
     Tree status = budget.tree("status");
     if (Conditions.find(budget, "DisruptionAllowed").text("reason").equals("SyncFailed")) {
-      return Optional.of(
-          new Blockade(
-              budget,
-              pods,
-              "cannot count its pods, so it allows no eviction",
-              List.of(limit(budget, "minAvailable", pods.size() - 1, "maxUnavailable"))));
+      String cause = "cannot count its pods, so it allows no eviction";
+      Remedy remedy = limit(budget, "minAvailable", pods.size() - 1, "maxUnavailable");
+      return Optional.of(new Blockade(budget, pods, cause, List.of(remedy)));
     }
     long replicas =
         Math.max(
             status.number("expectedPods"),
             pods.stream().map(state::workload).distinct().mapToLong(state::desired).sum());
     if (status.number("desiredHealthy") >= replicas || status.number("expectedPods") == 0) {
-      return Optional.of(
-          new Blockade(
-              budget,
-              pods,
-              "allows no eviction even when its %s healthy"
-                  .formatted(replicas == 1 ? "only pod is" : replicas + " pods are"),
-              loosen(cluster, budget, pods)));
+      String all = replicas == 1 ? "only pod is" : replicas + " pods are";
+      String cause = "allows no eviction even when its " + all + " healthy";
+      return Optional.of(new Blockade(budget, pods, cause, loosen(cluster, budget, pods)));
     }
     List<Tree> unready = pods.stream().filter(pod -> !Pods.isReady(pod)).toList();
     String policy = "spec.unhealthyPodEvictionPolicy";
-    return unready.isEmpty()
-            || budget.text(policy).equals("AlwaysAllow")
-            || status.number("disruptionsAllowed") > 0
-            || (status.number("desiredHealthy") > 0
-                && status.number("currentHealthy") >= status.number("desiredHealthy"))
-        ? Optional.empty()
-        : Optional.of(
-            new Blockade(
-                budget,
-                unready,
-                "lacks healthy pods, and so also keeps those that are not ready",
-                List.of(
-                    KubectlRemedies.set(budget, policy, "AlwaysAllow")
-                        .provided("The healthy pods stay protected until the others work."))));
+    if (unready.isEmpty()
+        || budget.text(policy).equals("AlwaysAllow")
+        || status.number("disruptionsAllowed") > 0
+        || (status.number("desiredHealthy") > 0
+            && status.number("currentHealthy") >= status.number("desiredHealthy"))) {
+      return Optional.empty();
+    }
+    String cause = "lacks healthy pods, and so also keeps those that are not ready";
+    Remedy remedy =
+        KubectlRemedies.set(budget, policy, "AlwaysAllow")
+            .provided("The healthy pods stay protected until the others work.");
+    return Optional.of(new Blockade(budget, unready, cause, List.of(remedy)));
   }
 
   private static List<Remedy> loosen(AuditedKube cluster, Tree budget, List<Tree> pods) {
@@ -165,31 +150,7 @@ final class BlockedDrainRule {
   private static Weakness weakness(AuditedKube cluster, Blockade blockade, String node) {
     Tree budget = blockade.budget();
     KubeState state = cluster.state();
-    Selector selector = Selector.at(budget, "spec.selector");
-    boolean ofUnready = blockade.pods().stream().noneMatch(Pods::isReady);
-    var trial =
-        new KubeTrial(
-            "drain " + node,
-            node + " is drained",
-            run -> drain(run, node),
-            run ->
-                NodeDrain.evictable(run.after(), node).stream()
-                    .filter(
-                        pod ->
-                            pod.namespace().equals(budget.namespace())
-                                && selector.matches(pod.labels())
-                                && !pod.isDeleting())
-                    .filter(
-                        pod ->
-                            !(ofUnready && Pods.isReady(pod))
-                                && run.watch().before().objects().podsOn(node).stream()
-                                    .anyMatch(old -> old.uid().equals(pod.uid())))
-                    .findFirst()
-                    .map(
-                        pod ->
-                            "the drain never finishes: a pod of "
-                                + run.after().workload(pod).label()
-                                + " is not evicted"));
+    Weakness.Trial trial = Event.drain(node, node).shows(run -> explain(run, blockade, node));
     Tree pod = blockade.pods().getFirst();
     var doubts = new ArrayList<String>();
 
@@ -210,25 +171,27 @@ final class BlockedDrainRule {
                 new Webhooks(state.objects())
                     .selects(hook, "CREATE", ApiKind.POD.resource(), "eviction", List.of(pod)))
         .forEach(hook -> cluster.unknowns().ofEvictions(hook).ifPresent(doubts::add));
-    return new Weakness(
-        KubeAuditRule.DRAIN_BLOCKED,
-        Severity.HIGH,
-        budget.key(),
-        "The budget %s %s.".formatted(budget.key(), blockade.cause()),
-        trial,
-        blockade::remedies,
-        "",
-        doubts);
+    String text = "The budget %s %s.".formatted(budget.key(), blockade.cause());
+    return new Weakness(KubeAuditRule.DRAIN_BLOCKED, Severity.HIGH, budget.key(), text, trial)
+        .curedBy(blockade::remedies)
+        .dependingOn(doubts);
   }
 
-  private static void drain(KubeRehearsal run, String node) {
-    if (run.scenario().steps().stream()
-        .skip(Math.max(0, run.scenario().steps().size() - 1))
-        .noneMatch(
-            step ->
-                step.action() instanceof Action.Command typed
-                    && typed.command().startsWith("drain " + node + " "))) {
-      var unused = run.drain(node);
+  private static Optional<String> explain(Aftermath run, Blockade blockade, String node) {
+    var before = (KubeState) run.before();
+    var after = (KubeState) run.after();
+    List<String> old = before.objects().podsOn(node).stream().map(Tree::uid).toList();
+    Selector selector = Selector.at(blockade.budget(), "spec.selector");
+    boolean ofUnready = blockade.pods().stream().noneMatch(Pods::isReady);
+    for (Tree pod : NodeDrain.evictable(after, node)) {
+      boolean selected =
+          pod.namespace().equals(blockade.budget().namespace()) && selector.matches(pod.labels());
+      boolean stays = old.contains(pod.uid()) && !pod.isDeleting();
+      if (selected && stays && !(ofUnready && Pods.isReady(pod))) {
+        String workload = after.workload(pod).label();
+        return Optional.of("the drain never finishes: a pod of " + workload + " is not evicted");
+      }
     }
+    return Optional.empty();
   }
 }

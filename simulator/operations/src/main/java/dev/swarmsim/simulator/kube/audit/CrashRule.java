@@ -9,7 +9,6 @@ import dev.swarmsim.simulator.kube.imported.ObservedPrograms;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.text.Prose;
-import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -62,21 +61,20 @@ final class CrashRule {
       AuditedKube cluster, KubeWorkload workload, Tree pod, Tree status) {
     Tree last = status.tree("lastState.terminated");
     boolean memory = last.text("reason").equals("OOMKilled");
-    return new Weakness(
-        KubeAuditRule.CRASHES,
-        Severity.HIGH,
-        cluster.subject(workload),
+    String subject = cluster.subject(workload);
+    String text =
         "The container %s of %s has restarted %s, last %s."
             .formatted(
                 status.text("name"),
                 workload.label(),
                 Prose.count(status.number("restartCount"), "time"),
-                memory ? "for lack of memory" : "with exit code " + last.number("exitCode")),
+                memory ? "for lack of memory" : "with exit code " + last.number("exitCode"));
+    var logs =
         new Weakness.Visible(
-            "logs", "--previous", pod.name(), "-c", status.text("name"), "-n", pod.namespace()),
-        List::of,
-        memory
-            ? "Raise the container's memory limit, or find its leak."
-            : "The pod's log shows the cause.");
+            "logs", "--previous", pod.name(), "-c", status.text("name"), "-n", pod.namespace());
+    var weakness = new Weakness(KubeAuditRule.CRASHES, Severity.HIGH, subject, text, logs);
+    return memory
+        ? weakness.advising("Raise the container's memory limit, or find its leak.")
+        : weakness.advising(Weakness.AdviceRole.DIAGNOSIS, "The pod's log shows the cause.");
   }
 }

@@ -1,13 +1,13 @@
 package dev.swarmsim.simulator.kube.audit;
 
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.simulator.audit.Event;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.survive.Loss;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -28,63 +28,45 @@ final class EtcdQuorumRule {
             ? "The cluster has " + Prose.count(live.size(), "control plane")
             : "Only %s of %s control planes %s up"
                 .formatted(live.size(), state.managers().size(), live.size() == 1 ? "is" : "are");
+    String subject = AuditedKube.SUBJECT;
     if (!state.hasQuorum()) {
-      return Stream.of(
-          new Weakness(
-              KubeAuditRule.QUORUM,
-              Severity.CRITICAL,
-              AuditedKube.SUBJECT,
-              planes + ", and etcd has no leader. Nothing else can be checked until etcd has one.",
-              new Weakness.Visible("get", "nodes"),
-              List::of,
-              "Start the control planes that are down."));
+      String text =
+          planes + ", and etcd has no leader. Nothing else can be checked until etcd has one.";
+      var nodes = new Weakness.Visible("get", "nodes");
+      var weakness = new Weakness(KubeAuditRule.QUORUM, Severity.CRITICAL, subject, text, nodes);
+      return Stream.of(weakness.advising("Start the control planes that are down."));
     }
-    return state.spareManagers() > 0 || live.isEmpty()
-        ? Stream.empty()
-        : Stream.of(
-            new Weakness(
-                KubeAuditRule.QUORUM,
-                Severity.HIGH,
-                AuditedKube.SUBJECT,
-                planes + ", so the quorum does not survive the failure of one.",
-                trial(cluster.lossOf(live.getLast())),
-                List::of,
-                (live.size() < state.managers().size()
-                        ? "Start those that are down."
-                        : "Run three, on three machines.")
-                    + EXTERNAL));
+    if (state.spareManagers() > 0 || live.isEmpty()) {
+      return Stream.empty();
+    }
+    String text = planes + ", so the quorum does not survive the failure of one.";
+    boolean allUp = live.size() == state.managers().size();
+    String advice = allUp ? "Run three, on three machines." : "Start those that are down.";
+    Weakness.Trial trial = trial(cluster.lossOf(live.getLast()));
+    var weakness = new Weakness(KubeAuditRule.QUORUM, Severity.HIGH, subject, text, trial);
+    return Stream.of(weakness.advising(advice + EXTERNAL));
   }
 
   static Stream<Weakness> findZones(AuditedKube cluster) {
     return cluster.zones().stream()
         .filter(zone -> cluster.state().spareManagers() > 0 && !cluster.keepsQuorum(zone))
-        .map(
-            zone ->
-                new Weakness(
-                    KubeAuditRule.QUORUM_ZONE,
-                    // With two zones, one of them always has the quorum.
-                    cluster.zones().stream()
-                                .filter(other -> other.unit().equals(zone.unit()))
-                                .count()
-                            >= MIN_PLANES
-                        ? Severity.HIGH
-                        : Severity.MEDIUM,
-                    zone.name(),
-                    "%s has %s of the %s control planes, so the quorum does not survive its failure."
-                        .formatted(
-                            zone.name(),
-                            cluster.controlPlanesIn(zone),
-                            cluster.state().managers().size()),
-                    trial(zone),
-                    List::of,
-                    "Spread them over at least three values of " + zone.unit() + "." + EXTERNAL));
+        .map(zone -> ofZone(cluster, zone));
   }
 
-  private static KubeTrial trial(Loss<Tree> loss) {
-    return KubeTrial.powerCut(
-        loss,
-        run ->
-            Optional.of("etcd has no leader, so no pod is replaced and nothing can be changed")
-                .filter(text -> !run.after().hasQuorum()));
+  private static Weakness ofZone(AuditedKube cluster, Loss<Tree> zone) {
+    // With two zones, one of them always has the quorum.
+    long zones = cluster.zones().stream().filter(other -> other.unit().equals(zone.unit())).count();
+    Severity severity = zones >= MIN_PLANES ? Severity.HIGH : Severity.MEDIUM;
+    String text =
+        "%s has %s of the %s control planes, so the quorum does not survive its failure."
+            .formatted(
+                zone.name(), cluster.controlPlanesIn(zone), cluster.state().managers().size());
+    return new Weakness(KubeAuditRule.QUORUM_ZONE, severity, zone.name(), text, trial(zone))
+        .advising("Spread them over at least three values of " + zone.unit() + "." + EXTERNAL);
+  }
+
+  private static Weakness.Trial trial(Loss<Tree> loss) {
+    String harm = "etcd has no leader, so no pod is replaced and nothing can be changed";
+    return Event.loss(loss, Tree::name).shows(run -> run.noQuorum(harm));
   }
 }

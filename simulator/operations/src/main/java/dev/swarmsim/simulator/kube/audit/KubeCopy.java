@@ -1,8 +1,10 @@
 package dev.swarmsim.simulator.kube.audit;
 
 import dev.swarmsim.simulator.assumption.UserAssumptions;
+import dev.swarmsim.simulator.audit.Aftermath;
 import dev.swarmsim.simulator.audit.AuditedCopy;
 import dev.swarmsim.simulator.audit.CapacityReport;
+import dev.swarmsim.simulator.audit.Event;
 import dev.swarmsim.simulator.audit.EverydayEvents;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
@@ -15,15 +17,14 @@ import dev.swarmsim.simulator.kube.harm.KubeObservations;
 import dev.swarmsim.simulator.kube.imported.ManifestSet;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import dev.swarmsim.simulator.kube.rehearsal.UnreadKinds;
+import dev.swarmsim.simulator.kube.rehearsal.WorkloadImpact;
 import dev.swarmsim.simulator.kube.rehearsal.WorkloadWatch;
-import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -108,25 +109,17 @@ public final class KubeCopy implements AuditedCopy {
 
   @Override
   public List<Weakness> suspects() {
-    return Stream.concat(
-            KubeAuditRule.suspects(audited()).stream(),
-            Stream.concat(doubts.stream(), run.doubts().stream())
-                .collect(
-                    Collectors.groupingBy(KubeCopy::subject, TreeMap::new, Collectors.toList()))
-                .entrySet()
-                .stream()
-                .map(
-                    same ->
-                        new Weakness(
-                            KubeAuditRule.UNEXAMINED,
-                            Severity.CRITICAL,
-                            same.getKey(),
-                            "The copy may differ from your cluster.",
-                            new Weakness.Unexamined(),
-                            List::of,
-                            "",
-                            same.getValue())))
-        .toList();
+    var suspects = new ArrayList<>(KubeAuditRule.suspects(audited()));
+    Stream.concat(doubts.stream(), run.doubts().stream())
+        .collect(Collectors.groupingBy(KubeCopy::subject, TreeMap::new, Collectors.toList()))
+        .forEach((subject, same) -> suspects.add(unexamined(subject).dependingOn(same)));
+    return suspects;
+  }
+
+  private static Weakness unexamined(String subject) {
+    String text = "The copy may differ from your cluster.";
+    return new Weakness(
+        KubeAuditRule.UNEXAMINED, Severity.CRITICAL, subject, text, new Weakness.Unexamined());
   }
 
   private static String subject(String doubt) {
@@ -188,13 +181,8 @@ public final class KubeCopy implements AuditedCopy {
   }
 
   @Override
-  public Object batch(Weakness weakness) {
-    boolean large = audited().state().size() > LARGE;
-    String name =
-        weakness.proof() instanceof Weakness.Trial trial
-            ? trial.batch()
-            : large ? "" : weakness.id();
-    return large ? name : List.of(weakness.rule(), name);
+  public boolean mixesRules() {
+    return audited().state().size() > LARGE;
   }
 
   @Override
@@ -203,13 +191,8 @@ public final class KubeCopy implements AuditedCopy {
   }
 
   @Override
-  public void prepare(List<Weakness.Trial> trials) {
-    trials.forEach(trial -> ((KubeTrial) trial).setup().accept(run));
-  }
-
-  @Override
   public void type(List<String> words) {
-    KubeTrial.type(run, words);
+    KubePlayer.type(run, words);
   }
 
   @Override
@@ -227,14 +210,12 @@ public final class KubeCopy implements AuditedCopy {
     harms.stream()
         .filter(Threshold.CHECK::fails)
         .forEach(harm -> effects.add(new SideEffect.Damage(audited().subject(harm.subject()))));
-    watch.impacts().stream()
-        .filter(impact -> !impact.stopped().isEmpty() && !impact.workload().isJob())
-        .forEach(
-            impact ->
-                effects.add(
-                    new SideEffect.Restart(
-                        audited().subject(impact.workload()),
-                        impact.hasGap() ? impact.lowPoint() : "")));
+    for (WorkloadImpact impact : watch.impacts()) {
+      if (!impact.stopped().isEmpty() && !impact.workload().isJob()) {
+        String gap = impact.hasGap() ? impact.lowPoint() : "";
+        effects.add(new SideEffect.Restart(audited().subject(impact.workload()), gap));
+      }
+    }
     List<String> unknown =
         assumptions()
             .open(
@@ -254,22 +235,7 @@ public final class KubeCopy implements AuditedCopy {
   }
 
   @Override
-  public Function<Weakness.Trial, Optional<String>> play(
-      List<Weakness.Trial> batch, Runnable recovery) {
-    List<KubeTrial> trials = batch.stream().map(KubeTrial.class::cast).toList();
-    WorkloadWatch watch = run.watch();
-    trials.forEach(trial -> trial.start().accept(run));
-    run.pass(trials.getFirst().waitNanos());
-    run.settle();
-    recovery.run();
-    if (run.hasTimedOut()) {
-      throw new RehearsalException("its result depends on " + KubeRehearsal.STILL_CHANGING);
-    }
-    var aftermath =
-        new KubeTrial.KubeAftermath(
-            watch,
-            run.state(),
-            assumptions().withoutToleratedGaps(new KubeObservations(run, watch).evidentHarms()));
-    return trial -> ((KubeTrial) trial).harm().apply(aftermath);
+  public Aftermath play(Event event, Runnable recovery) {
+    return new KubePlayer(run, event).play(recovery);
   }
 }

@@ -1,16 +1,13 @@
 package dev.swarmsim.simulator.kube.audit;
 
-import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.audit.EverydayEvent;
+import dev.swarmsim.simulator.audit.Event;
 import dev.swarmsim.simulator.audit.EverydayEvents;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Judge;
-import dev.swarmsim.simulator.harm.Observation;
-import dev.swarmsim.simulator.kube.harm.KubeObservations;
 import dev.swarmsim.simulator.kube.harm.KubeRoutes;
 import dev.swarmsim.simulator.kube.harm.PodLevels;
 import dev.swarmsim.simulator.kube.harm.PodReplacements;
@@ -18,18 +15,14 @@ import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.kube.rehearsal.NodeDrain;
-import dev.swarmsim.simulator.kube.rehearsal.WorkloadWatch;
 import dev.swarmsim.simulator.kube.survive.KubeLosses;
-import dev.swarmsim.simulator.rehearsal.RehearsalException;
-import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.survive.Loss;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,7 +35,8 @@ final class KubeEveryday implements EverydayEvents {
   /** The most pods that one event creates. */
   private static final int MAX_NEW_PODS = 600;
 
-  private final KubeRehearsal opened;
+  private final KubeLosses model;
+  private final Map<Event, Loss<Tree>> losses = new HashMap<>();
   private final AuditedKube cluster;
   private final KubeState state;
   private final boolean incomplete;
@@ -55,30 +49,36 @@ final class KubeEveryday implements EverydayEvents {
    */
   KubeEveryday(KubeRehearsal opened, AuditedKube cluster, boolean incomplete, boolean unlimited) {
     this.unlimited = unlimited;
-    this.opened = opened;
+    // Pods that never start are a finding of the restart.
+    this.model = new KubeLosses(opened, Map.of());
     this.cluster = cluster;
     this.state = cluster.state();
     this.incomplete = incomplete;
-    this.workloads =
-        state.workloads().stream()
-            .collect(Collectors.toMap(KubeWorkload::subject, one -> one, (first, next) -> first));
+    this.workloads = KubePlayer.bySubject(state);
     this.lasting = cluster.lasting().collect(Collectors.toSet());
   }
 
   @Override
-  public List<EverydayEvent> all() {
-    var events = new ArrayList<EverydayEvent>();
-    events.add(
-        new EverydayEvent(
-            EverydayEvent.Kind.NOTHING,
-            "the cluster",
-            any ->
-                new EverydayEvent.Played(
-                    Judge.harms(new KubeRoutes(state, cluster.unknowns()).present()),
-                    opened.scenario())));
+  public List<Event> all() {
+    var events = new ArrayList<>(List.of(Event.of(Event.Kind.NOTHING, "the cluster", List.of())));
+    int maxWorkloads = limit(PodReplacements.MAX_WORKLOADS);
     List<KubeWorkload> running = PodReplacements.candidates(state, cluster.unknowns());
-    addRestarts(events, running);
-    addUpdates(events, running.stream().filter(one -> PodLevels.rolls(state.object(one))).toList());
+    if (!running.isEmpty()) {
+      List<Harm.Subject> chosen = within(maxWorkloads, running, one -> 1);
+      events.add(Event.ofSome(Event.Kind.RESTART, chosen, running.size(), "workload"));
+    }
+    List<KubeWorkload> rolling =
+        running.stream().filter(one -> PodLevels.rolls(state.object(one))).toList();
+    if (!rolling.isEmpty()) {
+      List<KubeWorkload> quick =
+          rolling.stream()
+              .filter(
+                  one -> one.is(ApiKind.DEPLOYMENT) || state.desired(one) <= limit(MAX_SERIAL_PODS))
+              .limit(maxWorkloads)
+              .toList();
+      List<Harm.Subject> chosen = within(limit(MAX_NEW_PODS), quick, state::desired);
+      events.add(Event.ofSome(Event.Kind.UPDATE, chosen, rolling.size(), "workload"));
+    }
     if (cluster.liveNodes().size() > 1) {
       addNodes(events);
     }
@@ -86,118 +86,50 @@ final class KubeEveryday implements EverydayEvents {
     return events;
   }
 
+  @Override
+  public List<Harm> compute(Event event) {
+    return event.kind().isLoss()
+        ? model.outcomes(losses.get(event)).getFirst().harms()
+        : Judge.harms(new KubeRoutes(state, cluster.unknowns()).present());
+  }
+
   private int limit(int usual) {
     return unlimited ? Integer.MAX_VALUE : usual;
   }
 
-  private void addRestarts(List<EverydayEvent> events, List<KubeWorkload> running) {
-    List<KubeWorkload> chosen =
-        running.stream().limit(limit(PodReplacements.MAX_WORKLOADS)).toList();
-    if (!chosen.isEmpty()) {
-      events.add(
-          new EverydayEvent(
-              EverydayEvent.Kind.RESTART,
-              EverydayEvent.some(chosen.size(), running.size(), "workload"),
-              any -> {
-                KubeRehearsal run = opened.fresh();
-                var failed = new ArrayList<Observation>();
-                PodReplacements.ofAll(() -> run, chosen)
-                    .forEach(
-                        (one, reason) ->
-                            failed.add(
-                                new Observation.FailedStart(one.subject(), "pod", true, reason)));
-                return new EverydayEvent.Played(Judge.harms(failed), run.scenario());
-              }));
-    }
-  }
-
-  private void addUpdates(List<EverydayEvent> events, List<KubeWorkload> rolling) {
-    List<KubeWorkload> chosen =
-        within(
-            limit(MAX_NEW_PODS),
-            rolling.stream()
-                .filter(
-                    one ->
-                        one.is(ApiKind.DEPLOYMENT) || state.desired(one) <= limit(MAX_SERIAL_PODS))
-                .limit(limit(PodReplacements.MAX_WORKLOADS))
-                .toList(),
-            state::desired);
-    if (!rolling.isEmpty()) {
-      events.add(
-          new EverydayEvent(
-              EverydayEvent.Kind.UPDATE,
-              EverydayEvent.some(chosen.size(), rolling.size(), "workload"),
-              selected ->
-                  play(
-                      opened.fresh(),
-                      run ->
-                          chosen.stream()
-                              .filter(one -> selected.test(one.subject()))
-                              .forEach(
-                                  one ->
-                                      KubeTrial.type(
-                                          run, KubectlRemedies.on(one, "rollout", "restart"))),
-                      KubeObservations::evidentHarms)));
-    }
-  }
-
   /** Returns the first workloads that together need no more than a number of new pods. */
-  private static List<KubeWorkload> within(
+  private static List<Harm.Subject> within(
       int maxPods, Collection<KubeWorkload> all, ToIntFunction<KubeWorkload> pods) {
-    var chosen = new ArrayList<KubeWorkload>();
+    var chosen = new ArrayList<Harm.Subject>();
     int left = maxPods;
     for (KubeWorkload one : all) {
       if (pods.applyAsInt(one) <= left) {
-        chosen.add(one);
+        chosen.add(one.subject());
         left -= pods.applyAsInt(one);
       }
     }
     return chosen;
   }
 
-  private void addNodes(List<EverydayEvent> events) {
+  private void addNodes(List<Event> events) {
     List<Tree> nodes =
-        EverydayEvent.byNovelty(
+        EverydayEvents.byNovelty(
             cluster.liveNodes(),
             node -> NodeDrain.evictable(state, node.name()).stream().map(state::workload));
-    nodes.stream()
-        .map(Tree::name)
-        .filter(node -> !NodeDrain.evictable(state, node).isEmpty())
-        .forEach(
-            node ->
-                events.add(
-                    new EverydayEvent(
-                        EverydayEvent.Kind.DRAIN,
-                        node,
-                        any ->
-                            play(
-                                opened.fresh(),
-                                run -> run.drain(node),
-                                KubeObservations::finalHarms))));
-    // Pods that never start are a finding of the restart.
-    var losses = new KubeLosses(opened, Map.of());
-    Stream.concat(nodes.stream().map(cluster::lossOf), cluster.zones().stream())
-        .forEach(
-            loss ->
-                events.add(
-                    EverydayEvent.of(
-                        losses,
-                        loss,
-                        () ->
-                            play(
-                                opened.fresh(),
-                                run ->
-                                    run.crash(
-                                        loss.nodes().stream().map(Tree::name).sorted().toList()),
-                                seen -> seen.withoutZones(KubeLosses.zones(loss)).finalHarms()))));
+    for (Tree node : nodes) {
+      if (!NodeDrain.evictable(state, node.name()).isEmpty()) {
+        events.add(Event.drain(node.name(), node.name()));
+      }
+    }
+    for (Loss<Tree> loss :
+        Stream.concat(nodes.stream().map(cluster::lossOf), cluster.zones().stream()).toList()) {
+      events.add(Event.loss(loss, Tree::name));
+      losses.put(events.getLast(), loss);
+    }
   }
 
-  private void addAutoscalers(List<EverydayEvent> events) {
-    var scalers = new TreeMap<KubeWorkload, Tree>();
-    state
-        .objects()
-        .all(ApiKind.AUTOSCALER)
-        .forEach(one -> scalers.put(NoEffectRule.target(one), one));
+  private void addAutoscalers(List<Event> events) {
+    Map<KubeWorkload, Tree> scalers = KubePlayer.autoscalers(state);
     scalers
         .keySet()
         .removeIf(one -> !state.object(one).has("spec.replicas") || state.ready(one).isEmpty());
@@ -205,73 +137,17 @@ final class KubeEveryday implements EverydayEvents {
         (workload, scaler) -> {
           if (scaler.count("spec.minReplicas") < state.desired(workload)
               && cluster.liveNodes().size() > 1) {
-            events.add(
-                new EverydayEvent(
-                    EverydayEvent.Kind.MINIMUM,
-                    workload.label(),
-                    any -> {
-                      KubeRehearsal shrunk = opened.fresh();
-                      hold(
-                          shrunk,
-                          scaler,
-                          "spec.maxReplicas",
-                          Math.max(1, scaler.count("spec.minReplicas")));
-                      shrunk.settle();
-                      return play(
-                          shrunk,
-                          run ->
-                              run.state().ready(workload).stream()
-                                  .findFirst()
-                                  .ifPresent(pod -> run.drain(Pods.node(pod))),
-                          KubeObservations::evidentHarms);
-                    }));
+            events.add(Event.of(Event.Kind.MINIMUM, workload.subject()));
           }
         });
-    List<KubeWorkload> growing =
+    List<Harm.Subject> growing =
         within(
             MAX_NEW_PODS,
             scalers.keySet(),
             one -> scalers.get(one).count("spec.maxReplicas") - state.desired(one));
     if (!scalers.isEmpty()) {
-      events.add(
-          new EverydayEvent(
-              EverydayEvent.Kind.MAXIMUM,
-              EverydayEvent.some(growing.size(), scalers.size(), "scaled workload"),
-              selected ->
-                  play(
-                      opened.fresh(),
-                      run ->
-                          growing.stream()
-                              .filter(one -> selected.test(one.subject()))
-                              .map(scalers::get)
-                              .forEach(
-                                  one ->
-                                      hold(
-                                          run,
-                                          one,
-                                          "spec.minReplicas",
-                                          one.count("spec.maxReplicas"))),
-                      KubeObservations::evidentHarms)));
+      events.add(Event.ofSome(Event.Kind.MAXIMUM, growing, scalers.size(), "scaled workload"));
     }
-  }
-
-  /** Moves one limit of an autoscaler to the other, so that it scales without a load. */
-  private static void hold(KubeRehearsal run, Tree scaler, String limit, int replicas) {
-    KubeTrial.type(run, KubectlRemedies.set(scaler, limit, replicas).commands().getFirst());
-  }
-
-  private static EverydayEvent.Played play(
-      KubeRehearsal run,
-      Consumer<KubeRehearsal> steps,
-      Function<KubeObservations, List<Harm>> judged) {
-    WorkloadWatch watch = run.watch();
-    steps.accept(run);
-    run.settle();
-    if (run.hasTimedOut()) {
-      throw new RehearsalException("the cluster does not settle");
-    }
-    ScenarioSpec scenario = run.scenario();
-    return new EverydayEvent.Played(judged.apply(new KubeObservations(run, watch)), scenario);
   }
 
   @Override
@@ -289,20 +165,17 @@ final class KubeEveryday implements EverydayEvents {
   }
 
   @Override
-  public boolean accepts(EverydayEvent event, Harm harm) {
+  public boolean accepts(Event event, Harm harm) {
     KubeWorkload workload = workloads.get(harm.subject());
     Harm.Reason reason = harm.reason();
     boolean unplaced = reason.cause().isUnplaced();
     // It is the job of an operator to replace and label its pods, and that of a node autoscaler to
     // make room for growth.
-    boolean othersJob =
-        !harm.isCertain() && (!unplaced || event.kind() == EverydayEvent.Kind.MAXIMUM);
+    boolean othersJob = !harm.isCertain() && (!unplaced || event.kind() == Event.Kind.MAXIMUM);
     if (othersJob || (unplaced && !cluster.hasOwnNodes())) {
       return true;
     } else if (workload == null) {
-      return harm.is(Harm.Kind.ROUTE)
-          && event.kind() == EverydayEvent.Kind.NOTHING
-          && isUnused(harm);
+      return harm.is(Harm.Kind.ROUTE) && event.kind() == Event.Kind.NOTHING && isUnused(harm);
     } else if (!event.kind().takesNodes() || harm.is(Harm.Kind.PROGRESS)) {
       return !lasting.contains(workload) && !workload.isJob();
     }

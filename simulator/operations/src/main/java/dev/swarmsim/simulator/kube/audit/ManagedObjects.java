@@ -4,8 +4,11 @@ import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Selector;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Weakness;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Recognizes the objects that an operator manages. It would undo a fix, or may keep them as they
@@ -16,22 +19,20 @@ final class ManagedObjects {
 
   /** Returns a weakness without the fixes that change such an object. */
   static Weakness withoutTheirFixes(AuditedKube cluster, Weakness weakness) {
-    return weakness.curedBy(
-        () ->
-            weakness.remedies().get().stream()
-                .filter(
-                    remedy ->
-                        remedy.commands().stream()
-                            .allMatch(words -> manager(cluster, cluster.target(words)).isEmpty()))
-                .toList(),
-        manager(cluster, cluster.objectOf(weakness))
-            .map(
-                name ->
-                    Weakness.MANAGED
-                        + name
-                        + ", so make the change there, or waive this."
-                        + (weakness.advice().startsWith("The pod") ? " " + weakness.advice() : ""))
-            .orElse(weakness.advice()));
+    Predicate<List<String>> isFree = words -> manager(cluster, cluster.target(words)).isEmpty();
+    Predicate<Remedy> lasts = remedy -> remedy.commands().stream().allMatch(isFree);
+    Weakness reduced =
+        weakness.curedBy(() -> weakness.remedies().get().stream().filter(lasts).toList());
+    Optional<String> manager = manager(cluster, cluster.objectOf(weakness));
+    if (manager.isEmpty()) {
+      return reduced;
+    }
+    String advice =
+        "The object is managed by " + manager.get() + ", so make the change there, or waive this.";
+    if (weakness.adviceRole() == Weakness.AdviceRole.DIAGNOSIS) {
+      advice += " " + weakness.advice();
+    }
+    return reduced.advising(Weakness.AdviceRole.REFERRAL, advice);
   }
 
   static Optional<String> manager(AuditedKube cluster, Tree object) {
@@ -39,29 +40,24 @@ final class ManagedObjects {
       return Optional.empty();
     }
     Tree labels = object.labels();
-    return owner(object)
-        .or(
-            () ->
-                labels.keys().stream()
-                    .filter(key -> key.endsWith("managed-by") && !object.has("spec.containers"))
-                    .map(labels::value)
-                    .filter(name -> name.matches("(?i).*(operator|manager|controller).*"))
-                    .findFirst())
-        .or(
-            () ->
-                Optional.of("the add-on manager")
-                    .filter(
-                        any -> labels.value("addonmanager.kubernetes.io/mode").equals("Reconcile")))
-        .or(
-            () ->
-                Optional.of("an operator")
-                    .filter(
-                        any ->
-                            object.namespace().startsWith("openshift-")
-                                || object.annotations().keys().stream()
-                                    .anyMatch(
-                                        key -> key.matches("(.*\\.)?(operator|release)\\..*/.*"))))
-        .or(() -> ofBudget(cluster, object));
+    if (owner(object).isPresent()) {
+      return owner(object);
+    }
+    for (String key : labels.keys()) {
+      if (key.endsWith("managed-by")
+          && !object.has("spec.containers")
+          && labels.value(key).matches("(?i).*(operator|manager|controller).*")) {
+        return Optional.of(labels.value(key));
+      }
+    }
+    if (labels.value("addonmanager.kubernetes.io/mode").equals("Reconcile")) {
+      return Optional.of("the add-on manager");
+    }
+    boolean marked =
+        object.namespace().startsWith("openshift-")
+            || object.annotations().keys().stream()
+                .anyMatch(key -> key.matches("(.*\\.)?(operator|release)\\..*/.*"));
+    return marked ? Optional.of("an operator") : ofBudget(cluster, object);
   }
 
   private static Optional<String> owner(Tree object) {

@@ -3,13 +3,13 @@ package dev.swarmsim.simulator.kube.audit;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.simulator.audit.Event;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.kube.harm.PodLevels;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
-import dev.swarmsim.simulator.scenario.ContainerFault;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,31 +59,20 @@ final class NoProbeRule {
             .anyMatch(one -> one.has("readinessProbe") || one.has("livenessProbe"))) {
       return Optional.empty();
     }
+    String harm = "that pod still gets requests after " + Prose.duration(HANG_NANOS);
     var trial =
-        new KubeTrial(
-            "hangs",
+        new Weakness.Trial(
+            Event.of(Event.Kind.HANG, workload.subject()).withAmount(HANG_NANOS),
             "a pod of " + workload.label() + " hangs",
-            run -> {},
-            run ->
-                run.state().ready(workload).stream()
-                    .limit(1)
-                    .forEach(one -> run.inject(new ContainerFault.Hang(List.of(one.key())))),
-            HANG_NANOS,
-            run ->
-                Optional.of("that pod still gets requests after " + Prose.duration(HANG_NANOS))
-                    .filter(text -> run.watch().impact(workload).stopped().isEmpty()));
+            run -> run.unnoticed(workload.subject(), harm));
+    String subject = cluster.subject(workload);
+    String text = workload.label() + " is behind a service, and has no probe.";
+    var weakness = new Weakness(KubeAuditRule.NO_HEALTH_CHECK, Severity.LOW, subject, text, trial);
     return Optional.of(
-        new Weakness(
-            KubeAuditRule.NO_HEALTH_CHECK,
-            Severity.LOW,
-            cluster.subject(workload),
-            workload.label() + " is behind a service, and has no probe.",
-            trial,
-            () ->
-                PodLevels.rolls(object) ? probes(object, containers, ports.getFirst()) : List.of(),
-            PodLevels.rolls(object)
-                ? ""
-                : "Add a readinessProbe to the workload's template, and delete its pods one by"
+        PodLevels.rolls(object)
+            ? weakness.curedBy(() -> probes(object, containers, ports.getFirst()))
+            : weakness.advising(
+                "Add a readinessProbe to the workload's template, and delete its pods one by"
                     + " one."));
   }
 

@@ -3,9 +3,12 @@ package dev.swarmsim.simulator.kube.audit;
 import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.audit.Event;
+import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.kube.harm.PodLevels;
+import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.survive.Loss;
 import java.util.ArrayList;
@@ -40,74 +43,61 @@ final class NoReplacementRule {
         || place.filter(cluster::keepsQuorum).isEmpty()) {
       return Optional.empty();
     }
-    String subject = cluster.subject(workload);
-    KubeTrial trial = KubeTrial.powerCut(place.get(), run -> run.outage(workload));
-    if (workload.is(ApiKind.POD)) {
-      return Optional.of(
-          new Weakness(
-              KubeAuditRule.NO_REPLACEMENT,
-              Severity.HIGH,
-              subject,
-              workload.label()
-                  + " is a pod without a controller. A drain needs --force, and then deletes the"
-                  + " pod for good.",
-              trial,
-              List::of,
-              "Put the pod's spec into a Deployment."));
-    } else if (workload.is(ApiKind.STATEFUL_SET)) {
-      return Optional.of(
-          new Weakness(
-              KubeAuditRule.NO_REPLACEMENT,
-              Severity.MEDIUM,
-              subject,
-              workload.label()
-                  + " is a stateful set with one pod, which is not replaced while its lost node is"
-                  + " in the cluster.",
-              KubeTrial.powerCut(
-                  place.get(),
-                  run -> run.outage(workload).map(any -> "the pod stays on that node for good")),
-              () ->
-                  List.of(
-                      KubectlRemedies.forceDelete(cluster.state(), pods)
-                          .asRecovery()
-                          .provided(
-                              "Use the fix after the failure, and only if the node is really"
-                                  + " off.")),
-              "If your provider removes lost nodes, or this is in your runbook, waive this.",
-              cluster.unknowns().ofStranded(object).stream().toList()));
-    }
-    // The first toleration that matches a taint decides.
-    var tolerations =
-        new ArrayList<>(
-            Stream.of(Nodes.UNREACHABLE, Nodes.NOT_READY)
-                .map(
-                    key ->
-                        Tree.of(
-                            "key",
-                            key,
-                            "operator",
-                            "Exists",
-                            "effect",
-                            "NoExecute",
-                            "tolerationSeconds",
-                            TOLERATED_SECONDS))
-                .toList());
-    object.trees(KubectlRemedies.POD + "tolerations").stream()
-        .filter(one -> !List.of(Nodes.UNREACHABLE, Nodes.NOT_READY).contains(one.text("key")))
-        .forEach(tolerations::add);
+    Event loss = Event.loss(place.get(), Tree::name);
     return Optional.of(
-        new Weakness(
-            KubeAuditRule.NO_REPLACEMENT,
-            Severity.HIGH,
-            subject,
-            "The only pod of %s tolerates a lost node for ever.".formatted(workload.label()),
-            trial,
-            () ->
-                PodLevels.rolls(object)
-                    ? List.of(
-                        KubectlRemedies.set(
-                            object, KubectlRemedies.POD + "tolerations", tolerations))
-                    : List.of(),
-            "Or tolerate only the taints that the pod needs."));
+        workload.is(ApiKind.STATEFUL_SET)
+            ? stateful(cluster, workload, loss)
+            : other(cluster, workload, loss));
+  }
+
+  private static Weakness stateful(AuditedKube cluster, KubeWorkload workload, Event loss) {
+    KubeState state = cluster.state();
+    String subject = cluster.subject(workload);
+    String text =
+        workload.label()
+            + " is a stateful set with one pod, which is not replaced while its lost node is in the"
+            + " cluster.";
+    String harm = "the pod stays on that node for good";
+    Weakness.Trial trial = loss.shows(run -> run.outage(workload.subject()).map(any -> harm));
+    Remedy delete =
+        KubectlRemedies.forceDelete(state, state.ready(workload))
+            .provided("Use the fix after the failure, and only if the node is really off.");
+    return new Weakness(KubeAuditRule.NO_REPLACEMENT, Severity.MEDIUM, subject, text, trial)
+        .curedBy(() -> List.of(delete.asRecovery()))
+        .advising("If your provider removes lost nodes, or this is in your runbook, waive this.")
+        .dependingOn(cluster.unknowns().ofStranded(state.object(workload)).stream().toList());
+  }
+
+  private static Weakness other(AuditedKube cluster, KubeWorkload workload, Event loss) {
+    String subject = cluster.subject(workload);
+    Weakness.Trial trial = loss.shows(run -> run.outage(workload.subject()));
+    if (workload.is(ApiKind.POD)) {
+      String text =
+          workload.label()
+              + " is a pod without a controller. A drain needs --force, and then deletes the pod"
+              + " for good.";
+      return new Weakness(KubeAuditRule.NO_REPLACEMENT, Severity.HIGH, subject, text, trial)
+          .advising("Put the pod's spec into a Deployment.");
+    }
+    Tree object = cluster.state().object(workload);
+    String text = "The only pod of %s tolerates a lost node for ever.".formatted(workload.label());
+    return new Weakness(KubeAuditRule.NO_REPLACEMENT, Severity.HIGH, subject, text, trial)
+        .curedBy(() -> PodLevels.rolls(object) ? List.of(limitTolerations(object)) : List.of())
+        .advising("Or tolerate only the taints that the pod needs.");
+  }
+
+  /** The first toleration that matches a taint decides. */
+  private static Remedy limitTolerations(Tree object) {
+    List<String> keys = List.of(Nodes.UNREACHABLE, Nodes.NOT_READY);
+    var tolerations = new ArrayList<Tree>();
+    for (String key : keys) {
+      Tree toleration = Tree.of("key", key, "operator", "Exists", "effect", "NoExecute");
+      tolerations.add(toleration.put("tolerationSeconds", TOLERATED_SECONDS));
+    }
+    String path = KubectlRemedies.POD + "tolerations";
+    object.trees(path).stream()
+        .filter(one -> !keys.contains(one.text("key")))
+        .forEach(tolerations::add);
+    return KubectlRemedies.set(object, path, tolerations);
   }
 }

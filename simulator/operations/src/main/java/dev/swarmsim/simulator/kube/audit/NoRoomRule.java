@@ -7,6 +7,8 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.scheduling.PlacementModel;
 import dev.swarmsim.kubernetes.scheduling.PodScheduler;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.audit.Aftermath;
+import dev.swarmsim.simulator.audit.Event;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
@@ -22,6 +24,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -39,27 +44,23 @@ final class NoRoomRule {
 
   static Stream<Weakness> find(AuditedKube cluster) {
     var byUnit = new LinkedHashMap<String, List<Overflow>>();
-    Stream.concat(cluster.liveNodes().stream().map(cluster::lossOf), cluster.zones().stream())
-        .filter(loss -> cluster.hasOwnNodes() && cluster.keepsQuorum(loss))
-        .map(
-            loss ->
-                new Overflow(
-                    loss,
-                    cluster
-                        .model()
-                        .without(
-                            loss.nodes(),
-                            PodTraits::isReplaced,
-                            unplaced ->
-                                unplaced.stream()
-                                    .filter(one -> one.lacksRoom() && !cluster.growsFor(one.pod()))
-                                    .toList())))
-        .filter(overflow -> !overflow.pods().isEmpty())
-        .forEach(
-            overflow ->
-                byUnit
-                    .computeIfAbsent(overflow.loss().unit(), unit -> new ArrayList<>())
-                    .add(overflow));
+    Predicate<PlacementModel.Unplaced> counts =
+        one -> one.lacksRoom() && !cluster.growsFor(one.pod());
+    Stream<Loss<Tree>> ofNodes = cluster.liveNodes().stream().map(cluster::lossOf);
+    for (Loss<Tree> loss : Stream.concat(ofNodes, cluster.zones().stream()).toList()) {
+      if (!cluster.hasOwnNodes() || !cluster.keepsQuorum(loss)) {
+        continue;
+      }
+      PlacementModel model = cluster.model();
+      List<PlacementModel.Unplaced> pods =
+          model.without(
+              loss.nodes(), PodTraits::isReplaced, all -> all.stream().filter(counts).toList());
+      if (!pods.isEmpty()) {
+        byUnit
+            .computeIfAbsent(loss.unit(), unit -> new ArrayList<>())
+            .add(new Overflow(loss, pods));
+      }
+    }
     return byUnit.values().stream().map(all -> weakness(cluster, all));
   }
 
@@ -75,43 +76,31 @@ final class NoRoomRule {
         worst.pods().stream()
             .map(one -> cluster.placementDoubts(one.pod(), cluster.lostZones(loss)))
             .toList();
-    return new Weakness(
-        KubeAuditRule.NO_ROOM,
-        AuditedKube.isNode(loss) ? Severity.HIGH : Severity.MEDIUM,
-        loss.unit(),
+    var names = new TreeSet<String>();
+    worst.pods().forEach(one -> names.add(cluster.state().workload(one.pod()).label()));
+    String also = others.isEmpty() ? "" : " Room is also short without " + Prose.list(others) + ".";
+    String text =
         "Without %s, the other nodes have no room for about %s, of %s.%s"
             .formatted(
-                loss.name(),
-                Prose.count(worst.pods().size(), "pod"),
-                Prose.list(
-                    worst.pods().stream()
-                        .map(one -> cluster.state().workload(one.pod()).label())
-                        .distinct()
-                        .sorted()
-                        .toList()),
-                others.isEmpty() ? "" : " Room is also short without " + Prose.list(others) + "."),
-        KubeTrial.powerCut(loss, NoRoomRule::harm),
-        () -> remedies(cluster, worst),
-        "Or add a node.",
-        doubts.contains(List.of()) ? List.of() : doubts.getFirst());
+                loss.name(), Prose.count(worst.pods().size(), "pod"), Prose.list(names), also);
+    Severity severity = AuditedKube.isNode(loss) ? Severity.HIGH : Severity.MEDIUM;
+    Weakness.Trial trial = Event.loss(loss, Tree::name).shows(NoRoomRule::harm);
+    return new Weakness(KubeAuditRule.NO_ROOM, severity, loss.unit(), text, trial)
+        .curedBy(() -> remedies(cluster, worst))
+        .advising("Or add a node.")
+        .dependingOn(doubts.contains(List.of()) ? List.of() : doubts.getFirst());
   }
 
-  private static Optional<String> harm(KubeTrial.KubeAftermath run) {
-    KubeState after = run.after();
+  private static Optional<String> harm(Aftermath run) {
+    var after = (KubeState) run.after();
     var model = new PlacementModel(after.objects());
+    Predicate<Tree> lacksRoom =
+        pod ->
+            !PlacementModel.isPlaceholder(pod)
+                && model.refusal(pod).filter(PlacementModel.Unplaced::lacksRoom).isPresent();
     return after.workloads().stream()
-        .filter(
-            workload ->
-                after.pending(workload).stream()
-                    .limit(1)
-                    .anyMatch(
-                        pod ->
-                            !PlacementModel.isPlaceholder(pod)
-                                && model
-                                    .refusal(pod)
-                                    .filter(PlacementModel.Unplaced::lacksRoom)
-                                    .isPresent()))
-        .flatMap(workload -> run.shortage(workload).stream())
+        .filter(workload -> after.pending(workload).stream().limit(1).anyMatch(lacksRoom))
+        .flatMap(workload -> run.shortage(workload.subject()).stream())
         .findFirst();
   }
 
@@ -132,24 +121,19 @@ final class NoRoomRule {
         cluster.eligible(overflow.pods().getFirst().pod()).stream()
             .map(Tree::name)
             .collect(Collectors.toSet());
+    ToLongFunction<KubeWorkload> use =
+        one ->
+            state.ready(one).stream()
+                .filter(pod -> usable.contains(Pods.node(pod)))
+                .map(pod -> Pods.resources(pod, "requests").getOrDefault(resource, Quantity.ZERO))
+                .mapToLong(Quantity::millis)
+                .sum();
     List<KubeWorkload> largest =
         cluster
             .lasting()
-            .filter(
-                one ->
-                    one.is(ApiKind.DEPLOYMENT)
-                        && KubectlRemedies.requestLess(state.object(one), resource, 50).isPresent())
-            .sorted(
-                Comparator.comparingLong(
-                    (KubeWorkload one) ->
-                        -state.ready(one).stream()
-                            .filter(pod -> usable.contains(Pods.node(pod)))
-                            .mapToLong(
-                                pod ->
-                                    Pods.resources(pod, "requests")
-                                        .getOrDefault(resource, Quantity.ZERO)
-                                        .millis())
-                            .sum()))
+            .filter(one -> one.is(ApiKind.DEPLOYMENT))
+            .filter(one -> KubectlRemedies.requestLess(state.object(one), resource, 50).isPresent())
+            .sorted(Comparator.comparingLong(use).reversed())
             .limit(MAX_SHRUNK)
             .toList();
     for (int percent : List.of(75, 50, 25)) {
@@ -157,23 +141,21 @@ final class NoRoomRule {
           .mapToObj(count -> largest.subList(0, count))
           .filter(some -> fits(cluster, overflow.loss(), some, resource, percent))
           .findFirst()
-          .ifPresent(
-              some ->
-                  remedies.add(
-                      some.stream()
-                          .map(
-                              one ->
-                                  KubectlRemedies.requestLess(state.object(one), resource, percent)
-                                      .orElseThrow()
-                                      .changing(cluster.subject(one)))
-                          .reduce(
-                              (first, next) ->
-                                  first
-                                      .then(next)
-                                      .inSource(first.source() + "; in that " + next.source()))
-                          .orElseThrow()));
+          .ifPresent(some -> remedies.add(shrink(cluster, some, resource, percent)));
     }
     return remedies;
+  }
+
+  private static Remedy shrink(
+      AuditedKube cluster, List<KubeWorkload> workloads, String resource, int percent) {
+    var parts = new ArrayList<Remedy>();
+    for (KubeWorkload one : workloads) {
+      Tree object = cluster.state().object(one);
+      Remedy less = KubectlRemedies.requestLess(object, resource, percent).orElseThrow();
+      parts.add(less.changing(cluster.subject(one)));
+    }
+    String source = parts.stream().map(Remedy::source).collect(Collectors.joining("; in that "));
+    return parts.stream().reduce(Remedy::then).orElseThrow().inSource(source);
   }
 
   private static boolean fits(
@@ -188,30 +170,22 @@ final class NoRoomRule {
         kind ->
             state.objects().unsorted(kind).forEach(one -> objects.put(kind, kind.key(one), one)));
     String path = "resources.requests." + resource;
-    shrunk.stream()
-        .flatMap(one -> state.pods(one).stream())
-        .forEach(
-            pod ->
-                objects.put(
-                    ApiKind.POD,
-                    pod.key(),
-                    pod.without("status.containerStatuses")
-                        .edit(
-                            "spec.containers",
-                            container ->
-                                !container.has(path)
-                                    ? container
-                                    : container.with(
-                                        path,
-                                        Quantity.ofMillis(
-                                                Quantity.parse(container.text(path)).millis()
-                                                    * percent
-                                                    / 100)
-                                            .toString()))));
+    for (Tree pod : shrunk.stream().flatMap(one -> state.pods(one).stream()).toList()) {
+      Tree smaller = pod.edit("spec.containers", one -> scaled(one, path, percent));
+      objects.put(ApiKind.POD, pod.key(), smaller.without("status.containerStatuses"));
+    }
     return new PlacementModel(objects)
         .without(
             loss.nodes(),
             PodTraits::isReplaced,
             unplaced -> unplaced.stream().noneMatch(PlacementModel.Unplaced::lacksRoom));
+  }
+
+  private static Tree scaled(Tree container, String path, int percent) {
+    if (!container.has(path)) {
+      return container;
+    }
+    long millis = Quantity.parse(container.text(path)).millis() * percent / 100;
+    return container.with(path, Quantity.ofMillis(millis).toString());
   }
 }

@@ -35,16 +35,16 @@ final class NotRunningRule {
             .filter(object -> Conditions.holds(object, "ReplicaFailure"))
             .map(Tree::uid)
             .collect(Collectors.toSet());
-    return cluster
-        .lasting()
-        .flatMap(
-            workload ->
-                isShort(cluster.state(), workload)
-                    ? shortage(cluster, workload).stream()
-                    : Stream.of(workload)
-                        .filter(any -> rejected.contains(cluster.state().object(workload).uid()))
-                        .filter(any -> wasNotReproduced(cluster, workload))
-                        .map(any -> rejection(cluster, workload)));
+    var found = new ArrayList<Weakness>();
+    for (KubeWorkload workload : cluster.lasting().toList()) {
+      if (isShort(cluster.state(), workload)) {
+        shortage(cluster, workload).ifPresent(found::add);
+      } else if (rejected.contains(cluster.state().object(workload).uid())
+          && wasNotReproduced(cluster, workload)) {
+        found.add(rejection(cluster, workload));
+      }
+    }
+    return found.stream();
   }
 
   private static boolean isShort(KubeState state, KubeWorkload workload) {
@@ -71,28 +71,25 @@ final class NotRunningRule {
     if (UnfinishedRolloutRule.applies(state, workload)) {
       return Optional.empty();
     }
-    List<Tree> pending = state.pending(workload);
+
     Harm.Reason reason = PodShortfalls.reason(state, workload);
     // Programs that fail alike may still do so for different reasons.
     boolean ofProgram = reason.is(Cause.PROGRAM);
+    String desired = Prose.count(state.desired(workload), "pod");
+    String text =
+        "%s has %s of %s ready: %s.".formatted(workload.label(), ready, desired, reason.text());
+    Severity severity = ready == 0 ? Severity.CRITICAL : Severity.HIGH;
+    String subject = cluster.subject(workload);
+    Weakness weakness =
+        new Weakness(KubeAuditRule.NOT_RUNNING, severity, subject, text, pods(state, workload))
+            .curedBy(() -> remedies(cluster, workload))
+            .dependingOn(doubts(cluster, workload))
+            .causedBy(ofProgram ? Harm.Reason.NONE : reason);
     return Optional.of(
-        new Weakness(
-                KubeAuditRule.NOT_RUNNING,
-                ready == 0 ? Severity.CRITICAL : Severity.HIGH,
-                cluster.subject(workload),
-                "%s has %s of %s ready: %s."
-                    .formatted(
-                        workload.label(),
-                        ready,
-                        Prose.count(state.desired(workload), "pod"),
-                        reason.text()),
-                pods(state, workload),
-                () -> remedies(cluster, workload),
-                pending.isEmpty()
-                    ? "The pods' events and logs show the cause."
-                    : "Or provide a node that meets its requirements.",
-                doubts(cluster, workload))
-            .causedBy(ofProgram ? Harm.Reason.NONE : reason));
+        state.pending(workload).isEmpty()
+            ? weakness.advising(
+                Weakness.AdviceRole.DIAGNOSIS, "The pods' events and logs show the cause.")
+            : weakness.advising("Or provide a node that meets its requirements."));
   }
 
   /** Returns what may admit or place a workload's missing pods in the real cluster. */

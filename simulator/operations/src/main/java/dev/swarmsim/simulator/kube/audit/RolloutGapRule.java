@@ -3,6 +3,8 @@ package dev.swarmsim.simulator.kube.audit;
 import dev.swarmsim.kubernetes.object.Percentages;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.audit.Event;
+import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.kube.harm.PodLevels;
@@ -47,21 +49,17 @@ final class RolloutGapRule {
             "RollingUpdate",
             "rollingUpdate",
             Tree.of("maxSurge", 1, "maxUnavailable", replicas == 1 ? 0 : 1));
-    return Optional.of(
-        new Weakness(
-            KubeAuditRule.UPDATE_GAP,
-            Severity.MEDIUM,
-            cluster.subject(workload),
-            "An update of %s stops %s before a new one is ready."
-                .formatted(
-                    workload.label(),
-                    replicas == 1 ? "its only pod" : "all its " + replicas + " pods"),
-            KubeTrial.rollout(
-                workload, run -> run.gap(workload).or(() -> run.unfinished(workload))),
-            () ->
-                List.of(
-                    KubectlRemedies.set(object, "spec.strategy", strategy)
-                        .provided("Two versions must be able to run together.")),
-            ""));
+    Remedy remedy =
+        KubectlRemedies.set(object, "spec.strategy", strategy)
+            .provided("Two versions must be able to run together.");
+    String pods = replicas == 1 ? "its only pod" : "all its " + replicas + " pods";
+    String text =
+        "An update of %s stops %s before a new one is ready.".formatted(workload.label(), pods);
+    Weakness.Trial trial =
+        Event.of(Event.Kind.UPDATE, workload.subject())
+            .shows(run -> run.gap(workload.subject()).or(() -> run.unfinished(workload.subject())));
+    String subject = cluster.subject(workload);
+    var weakness = new Weakness(KubeAuditRule.UPDATE_GAP, Severity.MEDIUM, subject, text, trial);
+    return Optional.of(weakness.curedBy(() -> List.of(remedy)));
   }
 }

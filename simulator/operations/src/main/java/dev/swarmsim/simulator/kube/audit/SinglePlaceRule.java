@@ -3,13 +3,13 @@ package dev.swarmsim.simulator.kube.audit;
 import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.audit.Event;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.survive.Loss;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -36,55 +36,45 @@ final class SinglePlaceRule {
   }
 
   private static Optional<Weakness> find(AuditedKube cluster, KubeWorkload workload) {
-    Tree pod = cluster.sample(workload);
     // A failure that costs the quorum is a finding of its own.
     return confinement(cluster, workload)
         .filter(loss -> !workload.is(ApiKind.POD) && cluster.keepsQuorum(loss))
-        .map(
-            loss -> {
-              KubeTrial trial = KubeTrial.powerCut(loss, run -> run.outage(workload));
-              var doubts = new ArrayList<>(cluster.placementDoubts(pod, cluster.lostZones(loss)));
-              cluster
-                  .unknowns()
-                  .ofController(cluster.state(), workload)
-                  .filter(any -> !PodTraits.isReplaced(pod))
-                  .ifPresent(doubts::add);
-              if (AuditedKube.covers(loss, cluster.open(pod))) {
-                return new Weakness(
-                    KubeAuditRule.SINGLE_PLACE,
-                    AuditedKube.isNode(loss) ? Severity.HIGH : Severity.MEDIUM,
-                    loss.name(),
-                    "New pods can run %s alone: the other nodes are cordoned or tainted."
-                        .formatted(AuditedKube.at(loss)),
-                    trial,
-                    () -> KubectlRemedies.uncordon(cluster).toList(),
-                    "Or add a node.",
-                    doubts);
-              }
-              boolean hasData = !PodTraits.dataVolumes(pod).isEmpty();
-              return new Weakness(
-                  KubeAuditRule.SINGLE_PLACE,
-                  hasData || !AuditedKube.isNode(loss) ? Severity.MEDIUM : Severity.HIGH,
-                  cluster.subject(workload),
-                  "%s can run %s alone, because of its %s."
-                      .formatted(
-                          workload.label(),
-                          AuditedKube.at(loss),
-                          pod.has("spec." + Nodes.REQUIRED_AFFINITY)
-                              ? "node affinity"
-                              : "nodeSelector"),
-                  trial,
-                  () ->
-                      hasData
-                          ? List.of()
-                          : KubectlRemedies.morePlaces(
-                                  cluster, cluster.state().object(workload), pod, loss.nodes())
-                              .toList(),
-                  hasData
-                      ? "If the program must stay with its data, replicate or back up the data, and"
-                          + " waive this."
-                      : "Or add a node on which the program can run.",
-                  doubts);
-            });
+        .map(loss -> weakness(cluster, workload, loss));
+  }
+
+  private static Weakness weakness(AuditedKube cluster, KubeWorkload workload, Loss<Tree> loss) {
+    Tree pod = cluster.sample(workload);
+    Weakness.Trial trial =
+        Event.loss(loss, Tree::name).shows(run -> run.outage(workload.subject()));
+    var doubts = new ArrayList<>(cluster.placementDoubts(pod, cluster.lostZones(loss)));
+    if (!PodTraits.isReplaced(pod)) {
+      cluster.unknowns().ofController(cluster.state(), workload).ifPresent(doubts::add);
+    }
+    String place = AuditedKube.at(loss);
+    Severity severity = AuditedKube.isNode(loss) ? Severity.HIGH : Severity.MEDIUM;
+    if (AuditedKube.covers(loss, cluster.open(pod))) {
+      String text =
+          "New pods can run " + place + " alone: the other nodes are cordoned or tainted.";
+      return new Weakness(KubeAuditRule.SINGLE_PLACE, severity, loss.name(), text, trial)
+          .curedBy(() -> KubectlRemedies.uncordon(cluster).toList())
+          .advising("Or add a node.")
+          .dependingOn(doubts);
+    }
+    String setting = pod.has("spec." + Nodes.REQUIRED_AFFINITY) ? "node affinity" : "nodeSelector";
+    String text =
+        "%s can run %s alone, because of its %s.".formatted(workload.label(), place, setting);
+    String subject = cluster.subject(workload);
+    if (!PodTraits.dataVolumes(pod).isEmpty()) {
+      return new Weakness(KubeAuditRule.SINGLE_PLACE, Severity.MEDIUM, subject, text, trial)
+          .advising(
+              "If the program must stay with its data, replicate or back up the data, and waive"
+                  + " this.")
+          .dependingOn(doubts);
+    }
+    Tree object = cluster.state().object(workload);
+    return new Weakness(KubeAuditRule.SINGLE_PLACE, severity, subject, text, trial)
+        .curedBy(() -> KubectlRemedies.morePlaces(cluster, object, pod, loss.nodes()).toList())
+        .advising("Or add a node on which the program can run.")
+        .dependingOn(doubts);
   }
 }

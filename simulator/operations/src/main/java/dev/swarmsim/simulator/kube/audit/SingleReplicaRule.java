@@ -1,9 +1,12 @@
 package dev.swarmsim.simulator.kube.audit;
 
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.simulator.audit.Event;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
+import dev.swarmsim.simulator.survive.Loss;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,21 +23,19 @@ final class SingleReplicaRule {
     if (cluster.state().desired(workload) != 1 || !PodTraits.isReplaced(cluster.sample(workload))) {
       return Optional.empty();
     }
-    return PodTraits.asServer(cluster, workload)
-        .flatMap(
-            entrance ->
-                cluster
-                    .commonPlace(workload)
-                    .map(
-                        loss ->
-                            new Weakness(
-                                KubeAuditRule.SINGLE_REPLICA,
-                                Severity.MEDIUM,
-                                cluster.subject(workload),
-                                "%s %s and has one replica.".formatted(workload.label(), entrance),
-                                KubeTrial.powerCut(loss, run -> run.gap(workload)),
-                                () -> remedies(cluster, workload),
-                                "")));
+    Optional<String> entrance = PodTraits.asServer(cluster, workload);
+    Optional<Loss<Tree>> place =
+        entrance.isEmpty() ? Optional.empty() : cluster.commonPlace(workload);
+    if (place.isEmpty()) {
+      return Optional.empty();
+    }
+    String subject = cluster.subject(workload);
+    String text = "%s %s and has one replica.".formatted(workload.label(), entrance.get());
+    Weakness.Trial trial =
+        Event.loss(place.get(), Tree::name).shows(run -> run.gap(workload.subject()));
+    var weakness =
+        new Weakness(KubeAuditRule.SINGLE_REPLICA, Severity.MEDIUM, subject, text, trial);
+    return Optional.of(weakness.curedBy(() -> remedies(cluster, workload)));
   }
 
   private static List<Remedy> remedies(AuditedKube cluster, KubeWorkload workload) {
@@ -44,15 +45,12 @@ final class SingleReplicaRule {
     Remedy scale =
         KubectlRemedies.scale(cluster, workload, 2)
             .provided("Two copies of the program must be able to run side by side.");
-    return Stream.concat(
-            Stream.of(scale),
-            KubectlRemedies.spread(cluster, workload).stream()
-                .limit(1)
-                .map(
-                    spread ->
-                        spread
-                            .then(scale)
-                            .inSource(spread.source() + "; in that " + scale.source())))
-        .toList();
+    List<Remedy> spread = KubectlRemedies.spread(cluster, workload);
+    if (spread.isEmpty()) {
+      return List.of(scale);
+    }
+    Remedy first = spread.getFirst();
+    return List.of(
+        scale, first.then(scale).inSource(first.source() + "; in that " + scale.source()));
   }
 }

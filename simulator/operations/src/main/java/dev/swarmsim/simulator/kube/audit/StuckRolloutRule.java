@@ -6,7 +6,10 @@ import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Quantity;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.rules.QuotaScopes;
+import dev.swarmsim.kubernetes.scheduling.PlacementModel;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.audit.Event;
+import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.kube.harm.PodLevels;
@@ -65,48 +68,38 @@ final class StuckRolloutRule {
         .flatMap(pod -> cluster.model().refusal(PodTraits.successor(pod)).stream())
         .filter(refusal -> workload.is(ApiKind.DAEMON_SET) || !cluster.growsFor(refusal.pod()))
         .findFirst()
-        .map(
-            refusal -> {
-              var doubts = new ArrayList<String>();
-              boolean byZone =
-                  refusal
-                      .pod()
-                      .tree("spec.affinity.podAntiAffinity")
-                      .trees("requiredDuringSchedulingIgnoredDuringExecution")
-                      .stream()
-                      .anyMatch(term -> !term.text("topologyKey").equals(Nodes.HOSTNAME));
-              // A new node is in one of the same zones.
-              if (!workload.is(ApiKind.DAEMON_SET)
-                  && (refusal.lacksRoom() || !byZone)
-                  && refusal.reasons().stream().noneMatch(KubeMessages::blamesExclusiveClaim)) {
-                doubts.addAll(cluster.placementDoubts(refusal.pod(), List.of()));
-                doubts.addAll(cluster.nodeDoubts());
-              }
-              if (cluster.liveNodes().stream()
-                  .noneMatch(node -> Nodes.isSelected(refusal.pod().tree("spec"), node))) {
-                return weakness(
-                        cluster,
-                        workload,
-                        "no node has the labels that its pods select any more",
-                        "")
-                    .curedBy(
-                        () ->
-                            KubectlRemedies.morePlaces(
-                                    cluster,
-                                    cluster.state().object(workload),
-                                    refusal.pod(),
-                                    List.of())
-                                .toList(),
-                        "Or give a node these labels.")
-                    .dependingOn(doubts);
-              }
-              return weakness(
-                      cluster,
-                      workload,
-                      "no node takes an extra pod",
-                      "Or make room for one more pod.")
-                  .dependingOn(doubts);
-            });
+        .map(refusal -> unplaced(cluster, workload, refusal));
+  }
+
+  private static Weakness unplaced(
+      AuditedKube cluster, KubeWorkload workload, PlacementModel.Unplaced refusal) {
+    var doubts = new ArrayList<String>();
+    boolean byZone =
+        refusal
+            .pod()
+            .tree("spec.affinity.podAntiAffinity")
+            .trees("requiredDuringSchedulingIgnoredDuringExecution")
+            .stream()
+            .anyMatch(term -> !term.text("topologyKey").equals(Nodes.HOSTNAME));
+    // A new node is in one of the same zones.
+    if (!workload.is(ApiKind.DAEMON_SET)
+        && (refusal.lacksRoom() || !byZone)
+        && refusal.reasons().stream().noneMatch(KubeMessages::blamesExclusiveClaim)) {
+      doubts.addAll(cluster.placementDoubts(refusal.pod(), List.of()));
+      doubts.addAll(cluster.nodeDoubts());
+    }
+
+    Tree pod = refusal.pod();
+    if (cluster.liveNodes().stream().anyMatch(node -> Nodes.isSelected(pod.tree("spec"), node))) {
+      return weakness(cluster, workload, "no node takes an extra pod")
+          .advising("Or make room for one more pod.")
+          .dependingOn(doubts);
+    }
+    Tree object = cluster.state().object(workload);
+    return weakness(cluster, workload, "no node has the labels that its pods select any more")
+        .curedBy(() -> KubectlRemedies.morePlaces(cluster, object, pod, List.of()).toList())
+        .advising("Or give a node these labels.")
+        .dependingOn(doubts);
   }
 
   private static Optional<Weakness> noQuota(AuditedKube cluster, KubeWorkload workload) {
@@ -114,48 +107,42 @@ final class StuckRolloutRule {
     var needed =
         new TreeMap<String, Quantity>(Map.of("pods", Quantity.of(1), "count/pods", Quantity.of(1)));
     needed.putAll(Pods.resources(pod, "requests"));
-    List.of("requests", "limits")
-        .forEach(
-            part ->
-                Pods.resources(pod, part)
-                    .forEach((name, amount) -> needed.put(part + "." + name, amount)));
-    return cluster.state().objects().in(ApiKind.QUOTA, workload.namespace()).stream()
-        .filter(quota -> QuotaScopes.include(quota, ApiKind.POD, pod))
-        .filter(
-            quota ->
-                quota.tree("spec.hard").keys().stream()
-                    .filter(needed::containsKey)
-                    .anyMatch(
-                        name ->
-                            Quantity.parse(quota.tree("status.used").value(name))
-                                    .plus(needed.get(name))
-                                    .compareTo(Quantity.parse(quota.tree("spec.hard").value(name)))
-                                > 0))
-        .findFirst()
-        .map(
-            quota ->
-                weakness(
-                    cluster,
-                    workload,
-                    "the quota " + quota.name() + " allows no extra pod",
-                    "Or raise the quota."));
+    for (String part : List.of("requests", "limits")) {
+      Pods.resources(pod, part).forEach((name, amount) -> needed.put(part + "." + name, amount));
+    }
+    for (Tree quota : cluster.state().objects().in(ApiKind.QUOTA, workload.namespace())) {
+      if (QuotaScopes.include(quota, ApiKind.POD, pod)
+          && needed.keySet().stream().anyMatch(name -> exceeds(quota, name, needed.get(name)))) {
+        String cause = "the quota " + quota.name() + " allows no extra pod";
+        return Optional.of(weakness(cluster, workload, cause).advising("Or raise the quota."));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean exceeds(Tree quota, String resource, Quantity more) {
+    Tree hard = quota.tree("spec.hard");
+    if (!hard.keys().contains(resource)) {
+      return false;
+    }
+    Quantity used = Quantity.parse(quota.tree("status.used").value(resource));
+    return used.plus(more).compareTo(Quantity.parse(hard.value(resource))) > 0;
+  }
+
+  private static Weakness weakness(AuditedKube cluster, KubeWorkload workload, String cause) {
+    Event update = Event.of(Event.Kind.UPDATE, workload.subject());
+    return weakness(
+            cluster, workload, cause, update.shows(run -> run.unfinished(workload.subject())))
+        .curedBy(() -> List.of(KubectlRemedies.stopFirst(cluster.state().object(workload))));
   }
 
   private static Weakness weakness(
-      AuditedKube cluster, KubeWorkload workload, String cause, String advice) {
+      AuditedKube cluster, KubeWorkload workload, String cause, Weakness.Trial trial) {
+    String text =
+        "%s starts a new pod before it stops an old one, and %s."
+            .formatted(workload.label(), cause);
     return new Weakness(
-        KubeAuditRule.UPDATE_STUCK,
-        Severity.HIGH,
-        cluster.subject(workload),
-        text(workload, cause),
-        KubeTrial.rollout(workload, run -> run.unfinished(workload)),
-        () -> List.of(KubectlRemedies.stopFirst(cluster.state().object(workload))),
-        advice);
-  }
-
-  private static String text(KubeWorkload workload, String cause) {
-    return "%s starts a new pod before it stops an old one, and %s."
-        .formatted(workload.label(), cause);
+        KubeAuditRule.UPDATE_STUCK, Severity.HIGH, cluster.subject(workload), text, trial);
   }
 
   /**
@@ -163,42 +150,33 @@ final class StuckRolloutRule {
    */
   private static Optional<Weakness> attached(AuditedKube cluster, KubeWorkload workload) {
     Tree pod = cluster.sample(workload);
-    String node = Pods.node(pod);
+    Optional<String> claim = PodTraits.diskClaim(cluster.state(), workload);
+    if (claim.isEmpty()
+        || !workload.is(ApiKind.DEPLOYMENT)
+        || cluster.reachable(pod).size() <= 1
+        || PodTraits.staysTogether(pod)) {
+      return Optional.empty();
+    }
+    Event update = Event.of(Event.Kind.UPDATE, workload.subject()).on(List.of(Pods.node(pod)));
+    var trial =
+        new Weakness.Trial(
+            update, "an update chooses another node", run -> run.unfinished(workload.subject()));
+    Weakness weakness =
+        weakness(cluster, workload, "its claim " + claim.get() + " is ReadWriteOnce", trial);
     // After Recreate, several new pods would be placed on several nodes.
-    boolean single = cluster.state().desired(workload) == 1;
-    Tree recreate =
-        Tree.EMPTY.with(
-            "spec.strategy", Tree.of("type", "Recreate", "rollingUpdate", Tree.Null.NULL));
-    return PodTraits.diskClaim(cluster.state(), workload)
-        .filter(
-            claim ->
-                workload.is(ApiKind.DEPLOYMENT)
-                    && cluster.reachable(pod).size() > 1
-                    && !PodTraits.staysTogether(pod))
-        .map(
-            claim ->
-                new Weakness(
-                    KubeAuditRule.UPDATE_STUCK,
-                    Severity.HIGH,
-                    cluster.subject(workload),
-                    text(workload, "its claim " + claim + " is ReadWriteOnce"),
-                    new KubeTrial(
-                        "rollout off " + node,
-                        "an update chooses another node",
-                        run -> {
-                          KubeTrial.type(run, List.of("cordon", node));
-                          KubeTrial.type(run, KubectlRemedies.on(workload, "rollout", "restart"));
-                        },
-                        run -> run.unfinished(workload)),
-                    () ->
-                        !single
-                            ? List.of()
-                            : List.of(
-                                KubectlRemedies.patch(
-                                        cluster.state().object(workload),
-                                        recreate,
-                                        "set spec.strategy: {type: Recreate}")
-                                    .provided("Each update then interrupts the program.")),
-                    single ? "Or use a volume that is ReadWriteMany." : OWN_CLAIMS));
+    if (cluster.state().desired(workload) != 1) {
+      return Optional.of(weakness.advising(OWN_CLAIMS));
+    }
+    Tree strategy = Tree.of("type", "Recreate", "rollingUpdate", Tree.Null.NULL);
+    Remedy recreate =
+        KubectlRemedies.patch(
+                cluster.state().object(workload),
+                Tree.EMPTY.with("spec.strategy", strategy),
+                "set spec.strategy: {type: Recreate}")
+            .provided("Each update then interrupts the program.");
+    return Optional.of(
+        weakness
+            .curedBy(() -> List.of(recreate))
+            .advising("Or use a volume that is ReadWriteMany."));
   }
 }

@@ -3,6 +3,8 @@ package dev.swarmsim.simulator.kube.audit;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.audit.Aftermath;
+import dev.swarmsim.simulator.audit.Event;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
@@ -11,6 +13,7 @@ import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.survive.Loss;
 import dev.swarmsim.simulator.text.Prose;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -42,39 +45,37 @@ final class TiedVolumeRule {
                 cluster.places(workload).stream(),
                 pods.stream().flatMap(pod -> cluster.reachable(pod).stream()))
             .toList();
-    return cluster
-        .covering(nodes)
-        .map(
-            loss -> {
-              boolean single = state.desired(workload) == 1;
-              return new Weakness(
-                  KubeAuditRule.VOLUME_TIED,
-                  single ? Severity.MEDIUM : Severity.HIGH,
-                  cluster.subject(workload),
-                  single
-                      ? "%s has one pod, and its volume keeps that pod %s."
-                          .formatted(workload.label(), AuditedKube.at(loss))
-                      : "All %s pods of %s are kept %s by their volumes."
-                          .formatted(pods.size(), workload.label(), AuditedKube.at(loss)),
-                  KubeTrial.powerCut(
-                      loss,
-                      run ->
-                          run.outage(workload)
-                              .map(
-                                  harm ->
-                                      workload.is(ApiKind.STATEFUL_SET)
-                                          ? "no pod is ready, and no other node can reach the data"
-                                          : harm)),
-                  () -> remedies(cluster, workload, loss),
-                  "Otherwise replicate the data, or use storage that every zone reaches. If the"
-                      + " outage is acceptable, waive this.",
-                  cluster
-                      .unknowns()
-                      .ofController(state, workload)
-                      .filter(any -> !PodTraits.isReplaced(pods.getFirst()))
-                      .stream()
-                      .toList());
-            });
+    return cluster.covering(nodes).map(loss -> weakness(cluster, workload, loss));
+  }
+
+  private static Weakness weakness(AuditedKube cluster, KubeWorkload workload, Loss<Tree> loss) {
+    KubeState state = cluster.state();
+    boolean single = state.desired(workload) == 1;
+    String place = AuditedKube.at(loss);
+    String text =
+        single
+            ? "%s has one pod, and its volume keeps that pod %s.".formatted(workload.label(), place)
+            : "All %s pods of %s are kept %s by their volumes."
+                .formatted(state.ready(workload).size(), workload.label(), place);
+    Optional<String> doubt =
+        PodTraits.isReplaced(cluster.sample(workload))
+            ? Optional.empty()
+            : cluster.unknowns().ofController(state, workload);
+    Weakness.Trial trial = Event.loss(loss, Tree::name).shows(run -> explain(run, workload));
+    Severity severity = single ? Severity.MEDIUM : Severity.HIGH;
+    return new Weakness(KubeAuditRule.VOLUME_TIED, severity, cluster.subject(workload), text, trial)
+        .curedBy(() -> remedies(cluster, workload, loss))
+        .advising(
+            "Otherwise replicate the data, or use storage that every zone reaches. If the outage is"
+                + " acceptable, waive this.")
+        .dependingOn(doubt.stream().toList());
+  }
+
+  private static Optional<String> explain(Aftermath run, KubeWorkload workload) {
+    Optional<String> outage = run.outage(workload.subject());
+    return outage.isPresent() && workload.is(ApiKind.STATEFUL_SET)
+        ? Optional.of("no pod is ready, and no other node can reach the data")
+        : outage;
   }
 
   /** The claim of an ephemeral volume is created again with its pod. */
@@ -90,48 +91,32 @@ final class TiedVolumeRule {
     int replicas = cluster.state().desired(workload);
     if (object.has("spec.volumeClaimTemplates")) {
       // A second pod of a program that runs alone would serve other data under the same name.
-      return replicas == 1
-          ? List.of()
-          : KubectlRemedies.spread(cluster, workload).stream()
-              .limit(1)
-              .map(
-                  spread -> {
-                    Remedy more = KubectlRemedies.scale(cluster, workload, replicas + 1);
-                    return spread
-                        .then(more)
-                        .inSource(spread.source() + ", and spec.replicas: " + (replicas + 1))
-                        .provided(
-                            "The program must copy the data to the new pod, and work without those "
-                                + AuditedKube.at(loss)
-                                + ".");
-                  })
-              .toList();
+      List<Remedy> spread = replicas == 1 ? List.of() : KubectlRemedies.spread(cluster, workload);
+      if (spread.isEmpty()) {
+        return List.of();
+      }
+      Remedy more = spread.getFirst().then(KubectlRemedies.scale(cluster, workload, replicas + 1));
+      String source = spread.getFirst().source() + ", and spec.replicas: " + (replicas + 1);
+      String condition = "The program must copy the data to the new pod, and work without those ";
+      return List.of(more.inSource(source).provided(condition + AuditedKube.at(loss) + "."));
     }
-    List<Tree> shared =
-        lastingClaims(object.tree("spec.template")).stream()
-            .map(
-                volume ->
-                    Tree.of(
-                        "name",
-                        volume.text("name"),
-                        "persistentVolumeClaim",
-                        Tree.Null.NULL,
-                        "nfs",
-                        Tree.of(
-                            "server",
-                            "NFS-SERVER",
-                            "path",
-                            "/EXPORT/" + volume.text("persistentVolumeClaim.claimName"))))
-            .toList();
-    return shared.isEmpty() || !workload.is(ApiKind.DEPLOYMENT) || !PodLevels.rolls(object)
-        ? List.of()
-        : List.of(
-            KubectlRemedies.patch(
-                    object,
-                    Tree.EMPTY.with(KubectlRemedies.POD + "volumes", shared),
-                    "replace the claim of the volume %s by storage that every zone reaches"
-                        .formatted(
-                            Prose.list(shared.stream().map(one -> one.text("name")).toList())))
-                .provided("Copy the data to your server first; the program must support NFS."));
+    var shared = new ArrayList<Tree>();
+    for (Tree volume : lastingClaims(object.tree("spec.template"))) {
+      String path = "/EXPORT/" + volume.text("persistentVolumeClaim.claimName");
+      Tree nfs = Tree.of("server", "NFS-SERVER", "path", path);
+      shared.add(
+          Tree.of(
+              "name", volume.text("name"), "persistentVolumeClaim", Tree.Null.NULL, "nfs", nfs));
+    }
+    if (shared.isEmpty() || !workload.is(ApiKind.DEPLOYMENT) || !PodLevels.rolls(object)) {
+      return List.of();
+    }
+    String names = Prose.list(shared.stream().map(one -> one.text("name")).toList());
+    String source =
+        "replace the claim of the volume " + names + " by storage that every zone reaches";
+    Tree patch = Tree.EMPTY.with(KubectlRemedies.POD + "volumes", shared);
+    return List.of(
+        KubectlRemedies.patch(object, patch, source)
+            .provided("Copy the data to your server first; the program must support NFS."));
   }
 }

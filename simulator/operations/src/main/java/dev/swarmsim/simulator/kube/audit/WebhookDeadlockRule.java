@@ -5,10 +5,11 @@ import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Selector;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.audit.Event;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
-import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.text.Prose;
@@ -60,28 +61,21 @@ final class WebhookDeadlockRule {
     Weakness.Proof proof =
         state.ready(first).isEmpty() || state.object(first).isEmpty()
             ? new Weakness.Visible(KubectlRemedies.on(configuration, "describe"))
-            : new KubeTrial(
-                "webhooks " + PodTraits.serviceKey(hook),
-                "all its pods are gone for a moment",
-                run -> install(run, configuration, hooks),
-                run -> restart(run, workloads),
-                0,
-                run ->
-                    run.outage(first)
-                        .map(
-                            any ->
-                                "none can start again: the API server fails to call the"
-                                    + " webhook"));
+            : trial(install(state, configuration, hooks), hook, workloads);
     return Optional.of(
-        new Weakness(
-            KubeAuditRule.WEBHOOK_DEADLOCK,
-            Severity.HIGH,
-            subject,
-            text,
-            proof,
-            () -> List.of(exempt(configuration, hooks)),
-            "Or exempt only its pods, with an objectSelector.",
-            doubts));
+        new Weakness(KubeAuditRule.WEBHOOK_DEADLOCK, Severity.HIGH, subject, text, proof)
+            .curedBy(() -> List.of(exempt(configuration, hooks)))
+            .advising("Or exempt only its pods, with an objectSelector.")
+            .dependingOn(doubts));
+  }
+
+  private static Weakness.Trial trial(List<String> setup, Tree hook, List<KubeWorkload> workloads) {
+    List<Harm.Subject> all = workloads.stream().map(KubeWorkload::subject).toList();
+    String harm = "none can start again: the API server fails to call the webhook";
+    return new Weakness.Trial(
+        new Event(Event.Kind.STOP, PodTraits.serviceKey(hook), List.of(), all, 0, List.of(setup)),
+        "all its pods are gone for a moment",
+        run -> run.outage(all.getFirst()).map(any -> harm));
   }
 
   private static boolean blocksItself(KubeState state, Tree hook) {
@@ -139,46 +133,15 @@ final class WebhookDeadlockRule {
    * A copy has no webhooks. These get only the rule for new pods, so that the trial's own commands
    * pass.
    */
-  private static void install(KubeRehearsal run, Tree configuration, List<Tree> hooks) {
-    Tree reduced =
-        ApiKind.of(configuration)
-            .orElseThrow()
-            .named("", configuration.name())
-            .put(
-                "webhooks",
-                hooks.stream()
-                    .map(
-                        hook ->
-                            hook.put("rules", rulesForNewPods(run.state(), hook))
-                                .put("matchConditions", null))
-                    .toList());
-    KubeTrial.type(run, List.of("apply", "-f", "-", "<<<", reduced.toString()));
-  }
-
-  /** After a deletion, a new pod could be admitted before the old ones have left the service. */
-  private static void restart(KubeRehearsal run, List<KubeWorkload> workloads) {
-    KubeState state = run.state();
-    var restore = new ArrayList<List<String>>();
-    for (KubeWorkload workload : workloads) {
-      Tree object = state.object(workload);
-      boolean scales = object.has("spec.replicas");
-      String path =
-          scales ? "spec.replicas" : KubectlRemedies.POD + "nodeSelector.swarmsim-stopped";
-      KubeTrial.type(
-          run,
-          (workload.is(ApiKind.POD)
-                  ? KubectlRemedies.command(object, "delete")
-                  : KubectlRemedies.set(object, path, scales ? (Object) 0 : "true"))
-              .commands()
-              .getFirst());
-      if (!workload.is(ApiKind.POD)) {
-        restore.addAll(
-            KubectlRemedies.set(object, path, scales ? object.at(path) : Tree.Null.NULL)
-                .commands());
-      }
-    }
-    run.settle();
-    restore.forEach(words -> KubeTrial.type(run, words));
+  private static List<String> install(KubeState state, Tree configuration, List<Tree> hooks) {
+    List<Tree> reduced =
+        hooks.stream()
+            .map(
+                hook ->
+                    hook.put("rules", rulesForNewPods(state, hook)).put("matchConditions", null))
+            .toList();
+    Tree named = ApiKind.of(configuration).orElseThrow().named("", configuration.name());
+    return List.of("apply", "-f", "-", "<<<", named.put("webhooks", reduced).toString());
   }
 
   private static Remedy exempt(Tree configuration, List<Tree> hooks) {

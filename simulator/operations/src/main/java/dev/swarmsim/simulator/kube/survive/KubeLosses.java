@@ -117,9 +117,11 @@ public final class KubeLosses implements LossStudy<Tree> {
     return loss.nodes().stream().map(Tree::name).collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Returns the zones that a failure names. The zone of a single node still gets new ones. */
-  public static List<String> zones(Loss<Tree> loss) {
-    return loss.parts().stream()
+  /**
+   * Returns the zones among the parts of a failure. The zone of a single node still gets new ones.
+   */
+  public static List<String> zones(List<String> parts) {
+    return parts.stream()
         .filter(part -> part.startsWith("zone=") || part.startsWith(Nodes.ZONE + "="))
         .map(part -> part.substring(part.indexOf('=') + 1))
         .toList();
@@ -268,7 +270,7 @@ public final class KubeLosses implements LossStudy<Tree> {
       for (Tree pod : fresh) {
         if (Pods.node(pod).isEmpty()) {
           return PodShortfalls.unscheduled(before, pod)
-              .dependingOn(unknowns.ofPending(before, pod, zones(loss)));
+              .dependingOn(unknowns.ofPending(before, pod, zones(loss.parts())));
         }
       }
       Harm.Reason reason = stuck.getOrDefault(workload, PodShortfalls.notCreated(before, workload));
@@ -283,7 +285,7 @@ public final class KubeLosses implements LossStudy<Tree> {
           !failing.containsKey(workload)
               && places.of(before.object(workload), before.ready(workload)).isEmpty();
       Harm.Reason reason =
-          next.reason().dependingOn(unknowns.ofPending(before, next.pod(), zones(loss)));
+          next.reason().dependingOn(unknowns.ofPending(before, next.pod(), zones(loss.parts())));
       seen.add(new Observation.FailedStart(workload.subject(), "pod", workedBefore, reason));
     }
   }
@@ -396,7 +398,8 @@ public final class KubeLosses implements LossStudy<Tree> {
     KubeState after = run.state();
     List<String> doubts = watch.doubts();
     ScenarioSpec scenario = run.scenario();
-    List<Harm> harms = new KubeObservations(run, watch).withoutZones(zones(loss)).finalHarms();
+    List<Harm> harms =
+        new KubeObservations(run, watch).withoutZones(zones(loss.parts())).finalHarms();
     return new LossRun(
         outcome(harms, after.objects(), names(loss), doubts),
         outcomes(loss).getFirst(),

@@ -12,6 +12,8 @@ import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.simulator.audit.Aftermath;
+import dev.swarmsim.simulator.audit.Event;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
@@ -116,23 +118,27 @@ final class AddressRule {
                 .count());
   }
 
-  private static WeaknessTrial growth(
+  private static Weakness.Trial growth(
       SwarmState state, String network, Service service, long more) {
-    return WeaknessTrial.command(
-        "growth of " + network,
+    Event growth = Event.of(Event.Kind.GROWTH, network, List.of(SwarmState.subject(service)));
+    return new Weakness.Trial(
+        growth.withAmount(state.desired(service) + more),
         name(service) + " gets " + Prose.count(more, "more replica"),
-        List.of("service", "scale", name(service) + "=" + (state.desired(service) + more)),
-        run -> {
-          if (Shortfalls.pending(run.after(), service).stream()
-              .anyMatch(task -> task.getStatus().getState() == TaskState.NEW)) {
-            return Optional.of("a task stays in the state New, without a message");
-          }
-          // The last addresses may go to tasks whose nodes then have none for their load balancers.
-          return run.on(service)
-              .filter(impact -> impact.failed() > 0)
-              .flatMap(impact -> Shortfalls.lastError(run.after(), service))
-              .map(error -> "tasks fail: " + error.text());
-        });
+        run -> explain(run, service));
+  }
+
+  private static Optional<String> explain(Aftermath run, Service service) {
+    var after = (SwarmState) run.after();
+    if (Shortfalls.pending(after, service).stream()
+        .anyMatch(task -> task.getStatus().getState() == TaskState.NEW)) {
+      return Optional.of("a task stays in the state New, without a message");
+    }
+    // The last addresses may go to tasks whose nodes then have none for their load balancers.
+    return run.impacts()
+        .apply(SwarmState.subject(service))
+        .filter(impact -> impact.failed() > 0)
+        .flatMap(impact -> Shortfalls.lastError(after, service))
+        .map(error -> "tasks fail: " + error.text());
   }
 
   /** Joining the new network first keeps the services connected, but takes a free address. */

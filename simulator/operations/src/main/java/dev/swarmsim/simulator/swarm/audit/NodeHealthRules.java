@@ -4,11 +4,10 @@ import dev.swarmsim.scheduler.Defaults;
 import dev.swarmsim.scheduler.model.ClusterSpec;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeStatus;
+import dev.swarmsim.simulator.audit.Event;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
-import dev.swarmsim.simulator.scenario.NodeFault;
-import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
 import dev.swarmsim.simulator.text.Prose;
 import java.time.Duration;
@@ -43,7 +42,9 @@ final class NodeHealthRules {
                 node ->
                     down(swarm, node, SwarmRule.CERTIFICATE, Severity.MEDIUM, expiry(swarm, node)));
     return Stream.concat(
-        Stream.of(root(swarm), shortValidity(swarm)).flatMap(Optional::stream), ofNodes);
+        Stream.of(swarm.rootValidity().map(NodeHealthRules::root), shortValidity(swarm))
+            .flatMap(Optional::stream),
+        ofNodes);
   }
 
   private static Stream<Node> downNodes(AuditedSwarm swarm) {
@@ -108,32 +109,21 @@ final class NodeHealthRules {
                 : "expires in " + words(earliest) + " to " + words(latest));
   }
 
-  private static Optional<Weakness> root(AuditedSwarm swarm) {
-    return swarm
-        .rootValidity()
-        .map(
-            left ->
-                new Weakness(
-                    SwarmRule.CERTIFICATE,
-                    left.compareTo(MONTH) < 0
-                        ? Severity.CRITICAL
-                        : left.compareTo(QUARTER) < 0 ? Severity.HIGH : Severity.LOW,
-                    "root-ca",
-                    "The root certificate %s. Without a valid one, no node can connect to another."
-                        .formatted(
-                            left.isNegative()
-                                ? "has expired"
-                                : "expires " + words(left) + " after the import"),
-                    new Weakness.Visible("swarm", "ca"),
-                    () ->
-                        left.isNegative()
-                            ? List.of()
-                            : List.of(
-                                Remedy.of("swarm", "ca", "--rotate")
-                                    .provided(
-                                        "This creates a self-signed root and new join tokens.")),
-                    "To keep your own authority, rotate with --ca-cert and --ca-key. A rotation"
-                        + " ends only when all nodes are up."));
+  private static Weakness root(Duration left) {
+    Severity later = left.compareTo(QUARTER) < 0 ? Severity.HIGH : Severity.LOW;
+    Severity severity = left.compareTo(MONTH) < 0 ? Severity.CRITICAL : later;
+    String end = left.isNegative() ? "has expired" : "expires " + words(left) + " after the import";
+    String text =
+        "The root certificate " + end + ". Without a valid one, no node can connect to another.";
+    Remedy rotate =
+        Remedy.of("swarm", "ca", "--rotate")
+            .provided("This creates a self-signed root and new join tokens.");
+    var proof = new Weakness.Visible("swarm", "ca");
+    return new Weakness(SwarmRule.CERTIFICATE, severity, "root-ca", text, proof)
+        .curedBy(() -> left.isNegative() ? List.of() : List.of(rotate))
+        .advising(
+            "To keep your own authority, rotate with --ca-cert and --ca-key. A rotation ends only"
+                + " when all nodes are up.");
   }
 
   private static Optional<Weakness> shortValidity(AuditedSwarm swarm) {
@@ -147,25 +137,9 @@ final class NodeHealthRules {
             Comparator.comparing(SwarmState::isManager).thenComparing(swarm.state()::leads));
     String name = swarm.state().name(node);
     Duration outage = validity.multipliedBy(2);
-    var trial =
-        new WeaknessTrial(
-            "outage",
-            name + " is off for " + words(outage),
-            run -> {
-              // Certificates get a new validity only when they are renewed.
-              run.skip(validity.toNanos());
-              run.shutDown(name);
-              run.skip(outage.toNanos());
-              run.inject(new NodeFault.Restart(new Target.Node(name)));
-            },
-            0,
-            run ->
-                Optional.of("its certificate has expired, and the node cannot return")
-                    .filter(
-                        text ->
-                            !run.after().hasQuorum()
-                                || run.after().node(name).getStatus().getState()
-                                    != NodeStatus.State.READY));
+    Event event = Event.of(Event.Kind.OUTAGE, name, List.of()).withAmount(outage.toNanos());
+    String clause = name + " is off for " + words(outage);
+    var trial = new Weakness.Trial(event, clause, run -> lockedOut((SwarmState) run.after(), name));
     return Optional.of(
         new Weakness(
             SwarmRule.CERTIFICATE,
@@ -179,6 +153,12 @@ final class NodeHealthRules {
                     Remedy.of("swarm", "update", "--cert-expiry", "2160h")
                         .provided("Each node gets the new validity at its next renewal.")),
             ""));
+  }
+
+  private static Optional<String> lockedOut(SwarmState after, String node) {
+    return after.hasQuorum() && after.node(node).getStatus().getState() == NodeStatus.State.READY
+        ? Optional.empty()
+        : Optional.of("its certificate has expired, and the node cannot return");
   }
 
   /** Rounds down to days, hours, minutes or seconds. */

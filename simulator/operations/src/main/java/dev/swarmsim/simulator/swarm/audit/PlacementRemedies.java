@@ -46,15 +46,10 @@ final class PlacementRemedies {
       constraint = (reference.equals(node.getId()) ? "node.id==" : "node.hostname==") + reference;
     } else {
       String label = name(service) + ".data";
-      places.forEach(
-          node ->
-              labelling.add(
-                  List.of(
-                      "node",
-                      "update",
-                      "--label-add",
-                      label + "=true",
-                      swarm.state().reference(node))));
+      for (Node node : places) {
+        String reference = swarm.state().reference(node);
+        labelling.add(List.of("node", "update", "--label-add", label + "=true", reference));
+      }
       constraint = "node.labels." + label + "==true";
     }
     return new Remedy(labelling, "", "")
@@ -89,42 +84,7 @@ final class PlacementRemedies {
     }
     var remedies = new ArrayList<Remedy>();
     for (String constraint : constraints) {
-      Matcher label = LABEL.matcher(constraint);
-      if (label.matches()) {
-        Set<String> otherwiseEligible = swarm.headroom().eligibleIdsWithout(service, constraint);
-        swarm.liveNodes().stream()
-            .filter(
-                node ->
-                    node.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE
-                        && !confined.contains(node))
-            .filter(
-                node ->
-                    !node.getSpec().getAnnotations().containsLabels(label.group(1))
-                        && !swarm.labels().contains(label.group(1)))
-            .max(
-                Comparator.comparing((Node node) -> otherwiseEligible.contains(node.getId()))
-                    .thenComparing(
-                        node ->
-                            swarm.zones().stream()
-                                .noneMatch(
-                                    zone ->
-                                        zone.nodes().contains(node)
-                                            && !Collections.disjoint(zone.nodes(), confined)))
-                    .thenComparingLong(node -> swarm.state().usage(node).available().memoryBytes()))
-            .ifPresent(
-                node ->
-                    remedies.add(
-                        Remedy.of(
-                                "node",
-                                "update",
-                                "--label-add",
-                                label.group(1) + "=" + label.group(2),
-                                swarm.state().reference(node))
-                            .provided(
-                                "The label must be true of "
-                                    + swarm.state().name(node)
-                                    + "; any other node that deserves the label does as well.")));
-      }
+      label(swarm, service, constraint, confined).ifPresent(remedies::add);
     }
     remedies.addAll(activation(swarm));
     if (!removable.isEmpty()) {
@@ -140,19 +100,49 @@ final class PlacementRemedies {
       return remedies;
     }
     Remedy spread = spread(swarm, service).getFirst();
-    return remedies.stream()
-        .map(
-            remedy ->
-                remedy
-                    .then(spread)
-                    .provided(remedy.condition())
-                    .inSource(
-                        ofStack(
-                            service,
-                            Stream.of(remedy.source(), spread.source())
-                                .filter(text -> !text.isEmpty())
-                                .collect(Collectors.joining(", and ")))))
-        .toList();
+    remedies.replaceAll(
+        remedy -> {
+          String source = joined(", and ", remedy.source(), spread.source());
+          return remedy
+              .then(spread)
+              .provided(remedy.condition())
+              .inSource(ofStack(service, source));
+        });
+    return remedies;
+  }
+
+  /** Gives the label of a constraint to one more node, in another zone if possible. */
+  private static Optional<Remedy> label(
+      AuditedSwarm swarm, Service service, String constraint, List<Node> confined) {
+    Matcher label = LABEL.matcher(constraint);
+    if (!label.matches() || swarm.labels().contains(label.group(1))) {
+      return Optional.empty();
+    }
+    Set<String> otherwiseEligible = swarm.headroom().eligibleIdsWithout(service, constraint);
+    List<Loss<Node>> used =
+        swarm.zones().stream()
+            .filter(zone -> !Collections.disjoint(zone.nodes(), confined))
+            .toList();
+    Comparator<Node> fitness =
+        Comparator.comparing((Node node) -> otherwiseEligible.contains(node.getId()))
+            .thenComparing(node -> used.stream().noneMatch(zone -> zone.nodes().contains(node)))
+            .thenComparingLong(node -> swarm.state().usage(node).available().memoryBytes());
+    return swarm.liveNodes().stream()
+        .filter(node -> isActive(node) && !confined.contains(node))
+        .filter(node -> !node.getSpec().getAnnotations().containsLabels(label.group(1)))
+        .max(fitness)
+        .map(node -> addLabel(swarm.state(), node, label.group(1) + "=" + label.group(2)));
+  }
+
+  private static Remedy addLabel(SwarmState state, Node node, String label) {
+    return Remedy.of("node", "update", "--label-add", label, state.reference(node))
+        .provided(
+            "The label must be true of %s; any other node that deserves the label does as well."
+                .formatted(state.name(node)));
+  }
+
+  private static boolean isActive(Node node) {
+    return node.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE;
   }
 
   private static List<String> removals(List<String> constraints) {
@@ -171,8 +161,12 @@ final class PlacementRemedies {
             + " it.";
   }
 
-  static String sentences(String... parts) {
-    return Stream.of(parts).filter(text -> !text.isEmpty()).collect(Collectors.joining(" "));
+  private static String sentences(String... parts) {
+    return joined(" ", parts);
+  }
+
+  private static String joined(String separator, String... parts) {
+    return Stream.of(parts).filter(text -> !text.isEmpty()).collect(Collectors.joining(separator));
   }
 
   private static Remedy shareVolumes(
@@ -230,27 +224,18 @@ final class PlacementRemedies {
   private static List<Remedy> activation(AuditedSwarm swarm) {
     List<Node> idle =
         swarm.liveNodes().stream()
-            .filter(
-                node ->
-                    node.getSpec().getAvailability() != NodeSpec.Availability.ACTIVE
-                        && !SwarmState.isManager(node))
+            .filter(node -> !isActive(node) && !SwarmState.isManager(node))
             .toList();
-    return idle.isEmpty()
-        ? List.of()
-        : List.of(
-            new Remedy(
-                idle.stream()
-                    .map(
-                        node ->
-                            List.of(
-                                "node",
-                                "update",
-                                "--availability",
-                                "active",
-                                swarm.state().reference(node)))
-                    .toList(),
-                "The maintenance of " + swarm.names(idle) + " must be over.",
-                ""));
+    if (idle.isEmpty()) {
+      return List.of();
+    }
+    var commands = new ArrayList<List<String>>();
+    for (Node node : idle) {
+      commands.add(
+          List.of("node", "update", "--availability", "active", swarm.state().reference(node)));
+    }
+    return List.of(
+        new Remedy(commands, "The maintenance of " + swarm.names(idle) + " must be over.", ""));
   }
 
   /** Activates idle workers, or lowers the reservation of the scarcer resource step by step. */
@@ -275,6 +260,19 @@ final class PlacementRemedies {
       }
     }
     return remedies;
+  }
+
+  /** Scales a service to two replicas, if necessary in different zones. */
+  static List<Remedy> secondReplica(AuditedSwarm swarm, Service service) {
+    String condition = "Two copies of the program must be able to run side by side.";
+    Remedy scale =
+        DockerRemedies.scale(service, 2).provided(sentences(condition, volumeCondition(service)));
+    Optional<Remedy> preference = zonePreference(swarm, service);
+    if (preference.isEmpty()) {
+      return List.of(scale);
+    }
+    String source = ofStack(service, scale.source() + ", and " + preference.get().source());
+    return List.of(scale, preference.get().then(scale.inSource(source)));
   }
 
   /** Restarts the tasks, so that the scheduler spreads them. */

@@ -1,17 +1,18 @@
 package dev.swarmsim.simulator.swarm.audit;
 
-import static dev.swarmsim.simulator.swarm.audit.DockerRemedies.ofStack;
 import static dev.swarmsim.simulator.swarm.audit.ServiceTraits.name;
 
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
-import dev.swarmsim.simulator.audit.Remedy;
+import dev.swarmsim.simulator.audit.Aftermath;
+import dev.swarmsim.simulator.audit.Event;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.survive.Loss;
+import dev.swarmsim.simulator.swarm.rehearsal.Impact;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.List;
@@ -30,21 +31,8 @@ final class PlacementRules {
     List<Node> places = swarm.places(service);
     String volumes = Prose.list(SwarmState.localVolumes(service));
     Node drained = places.getFirst();
-    WeaknessTrial trial =
-        WeaknessTrial.command(
-            "drain " + state.name(drained),
-            state.name(drained) + " is drained",
-            List.of("node", "update", "--availability", "drain", state.reference(drained)),
-            run ->
-                run.harmed(service, Harm.Kind.DATA_LEFT).stream()
-                    .flatMap(impact -> impact.started().stream())
-                    .map(Task::getNodeId)
-                    .filter(id -> places.stream().noneMatch(node -> node.getId().equals(id)))
-                    .findFirst()
-                    .map(
-                        id ->
-                            "a task starts on %s, without the data of %s"
-                                .formatted(state.name(id), state.name(drained))));
+    Weakness.Trial trial =
+        Event.drain(state.name(drained), drained.getId()).shows(run -> moved(run, service, places));
     return Optional.of(
         new Weakness(
             SwarmRule.DATA_LEFT_BEHIND,
@@ -57,6 +45,17 @@ final class PlacementRules {
             "Or use shared storage. If the data can be lost, waive this."));
   }
 
+  private static Optional<String> moved(Aftermath run, Service service, List<Node> places) {
+    var state = (SwarmState) run.before();
+    String drained = state.name(places.getFirst());
+    return run.harmed(SwarmState.subject(service), Harm.Kind.DATA_LEFT).stream()
+        .flatMap(impact -> Impact.of(impact).started().stream())
+        .map(Task::getNodeId)
+        .filter(id -> places.stream().noneMatch(node -> node.getId().equals(id)))
+        .findFirst()
+        .map(id -> "a task starts on " + state.name(id) + ", without the data of " + drained);
+  }
+
   /** Returns whether a new task of a service can start on a node that lacks its local volume. */
   static boolean mayLeaveData(AuditedSwarm swarm, Service service) {
     return swarm.runs(service)
@@ -66,32 +65,26 @@ final class PlacementRules {
   }
 
   static Optional<Weakness> singlePlace(AuditedSwarm swarm, Service service) {
-    return confinement(swarm, service)
-        .map(
-            loss -> {
-              List<String> constraints = ServiceTraits.constraints(service);
+    return confinement(swarm, service).map(loss -> confined(swarm, service, loss));
+  }
 
-              return new Weakness(
-                  SwarmRule.SINGLE_PLACE,
-                  ServiceTraits.writesMounts(service) || !AuditedSwarm.isNode(loss)
-                      ? Severity.MEDIUM
-                      : Severity.HIGH,
-                  name(service),
-                  "%s can run %s %s alone: %s."
-                      .formatted(
-                          name(service),
-                          AuditedSwarm.isNode(loss) ? "on" : "in",
-                          loss.name(),
-                          constraints.isEmpty()
-                              ? "no other node is active and has its platform and plugins"
-                              : String.join(", ", constraints)),
-                  WeaknessTrial.powerCut(loss, run -> run.shortage(service)),
-                  () -> PlacementRemedies.morePlaces(swarm, service, loss.nodes()),
-                  ServiceTraits.needsData(service)
-                      ? "If the program must stay with its data, replicate or back up the data, and"
-                          + " waive this."
-                      : "Or add a node on which the program can run.");
-            });
+  private static Weakness confined(AuditedSwarm swarm, Service service, Loss<Node> loss) {
+    List<String> constraints = ServiceTraits.constraints(service);
+    String why =
+        constraints.isEmpty()
+            ? "no other node is active and has its platform and plugins"
+            : String.join(", ", constraints);
+    String text = "%s can run %s alone: %s.".formatted(name(service), at(loss), why);
+    boolean lesser = ServiceTraits.writesMounts(service) || !AuditedSwarm.isNode(loss);
+    Severity severity = lesser ? Severity.MEDIUM : Severity.HIGH;
+    Weakness.Trial trial = shortage(loss, service);
+    return new Weakness(SwarmRule.SINGLE_PLACE, severity, name(service), text, trial)
+        .curedBy(() -> PlacementRemedies.morePlaces(swarm, service, loss.nodes()))
+        .advising(
+            ServiceTraits.needsData(service)
+                ? "If the program must stay with its data, replicate or back up the data, and"
+                    + " waive this."
+                : "Or add a node on which the program can run.");
   }
 
   /** A service that needs the only manager is part of the finding about the quorum. */
@@ -111,26 +104,24 @@ final class PlacementRules {
   }
 
   static Optional<Weakness> noRoom(AuditedSwarm swarm, Service service) {
-    return swarm
-        .setback(service, Cause.NO_ROOM)
-        .filter(
-            setback ->
-                service.getSpec().hasReplicated()
-                    && !setback.loss().nodes().containsAll(swarm.eligible(service)))
-        .filter(setback -> swarm.headroom().hasFreeSlots(service, setback.loss().nodes()))
-        .map(
-            setback ->
-                new Weakness(
-                    SwarmRule.NO_ROOM,
-                    AuditedSwarm.isNode(setback.loss()) || setback.shortage().running() == 0
-                        ? Severity.HIGH
-                        : Severity.MEDIUM,
-                    name(service),
-                    "Without %s, the other nodes have no room for the reservations of %s."
-                        .formatted(setback.loss().name(), name(service)),
-                    WeaknessTrial.powerCut(setback.loss(), run -> run.shortage(service)),
-                    () -> PlacementRemedies.moreRoom(swarm, service),
-                    "Or add a node."));
+    Optional<AuditedSwarm.Setback> setback = swarm.setback(service, Cause.NO_ROOM);
+    if (setback.isEmpty() || !service.getSpec().hasReplicated()) {
+      return Optional.empty();
+    }
+    Loss<Node> loss = setback.get().loss();
+    if (loss.nodes().containsAll(swarm.eligible(service))
+        || !swarm.headroom().hasFreeSlots(service, loss.nodes())) {
+      return Optional.empty();
+    }
+    boolean severe = AuditedSwarm.isNode(loss) || setback.get().shortage().running() == 0;
+    Severity severity = severe ? Severity.HIGH : Severity.MEDIUM;
+    String text =
+        "Without %s, the other nodes have no room for the reservations of %s."
+            .formatted(loss.name(), name(service));
+    return Optional.of(
+        new Weakness(SwarmRule.NO_ROOM, severity, name(service), text, shortage(loss, service))
+            .curedBy(() -> PlacementRemedies.moreRoom(swarm, service))
+            .advising("Or add a node."));
   }
 
   static Optional<Weakness> notSpread(AuditedSwarm swarm, Service service) {
@@ -138,62 +129,45 @@ final class PlacementRules {
     if (tasks < 2 || !SwarmState.localVolumes(service).isEmpty()) {
       return Optional.empty();
     }
-    return commonPlace(swarm, service)
-        .map(
-            loss ->
-                new Weakness(
-                    SwarmRule.NOT_SPREAD,
-                    Severity.MEDIUM,
-                    name(service),
-                    "All %s tasks of %s run %s %s, although the service may run elsewhere."
-                        .formatted(
-                            tasks,
-                            name(service),
-                            AuditedSwarm.isNode(loss) ? "on" : "in",
-                            loss.name()),
-                    WeaknessTrial.powerCut(loss, run -> run.gap(service)),
-                    () -> PlacementRemedies.spread(swarm, service),
-                    ""));
+    Optional<Loss<Node>> place = commonPlace(swarm, service);
+    if (place.isEmpty()) {
+      return Optional.empty();
+    }
+    Weakness.Trial trial = gap(place.get(), service);
+    String text =
+        "All %s tasks of %s run %s, although the service may run elsewhere."
+            .formatted(tasks, name(service), at(place.get()));
+    var weakness = new Weakness(SwarmRule.NOT_SPREAD, Severity.MEDIUM, name(service), text, trial);
+    return Optional.of(weakness.curedBy(() -> PlacementRemedies.spread(swarm, service)));
   }
 
   static Optional<Weakness> singleReplica(AuditedSwarm swarm, Service service) {
     if (swarm.state().desired(service) != 1 || !ServiceTraits.isStatelessServer(service)) {
       return Optional.empty();
     }
-    return commonPlace(swarm, service)
-        .map(
-            loss ->
-                new Weakness(
-                    SwarmRule.SINGLE_REPLICA,
-                    Severity.MEDIUM,
-                    name(service),
-                    name(service)
-                        + (ServiceTraits.isBehindTraefik(service)
-                            ? " is behind Traefik"
-                            : " publishes a port")
-                        + " and has one replica.",
-                    WeaknessTrial.powerCut(loss, run -> run.gap(service)),
-                    () -> {
-                      Remedy scale =
-                          DockerRemedies.scale(service, 2)
-                              .provided(
-                                  PlacementRemedies.sentences(
-                                      "Two copies of the program must be able to run side by side.",
-                                      PlacementRemedies.volumeCondition(service)));
-                      return Stream.concat(
-                              Stream.of(scale),
-                              PlacementRemedies.zonePreference(swarm, service)
-                                  .map(
-                                      first ->
-                                          first.then(
-                                              scale.inSource(
-                                                  ofStack(
-                                                      service,
-                                                      scale.source() + ", and " + first.source()))))
-                                  .stream())
-                          .toList();
-                    },
-                    ""));
+    Optional<Loss<Node>> place = commonPlace(swarm, service);
+    if (place.isEmpty()) {
+      return Optional.empty();
+    }
+    Weakness.Trial trial = gap(place.get(), service);
+    String entrance =
+        ServiceTraits.isBehindTraefik(service) ? " is behind Traefik" : " publishes a port";
+    String text = name(service) + entrance + " and has one replica.";
+    var weakness =
+        new Weakness(SwarmRule.SINGLE_REPLICA, Severity.MEDIUM, name(service), text, trial);
+    return Optional.of(weakness.curedBy(() -> PlacementRemedies.secondReplica(swarm, service)));
+  }
+
+  static Weakness.Trial shortage(Loss<Node> loss, Service service) {
+    return Event.loss(loss, Node::getId).shows(run -> run.shortage(SwarmState.subject(service)));
+  }
+
+  private static Weakness.Trial gap(Loss<Node> loss, Service service) {
+    return Event.loss(loss, Node::getId).shows(run -> run.gap(SwarmState.subject(service)));
+  }
+
+  private static String at(Loss<Node> loss) {
+    return (AuditedSwarm.isNode(loss) ? "on " : "in ") + loss.name();
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.swarm.audit;
 
 import dev.swarmsim.scheduler.model.Node;
+import dev.swarmsim.simulator.audit.Event;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
@@ -61,34 +62,29 @@ final class QuorumRules {
     return swarm.zones().stream()
         .filter(
             zone -> state.spareManagers() > 0 && managersIn(state, zone) > state.spareManagers())
-        .map(
-            zone -> {
-              // With two zones, one of them always has the quorum.
-              boolean avoidable =
-                  swarm.zones().stream().filter(other -> other.unit().equals(zone.unit())).count()
-                      >= MIN_MANAGERS;
-              return new Weakness(
-                  SwarmRule.QUORUM_ZONE,
-                  avoidable ? Severity.HIGH : Severity.MEDIUM,
-                  zone.name(),
-                  "%s has %s of the %s managers, so the quorum does not survive its failure."
-                      .formatted(zone.name(), managersIn(state, zone), state.managers().size()),
-                  trial(zone),
-                  () -> remedies(swarm),
-                  "Spread the managers over at least three values of " + zone.unit() + ".");
-            });
+        .map(zone -> ofZone(swarm, zone));
+  }
+
+  private static Weakness ofZone(AuditedSwarm swarm, Loss<Node> zone) {
+    SwarmState state = swarm.state();
+    // With two zones, one of them always has the quorum.
+    long zones = swarm.zones().stream().filter(other -> other.unit().equals(zone.unit())).count();
+    Severity severity = zones >= MIN_MANAGERS ? Severity.HIGH : Severity.MEDIUM;
+    String text =
+        "%s has %s of the %s managers, so the quorum does not survive its failure."
+            .formatted(zone.name(), managersIn(state, zone), state.managers().size());
+    return new Weakness(SwarmRule.QUORUM_ZONE, severity, zone.name(), text, trial(zone))
+        .curedBy(() -> remedies(swarm))
+        .advising("Spread the managers over at least three values of " + zone.unit() + ".");
   }
 
   private static long managersIn(SwarmState state, Loss<Node> zone) {
     return state.managers().stream().filter(zone.nodes()::contains).count();
   }
 
-  private static WeaknessTrial trial(Loss<Node> loss) {
-    return WeaknessTrial.powerCut(
-        loss,
-        run ->
-            Optional.of("there is no leader, so no task is replaced and nothing can be changed")
-                .filter(text -> !run.after().hasQuorum()));
+  private static Weakness.Trial trial(Loss<Node> loss) {
+    String harm = "there is no leader, so no task is replaced and nothing can be changed";
+    return Event.loss(loss, Node::getId).shows(run -> run.noQuorum(harm));
   }
 
   /** Chooses an odd number of managers in as many zones as possible, and keeps those that fit. */

@@ -2,8 +2,10 @@ package dev.swarmsim.simulator.swarm.audit;
 
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.assumption.UserAssumptions;
+import dev.swarmsim.simulator.audit.Aftermath;
 import dev.swarmsim.simulator.audit.AuditedCopy;
 import dev.swarmsim.simulator.audit.CapacityReport;
+import dev.swarmsim.simulator.audit.Event;
 import dev.swarmsim.simulator.audit.EverydayEvents;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.SideEffect;
@@ -16,10 +18,10 @@ import dev.swarmsim.simulator.swarm.rehearsal.ImpactWatch;
 import dev.swarmsim.simulator.swarm.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
 import dev.swarmsim.simulator.swarm.rehearsal.Unknowns;
+import dev.swarmsim.simulator.swarm.survive.LossModel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** A rehearsal of a swarm, as {@code check} uses it. */
 public final class SwarmCopy implements AuditedCopy {
@@ -75,7 +77,7 @@ public final class SwarmCopy implements AuditedCopy {
 
   @Override
   public EverydayEvents events(boolean all) {
-    return new SwarmEveryday(run, audited(), all);
+    return new SwarmEveryday(new LossModel(audited().state()), audited(), all);
   }
 
   @Override
@@ -113,13 +115,6 @@ public final class SwarmCopy implements AuditedCopy {
   }
 
   @Override
-  public Object batch(Weakness weakness) {
-    return List.of(
-        weakness.rule(),
-        weakness.proof() instanceof Weakness.Trial trial ? trial.batch() : weakness.id());
-  }
-
-  @Override
   public boolean affords(int ofRule, int ofAll) {
     SwarmState state = audited().state();
     int size = state.nodes().size() + state.store().all(ObjectKind.TASK).size();
@@ -128,7 +123,7 @@ public final class SwarmCopy implements AuditedCopy {
 
   @Override
   public void type(List<String> words) {
-    WeaknessTrial.type(run, words);
+    SwarmPlayer.type(run, words);
   }
 
   @Override
@@ -161,23 +156,7 @@ public final class SwarmCopy implements AuditedCopy {
   }
 
   @Override
-  public Function<Weakness.Trial, Optional<String>> play(
-      List<Weakness.Trial> batch, Runnable recovery) {
-    List<WeaknessTrial> trials = batch.stream().map(WeaknessTrial.class::cast).toList();
-    SwarmState before = run.state();
-    ImpactWatch watch = run.watch();
-    trials.forEach(trial -> trial.start().accept(run));
-    run.pass(trials.getFirst().waitNanos());
-    run.settle();
-    recovery.run();
-    SwarmState after = run.state();
-    var aftermath =
-        new WeaknessTrial.Aftermath(
-            before,
-            after,
-            watch.impacts(),
-            assumptions()
-                .withoutToleratedGaps(new SwarmObservations(before, after).harms(watch.impacts())));
-    return trial -> ((WeaknessTrial) trial).harm().apply(aftermath);
+  public Aftermath play(Event event, Runnable recovery) {
+    return new SwarmPlayer(run, event).play(recovery);
   }
 }

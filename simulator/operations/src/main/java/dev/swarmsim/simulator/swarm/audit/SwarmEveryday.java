@@ -6,24 +6,19 @@ import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.UpdateConfig;
 import dev.swarmsim.scheduler.store.ObjectKind;
-import dev.swarmsim.simulator.audit.EverydayEvent;
+import dev.swarmsim.simulator.audit.Event;
 import dev.swarmsim.simulator.audit.EverydayEvents;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.harm.Harm;
-import dev.swarmsim.simulator.rehearsal.RehearsalException;
-import dev.swarmsim.simulator.swarm.harm.SwarmObservations;
-import dev.swarmsim.simulator.swarm.rehearsal.ImpactWatch;
-import dev.swarmsim.simulator.swarm.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
-import dev.swarmsim.simulator.swarm.survive.SwarmLosses;
+import dev.swarmsim.simulator.swarm.survive.LossModel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The everyday events of a swarm. An update also shows whether new tasks start. */
-record SwarmEveryday(Rehearsal opened, AuditedSwarm swarm, boolean unlimited)
+record SwarmEveryday(LossModel model, AuditedSwarm swarm, boolean unlimited)
     implements EverydayEvents {
   /** An update whose pauses take longer is left to the rules. */
   private static final long MAX_UPDATE_NANOS = TimeUnit.MINUTES.toNanos(10);
@@ -32,9 +27,9 @@ record SwarmEveryday(Rehearsal opened, AuditedSwarm swarm, boolean unlimited)
   private static final long BATCH_NANOS = TimeUnit.SECONDS.toNanos(15);
 
   @Override
-  public List<EverydayEvent> all() {
+  public List<Event> all() {
     SwarmState state = swarm.state();
-    var events = new ArrayList<EverydayEvent>();
+    var events = new ArrayList<Event>();
     if (!swarm.knowsServices()) {
       return events;
     }
@@ -48,51 +43,27 @@ record SwarmEveryday(Rehearsal opened, AuditedSwarm swarm, boolean unlimited)
             .map(SwarmState::subject)
             .toList();
     if (!running.isEmpty()) {
-      events.add(
-          new EverydayEvent(
-              EverydayEvent.Kind.UPDATE,
-              EverydayEvent.some(updated.size(), running.size(), "service"),
-              selected ->
-                  play(
-                      run ->
-                          updated.stream()
-                              .filter(selected)
-                              .forEach(
-                                  one ->
-                                      WeaknessTrial.type(
-                                          run,
-                                          List.of("service", "update", "--force", one.name()))))));
+      events.add(Event.ofSome(Event.Kind.UPDATE, updated, running.size(), "service"));
     }
     if (swarm.liveNodes().size() > 1) {
-      List<Node> nodes = EverydayEvent.byNovelty(swarm.liveNodes(), this::servicesOn);
-      nodes.stream()
-          .filter(node -> servicesOn(node).findAny().isPresent())
-          .forEach(
-              node ->
-                  events.add(
-                      new EverydayEvent(
-                          EverydayEvent.Kind.DRAIN,
-                          state.name(node),
-                          any ->
-                              play(
-                                  run ->
-                                      WeaknessTrial.type(
-                                          run,
-                                          List.of(
-                                              "node",
-                                              "update",
-                                              "--availability",
-                                              "drain",
-                                              state.reference(node)))))));
-      var losses = new SwarmLosses(opened);
-      Stream.concat(nodes.stream().map(swarm::lossOf), swarm.zones().stream())
-          .forEach(
-              loss ->
-                  events.add(
-                      EverydayEvent.of(
-                          losses, loss, () -> play(run -> run.crash(run.upAmong(loss.nodes()))))));
+      List<Node> nodes = EverydayEvents.byNovelty(swarm.liveNodes(), this::servicesOn);
+      for (Node node : nodes) {
+        if (servicesOn(node).findAny().isPresent()) {
+          events.add(Event.drain(state.name(node), node.getId()));
+        }
+      }
+      nodes.forEach(node -> events.add(Event.loss(swarm.lossOf(node), Node::getId)));
+      swarm.zones().forEach(zone -> events.add(Event.loss(zone, Node::getId)));
     }
     return events;
+  }
+
+  @Override
+  public List<Harm> compute(Event event) {
+    return model
+        .outcomes(event.nodes().stream().map(swarm.state()::node).toList())
+        .getFirst()
+        .harms();
   }
 
   private Stream<String> servicesOn(Node node) {
@@ -111,18 +82,6 @@ record SwarmEveryday(Rehearsal opened, AuditedSwarm swarm, boolean unlimited)
         <= MAX_UPDATE_NANOS;
   }
 
-  private EverydayEvent.Played play(Consumer<Rehearsal> steps) {
-    Rehearsal run = opened.fresh();
-    SwarmState before = run.state();
-    ImpactWatch watch = run.watch();
-    steps.accept(run);
-    if (!run.settle()) {
-      throw new RehearsalException("the swarm does not settle");
-    }
-    return new EverydayEvent.Played(
-        new SwarmObservations(before, run.state()).harms(watch.impacts()), run.scenario());
-  }
-
   @Override
   public long size() {
     return swarm.state().size();
@@ -138,7 +97,7 @@ record SwarmEveryday(Rehearsal opened, AuditedSwarm swarm, boolean unlimited)
    * the only manager is part of the finding about the quorum.
    */
   @Override
-  public boolean accepts(EverydayEvent event, Harm harm) {
+  public boolean accepts(Event event, Harm harm) {
     SwarmState state = swarm.state();
     return event.kind().takesNodes()
         && state

@@ -12,13 +12,13 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.model.TaskStatus;
 import dev.swarmsim.scheduler.model.UpdateStatus;
+import dev.swarmsim.simulator.audit.Event;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
-import dev.swarmsim.simulator.scenario.ContainerFault;
 import dev.swarmsim.simulator.swarm.rehearsal.Shortfalls;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
 import dev.swarmsim.simulator.text.Prose;
@@ -131,7 +131,8 @@ final class TaskHealthRules {
   static Optional<Weakness> noReplacement(AuditedSwarm swarm, Service service) {
     boolean never =
         Defaults.restartCondition(service.getSpec().getTask()) == RestartPolicy.Condition.NONE;
-    if (runsOnce(swarm, service)) {
+    Optional<AuditedSwarm.Setback> setback = swarm.setback(service, Cause.RESTART_POLICY);
+    if (setback.isEmpty() || runsOnce(swarm, service)) {
       return Optional.empty();
     }
     Remedy remedy =
@@ -140,21 +141,13 @@ final class TaskHealthRules {
                 .inSource(ofStack(service, "set deploy.restart_policy.condition: on-failure"))
             : DockerRemedies.update(service, "--restart-max-attempts", "0")
                 .inSource(ofStack(service, "remove deploy.restart_policy.max_attempts"));
-    return swarm
-        .setback(service, Cause.RESTART_POLICY)
-        .map(
-            setback ->
-                new Weakness(
-                    SwarmRule.NO_REPLACEMENT,
-                    Severity.HIGH,
-                    name(service),
-                    name(service)
-                        + (never
-                            ? " has the restart condition none."
-                            : " has used up its restart attempts."),
-                    WeaknessTrial.powerCut(setback.loss(), run -> run.shortage(service)),
-                    () -> List.of(remedy),
-                    ""));
+    String cause =
+        never ? " has the restart condition none." : " has used up its restart attempts.";
+    String text = name(service) + cause;
+    Weakness.Trial trial = PlacementRules.shortage(setback.get().loss(), service);
+    var weakness =
+        new Weakness(SwarmRule.NO_REPLACEMENT, Severity.HIGH, name(service), text, trial);
+    return Optional.of(weakness.curedBy(() -> List.of(remedy)));
   }
 
   /**
@@ -180,29 +173,16 @@ final class TaskHealthRules {
         || swarm.state().isProbed(service)) {
       return Optional.empty();
     }
-    long slot = swarm.state().running(service).getFirst().getSlot();
-    var hang =
-        new ContainerFault.Hang(List.of(slot == 0 ? name(service) : name(service) + "." + slot));
-    var trial =
-        new WeaknessTrial(
-            "hangs",
-            "a container of " + name(service) + " hangs",
-            run -> run.inject(hang),
-            HANG_NANOS,
-            run ->
-                run.on(service).filter(impact -> !impact.stopped().isEmpty()).isPresent()
-                    ? Optional.empty()
-                    : Optional.of(
-                        "its task still counts as running after " + Prose.duration(HANG_NANOS)));
+    Harm.Subject subject = SwarmState.subject(service);
+    Event hang = Event.of(Event.Kind.HANG, subject).withAmount(HANG_NANOS);
+    String clause = "a container of " + name(service) + " hangs";
+    String harm = "its task still counts as running after " + Prose.duration(HANG_NANOS);
+    var trial = new Weakness.Trial(hang, clause, run -> run.unnoticed(subject, harm));
+    String text = name(service) + " has no health check, unless its image has one.";
     return Optional.of(
-        new Weakness(
-            SwarmRule.NO_HEALTH_CHECK,
-            Severity.LOW,
-            name(service),
-            name(service) + " has no health check, unless its image has one.",
-            trial,
-            () -> healthChecks(service),
-            "If the image has a HEALTHCHECK, waive this."));
+        new Weakness(SwarmRule.NO_HEALTH_CHECK, Severity.LOW, name(service), text, trial)
+            .curedBy(() -> healthChecks(service))
+            .advising("If the image has a HEALTHCHECK, waive this."));
   }
 
   private static List<Remedy> healthChecks(Service service) {

@@ -7,18 +7,20 @@ import dev.swarmsim.scheduler.Defaults;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.UpdateConfig;
 import dev.swarmsim.scheduler.model.UpdateStatus;
+import dev.swarmsim.simulator.audit.Aftermath;
+import dev.swarmsim.simulator.audit.Event;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.swarm.rehearsal.Impact;
 import dev.swarmsim.simulator.swarm.rehearsal.Shortfalls;
+import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Finds updates that cannot finish, have not finished, or stop all tasks. */
@@ -59,7 +61,7 @@ final class UpdateRules {
             name(service)
                 + " starts a new task before it stops the old one, and there is no place for an"
                 + " extra task.",
-            trial("stuck updates", service, run -> unfinished(run, service)),
+            update(service).shows(run -> unfinished(run, service)),
             () -> List.of(waits ? withExtraWorker(service, options, remedy) : remedy),
             "Or make room for one more task."));
   }
@@ -90,10 +92,9 @@ final class UpdateRules {
             "An update of %s stops %s before a new one runs."
                 .formatted(
                     name(service), tasks == 1 ? "its only task" : "all its " + tasks + " tasks"),
-            trial(
-                "updates with a gap",
-                service,
-                run -> run.gap(service).or(() -> unfinished(run, service))),
+            update(service)
+                .shows(
+                    run -> run.gap(SwarmState.subject(service)).or(() -> unfinished(run, service))),
             () -> List.of(remedy),
             ""));
   }
@@ -176,23 +177,17 @@ final class UpdateRules {
     };
   }
 
-  private static WeaknessTrial trial(
-      String batch, Service service, Function<WeaknessTrial.Aftermath, Optional<String>> harm) {
-    return WeaknessTrial.command(
-        batch,
-        name(service) + " is updated",
-        List.of("service", "update", "--force", name(service)),
-        harm);
+  private static Event update(Service service) {
+    return Event.of(Event.Kind.UPDATE, SwarmState.subject(service));
   }
 
-  private static Optional<String> unfinished(WeaknessTrial.Aftermath run, Service service) {
-    return run.harmed(service, Harm.Kind.PROGRESS, Harm.Kind.REPLICAS)
-        .map(Impact::service)
+  private static Optional<String> unfinished(Aftermath run, Service service) {
+    var after = (SwarmState) run.after();
+    return run.harmed(SwarmState.subject(service), Harm.Kind.PROGRESS, Harm.Kind.REPLICAS)
+        .map(impact -> Impact.of(impact).service())
         .filter(
-            now ->
-                !isFinished(now.getUpdateStatus())
-                    && !Shortfalls.pending(run.after(), now).isEmpty())
-        .map(now -> "the update never finishes: " + run.brief(now));
+            now -> !isFinished(now.getUpdateStatus()) && !Shortfalls.pending(after, now).isEmpty())
+        .map(now -> "the update never finishes: " + Shortfalls.brief(after, now));
   }
 
   private static boolean startsFirst(UpdateConfig config) {

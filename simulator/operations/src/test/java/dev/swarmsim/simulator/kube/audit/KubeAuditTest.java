@@ -154,7 +154,7 @@ final class KubeAuditTest {
         DefaultCluster.of(ManifestSet.read(Map.of(), "", HiddenValues.NONE)).spec("plain");
     KubeRehearsal run = open(applied(manifests).scenario().but().cluster(plain.cluster()).build());
     for (String line : commands.isEmpty() ? new String[0] : commands.split("; ", -1)) {
-      KubeTrial.type(run, List.of(line.split(" ", -1)));
+      KubePlayer.type(run, List.of(line.split(" ", -1)));
       run.settle();
     }
     KubeState state = run.state();

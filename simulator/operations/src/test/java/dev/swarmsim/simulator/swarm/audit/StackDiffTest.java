@@ -42,7 +42,7 @@ class StackDiffTest {
     List<Object> before = settingsOf(typed);
 
     Rehearsal edited = deployed(changedFile(typed, words));
-    WeaknessTrial.type(typed, words);
+    SwarmPlayer.type(typed, words);
 
     assertNotEquals(before, settingsOf(edited));
     assertEquals(settingsOf(typed), settingsOf(edited));
@@ -62,7 +62,7 @@ class StackDiffTest {
     List<String> words = unpinning(typed).commands().getFirst();
 
     Rehearsal edited = deployed(changedFile(typed, words));
-    WeaknessTrial.type(typed, words);
+    SwarmPlayer.type(typed, words);
 
     for (List<Mount> after : List.of(mountsOf(edited), mountsOf(typed))) {
       assertEquals(before.size(), after.size());

@@ -15,6 +15,7 @@ import dev.swarmsim.simulator.audit.ExaminedWeakness;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Waiver;
+import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.imported.RootExpiry;
 import dev.swarmsim.simulator.imported.SwarmCapture;
@@ -100,7 +101,7 @@ Af8EBTADAQH/MAoGCCqGSM49BAMCA0cAMEQCIAoXbGr8GC6AX+BrI5RZZNcta9/X
                 .collect(Collectors.joining("; "))
                 .contains(command),
         fix::toString);
-    assertEquals(finding.weakness().proof() instanceof WeaknessTrial, finding.run().isPresent());
+    assertEquals(finding.weakness().proof() instanceof Weakness.Trial, finding.run().isPresent());
     for (List<String> words : fix.remedy().commands()) {
       assertEquals(0, swarm.docker(swarm.manager(), words).exitCode());
       swarm.settle();
@@ -187,7 +188,7 @@ single-replica:s | + -p 80:80 --mount source=pages,target=/v,readonly app | The 
   @Tag("slow")
   void pausedUpdateIsRolledBack() {
     Rehearsal first = swarm(ZONED, "+ --replicas 3 --update-delay 1m --update-monitor 2m app");
-    WeaknessTrial.type(first, List.of("service", "update", "--image", "app:2", "s"));
+    SwarmPlayer.type(first, List.of("service", "update", "--image", "app:2", "s"));
     first.pass(TestSwarms.MINUTE_NANOS / 2);
     first.inject(new ContainerFault.Die(List.of("s"), 1));
     first.settle();
@@ -318,7 +319,7 @@ single-replica:s | + -p 80:80 --mount source=pages,target=/v,readonly app | The 
     Rehearsal before =
         swarm(ZONED, "service create -d --name old --replicas 2 --update-parallelism 0 app");
     Rehearsal after = before.fresh();
-    WeaknessTrial.type(
+    SwarmPlayer.type(
         after,
         List.of(
             "service",
@@ -363,7 +364,7 @@ single-replica:s | + -p 80:80 --mount source=pages,target=/v,readonly app | The 
     Headroom.FitAfter worst =
         audited.headroom().afterWorst(List.of(service), workers).get(service.getId());
     Rehearsal failed = swarm.fresh();
-    WeaknessTrial.powerCut(worst.loss(), run -> Optional.empty()).start().accept(failed);
+    failed.crash(failed.upAmong(worst.loss().nodes()));
     failed.settle();
 
     assertEquals(2 + audited.headroom().now(service).replicas(), runningAtMost(swarm, service));
@@ -371,7 +372,7 @@ single-replica:s | + -p 80:80 --mount source=pages,target=/v,readonly app | The 
   }
 
   private static long runningAtMost(Rehearsal swarm, Service service) {
-    WeaknessTrial.type(swarm, List.of("service", "scale", "s=80"));
+    SwarmPlayer.type(swarm, List.of("service", "scale", "s=80"));
     swarm.settle();
     return swarm.state().running(service).size();
   }

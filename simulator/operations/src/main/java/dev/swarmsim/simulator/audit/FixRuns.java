@@ -12,12 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Runs the trials of a batch of weaknesses, and tries their remedies. Each run has a new world. */
-final class TrialRuns {
+/** Tries the remedies of a batch of weaknesses. Each run has a new world. */
+final class FixRuns {
   private final AuditedCopy copy;
   private final Set<String> knownIds;
   private final Map<String, List<Remedy>> remediesById;
@@ -25,22 +24,29 @@ final class TrialRuns {
   /**
    * @param knownIds the ids of all suspects, to tell which ones a remedy adds
    */
-  TrialRuns(AuditedCopy copy, Set<String> knownIds, Map<String, List<Remedy>> remediesById) {
+  FixRuns(AuditedCopy copy, Set<String> knownIds, Map<String, List<Remedy>> remediesById) {
     this.copy = copy;
     this.knownIds = knownIds;
     this.remediesById = remediesById;
   }
 
   /** Returns the weaknesses that their run confirms, with the first remedy that works for each. */
-  List<ExaminedWeakness> examine(List<Weakness> batch) {
-    List<ExaminedWeakness> confirmed;
-    try {
-      confirmed = confirm(batch);
-    } catch (RehearsalException impossible) {
-      return batch.stream().map(weakness -> untried(weakness, impossible.getMessage())).toList();
-    }
+  List<ExaminedWeakness> examine(List<Weakness> batch, EventRuns.Result result) {
+    return switch (result) {
+      case EventRuns.Impossible(var why) -> batch.stream().map(one -> untried(one, why)).toList();
+      case EventRuns.Played(var harms, var evidence, var run) -> {
+        List<Weakness> confirmed =
+            batch.stream().filter(one -> evidence.containsKey(one.id())).toList();
+        yield withFixes(confirmed, evidence, Optional.of(run));
+      }
+    };
+  }
+
+  /** Returns weaknesses that need no further proof, with the first remedy that works for each. */
+  List<ExaminedWeakness> withFixes(
+      List<Weakness> confirmed, Map<String, String> evidence, Optional<ScenarioSpec> run) {
     var fixes = new HashMap<String, ExaminedWeakness.Fix>();
-    List<Weakness> open = confirmed.stream().map(ExaminedWeakness::weakness).toList();
+    List<Weakness> open = confirmed;
     for (int round = 0; !open.isEmpty(); round++) {
       var remedies = new LinkedHashMap<Weakness, Remedy>();
       for (Weakness weakness : open) {
@@ -53,9 +59,12 @@ final class TrialRuns {
       open =
           remedies.keySet().stream().filter(weakness -> !fixes.containsKey(weakness.id())).toList();
     }
-    return confirmed.stream()
-        .map(one -> Optional.ofNullable(fixes.get(one.weakness().id())).map(one::with).orElse(one))
-        .toList();
+    var examined = new ArrayList<ExaminedWeakness>();
+    for (Weakness one : confirmed) {
+      Optional<ExaminedWeakness.Fix> fix = Optional.ofNullable(fixes.get(one.id()));
+      examined.add(new ExaminedWeakness(one, evidence.getOrDefault(one.id(), ""), run, fix));
+    }
+    return examined;
   }
 
   /** Returns a weakness as the rule has found it, with the reason why it has no run. */
@@ -69,38 +78,6 @@ final class TrialRuns {
             .map(remedy -> new ExaminedWeakness.Fix(remedy, false, List.of())));
   }
 
-  private List<ExaminedWeakness> confirm(List<Weakness> batch) {
-    List<Weakness.Trial> trials = trials(batch);
-    if (trials.isEmpty()) {
-      return batch.stream()
-          .map(weakness -> new ExaminedWeakness(weakness, "", Optional.empty(), Optional.empty()))
-          .toList();
-    }
-    AuditedCopy run = copy.fresh();
-    run.prepare(trials);
-    Function<Weakness.Trial, Optional<String>> harms = run.play(trials, () -> {});
-    Optional<ScenarioSpec> scenario = Optional.of(run.scenario());
-    var confirmed = new ArrayList<ExaminedWeakness>();
-    for (Weakness weakness : batch) {
-      Weakness.Trial trial = weakness.trial().orElseThrow();
-      harms
-          .apply(trial)
-          .ifPresent(
-              harm ->
-                  confirmed.add(
-                      new ExaminedWeakness(
-                          weakness,
-                          "In a run in which %s, %s.".formatted(trial.event(), harm),
-                          scenario,
-                          Optional.empty())));
-    }
-    return confirmed;
-  }
-
-  private static List<Weakness.Trial> trials(Collection<Weakness> batch) {
-    return batch.stream().flatMap(weakness -> weakness.trial().stream()).toList();
-  }
-
   /**
    * Applies remedies together. One works if the rule no longer finds the weakness, the judge finds
    * no harm in the remedy, and the trial then does no harm. A recovery need only end the harm.
@@ -110,7 +87,7 @@ final class TrialRuns {
       return Map.of();
     }
     AuditedCopy run = copy.fresh();
-    run.prepare(trials(remedies.keySet()));
+    EventRuns.eventOf(remedies.keySet()).ifPresent(event -> event.setup().forEach(run::type));
     var rejected = new HashSet<Remedy>();
     List<SideEffect> sideEffects =
         run.effectsOf(() -> apply(run, remedies.values(), false, rejected));
@@ -140,17 +117,15 @@ final class TrialRuns {
                 new ExaminedWeakness.Fix(remedy, true, effects(sideEffects, concerns, own)));
           }
         });
-    List<Weakness.Trial> trials = trials(fixes.keySet());
-    if (!trials.isEmpty()) {
+    Optional<Event> event = EventRuns.eventOf(fixes.keySet());
+    if (event.isPresent()) {
       try {
-        Function<Weakness.Trial, Optional<String>> harms =
-            run.play(trials, () -> apply(run, remedies.values(), true, rejected));
+        Aftermath after =
+            run.play(event.get(), () -> apply(run, remedies.values(), true, rejected));
+        Set<String> harmed = EventRuns.explain(run, after, fixes.keySet()).keySet();
         fixes
             .keySet()
-            .removeIf(
-                weakness ->
-                    rejected.contains(remedies.get(weakness))
-                        || weakness.trial().flatMap(harms).isPresent());
+            .removeIf(one -> rejected.contains(remedies.get(one)) || harmed.contains(one.id()));
       } catch (RehearsalException impossible) {
         return Map.of();
       }
