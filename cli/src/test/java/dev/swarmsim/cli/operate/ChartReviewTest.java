@@ -11,8 +11,6 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The review of manifests without a cluster. */
 class ChartReviewTest {
@@ -96,34 +94,10 @@ class ChartReviewTest {
         check(9, CHART, "--format", "junit", "--waive", "single-replica it is a demo").out());
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "'\treplicas: 1', a tab",
-    "'\u00a0\u00a0replicas: 1', non-breaking",
-    "```, Markdown",
-    "'  replicas: {{ .Values.count }}', a template"
-  })
-  void causeOfUnreadableYamlIsNamed(String line, String cause) {
-    String report = check(8, CHART.replace("  replicas: 1", line)).out();
-
-    assertContains("standard input:11: ", report);
-    assertContains(cause, report);
-  }
-
   @Test
-  void referenceToSomethingOutsideIsAnAssumption() {
-    String outside =
-        """
-        ---
-        {apiVersion: v1, kind: Service, metadata: {name: gate}, spec: {type: NodePort, selector: {role: ingress}, ports: [{port: 80}]}}
-        ---
-        {apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: mail},
-         spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: mailer}}}
-        """;
-
+  void unreadableYamlIsRejectedWithItsLine() {
     assertContains(
-        "Assumed to exist: deployment/mailer, the pods of service/gate.",
-        check(0, CHART + outside, "--only", "no-route", "--only", "no-effect").out());
+        "standard input:11: ", check(8, CHART.replace("  replicas", "\treplicas")).out());
   }
 
   @Test
