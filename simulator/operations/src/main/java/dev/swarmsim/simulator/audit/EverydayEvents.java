@@ -18,6 +18,12 @@ public interface EverydayEvents {
   /** Computes the harms of a loss, or of the cluster as it is, without a run. */
   List<Harm> compute(Event event);
 
+  /**
+   * Returns what an event takes away with a node: its role and its replicas. The elements are equal
+   * for parts that can stand for each other.
+   */
+  Set<Object> load(String node);
+
   /** Returns the number of nodes and replicas, with which the cost of a run grows. */
   long size();
 

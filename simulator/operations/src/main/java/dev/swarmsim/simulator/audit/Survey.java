@@ -30,6 +30,9 @@ final class Survey {
   private static final int MIN_RUNS = 3;
   private static final int MAX_RUNS = 16;
 
+  /** With more nodes, one run stands for the losses that take the same load. */
+  private static final int SMALL_NODES = 20;
+
   private final EverydayEvents events;
   private final EventRuns runs;
   private final List<Event> chosen = new ArrayList<>();
@@ -37,6 +40,9 @@ final class Survey {
   private final List<Outcome> outcomes = new ArrayList<>();
   private final Map<String, Harm> accepted = new TreeMap<>(NaturalOrder.INSTANCE);
   private final Set<Event> repeated = new HashSet<>();
+
+  /** The earlier event that stands for a chosen one, if its run shows no harm. */
+  private final Map<Event, Event> samples = new HashMap<>();
 
   /** How many more runs may confirm a harm. */
   private int spareRuns;
@@ -50,6 +56,10 @@ final class Survey {
 
   /** The harms of an event. Without a quorum, all others follow from that. */
   record Outcome(Event event, Method method, List<Harm> harms, Optional<ScenarioSpec> run) {
+    boolean isHarmless() {
+      return method == Method.PLAYED && harms.isEmpty();
+    }
+
     List<Harm> causes() {
       return !harms.isEmpty() && harms.getFirst().is(Harm.Kind.QUORUM)
           ? harms.subList(0, 1)
@@ -69,14 +79,46 @@ final class Survey {
         all
             ? Integer.MAX_VALUE
             : Math.clamp(BUDGET / Math.max(1, events.size()), MIN_RUNS, MAX_RUNS);
-    for (Event event : inTurns(events.all())) {
+    List<Event> ordered = inTurns(events.all());
+    for (Event event : ordered) {
       if (event.kind() == Event.Kind.NOTHING) {
         outcomes.add(new Outcome(event, Method.PLAYED, events.compute(event), Optional.empty()));
       } else if (chosen.size() < spareRuns) {
         chosen.add(event);
-        var unused = runs.start(event);
+
       } else {
         unplayed.add(event);
+      }
+    }
+    long nodes = ordered.stream().filter(one -> one.kind() == Event.Kind.NODE_LOSS).count();
+    if (!all && nodes > SMALL_NODES) {
+      findSamples();
+    }
+    for (Event event : chosen) {
+      if (!samples.containsKey(event)) {
+        var unused = runs.start(event);
+      }
+    }
+  }
+
+  /**
+   * Finds the losses that take nothing, or the same as an earlier one, and in which the model finds
+   * no harm.
+   */
+  private void findSamples() {
+    var firsts = new HashMap<List<Object>, Event>();
+    for (Event event : chosen.stream().filter(one -> one.kind().isLoss()).toList()) {
+      var load = new HashSet<Object>();
+      event.nodes().forEach(node -> load.addAll(events.load(node)));
+      Event first = firsts.putIfAbsent(List.of(event.kind(), load), event);
+      if ((first == null && !load.isEmpty()) || !events.compute(event).isEmpty()) {
+        continue;
+      }
+      if (load.isEmpty()) {
+        chosen.remove(event);
+        unplayed.add(event);
+      } else {
+        samples.put(event, first);
       }
     }
   }
@@ -98,8 +140,14 @@ final class Survey {
    */
   void finish() {
     List<Outcome> computed = unplayed.stream().map(this::compute).toList();
-    Runs.join(chosen.stream().map(runs::start).toList());
-    chosen.forEach(event -> outcomes.add(play(event)));
+    samples.values().removeIf(sample -> !play(sample).isHarmless());
+    Runs.join(chosen.stream().filter(one -> !samples.containsKey(one)).map(runs::start).toList());
+    for (Event event : chosen) {
+      outcomes.add(
+          samples.containsKey(event)
+              ? new Outcome(event, Method.COMPUTED, List.of(), Optional.empty())
+              : play(event));
+    }
     outcomes.addAll(computed);
     outcomes.sort(Comparator.comparing(one -> one.event().kind()));
   }

@@ -312,6 +312,12 @@ public abstract class SteppedRun<R extends SteppedRun<R>> {
     }
   }
 
+  /** Like {@link #skip}, for a time that is short enough to play if none of it is quiet. */
+  public final void skipOrPass(long nanos) {
+    add(new Action.Skip(nanos), client(Map.of()));
+    pass(nanos);
+  }
+
   /** Advances time until the cluster is quiet; returns false after {@link #MAX_SETTLE_NANOS}. */
   public final boolean settle() {
     return settle(() -> {});

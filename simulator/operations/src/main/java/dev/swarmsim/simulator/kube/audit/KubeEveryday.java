@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.kube.audit;
 
+import dev.swarmsim.kubernetes.object.Owners;
+import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.audit.Event;
@@ -8,6 +10,7 @@ import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Judge;
+import dev.swarmsim.simulator.kube.harm.KubeObservations;
 import dev.swarmsim.simulator.kube.harm.KubeRoutes;
 import dev.swarmsim.simulator.kube.harm.PodLevels;
 import dev.swarmsim.simulator.kube.harm.PodReplacements;
@@ -20,6 +23,7 @@ import dev.swarmsim.simulator.survive.Loss;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -91,6 +95,21 @@ final class KubeEveryday implements EverydayEvents {
     return event.kind().isLoss()
         ? model.outcomes(losses.get(event)).getFirst().harms()
         : Judge.harms(new KubeRoutes(state, cluster.unknowns()).present());
+  }
+
+  @Override
+  public Set<Object> load(String node) {
+    var load = new HashSet<Object>();
+    if (state.controlPlanes().contains(node)) {
+      load.add(KubeObservations.CONTROL);
+    }
+    for (Tree pod : state.objects().podsOn(node)) {
+      boolean plain = Pods.isReady(pod) && !pod.isDeleting() && Pods.claims(pod).isEmpty();
+      Object owner = KubeWorkload.isMirror(pod) ? pod.namespace() : state.workload(pod);
+      // Services and budgets select by labels, which may differ within a workload.
+      load.add(plain ? List.of(owner, pod.labels(), pod.texts(Owners.FINALIZERS)) : pod.uid());
+    }
+    return load;
   }
 
   private int limit(int usual) {

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.kube.audit;
 
+import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
@@ -15,6 +16,7 @@ import dev.swarmsim.simulator.kube.harm.PodReplacements;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
+import dev.swarmsim.simulator.kube.rehearsal.NodeDrain;
 import dev.swarmsim.simulator.kube.rehearsal.PodShortfalls;
 import dev.swarmsim.simulator.kube.rehearsal.WorkloadWatch;
 import dev.swarmsim.simulator.kube.survive.KubeLosses;
@@ -30,6 +32,9 @@ import java.util.stream.Collectors;
 
 /** Plays an event on a rehearsal of Kubernetes. */
 final class KubePlayer {
+  /** With more nodes, their heartbeats cost enough to skip them. */
+  private static final int SMALL_NODES = 20;
+
   private final KubeRehearsal run;
   private final Event event;
   private final Map<Harm.Subject, KubeWorkload> known;
@@ -89,7 +94,11 @@ final class KubePlayer {
         workloads.forEach(one -> type(run, KubectlRemedies.on(one, "rollout", "restart")));
       }
       case DRAIN -> event.nodes().forEach(run::drain);
-      case NODE_LOSS, ZONE_LOSS -> run.crash(event.nodes());
+      case NODE_LOSS, ZONE_LOSS -> {
+        KubeState before = run.state();
+        run.crash(event.nodes());
+        skipToleration(before);
+      }
       case MINIMUM -> onePodOfEach().forEach(pod -> run.drain(Pods.node(pod)));
       case MAXIMUM -> hold("spec.minReplicas", "spec.maxReplicas");
       case HANG -> {
@@ -100,6 +109,20 @@ final class KubePlayer {
       case NOTHING, RESTART, GROWTH, OUTAGE ->
           throw new IllegalStateException("no steps for " + event.kind());
     }
+  }
+
+  /** Skips the quiet time until the first eviction, in which nodes only renew their leases. */
+  private void skipToleration(KubeState before) {
+    long planes = before.controlPlanes().stream().filter(event.nodes()::contains).count();
+    if (before.nodes().size() <= SMALL_NODES || planes > before.spareManagers()) {
+      return;
+    }
+    event.nodes().stream()
+        .flatMap(node -> NodeDrain.evictable(before, node).stream())
+        .filter(Pods::isActive)
+        .flatMapToLong(pod -> PodShortfalls.toleratedNanos(pod).stream())
+        .min()
+        .ifPresent(nanos -> run.skipOrPass(Nodes.GRACE_NANOS + nanos));
   }
 
   private List<Tree> onePodOfEach() {

@@ -13,7 +13,9 @@ import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
 import dev.swarmsim.simulator.swarm.survive.LossModel;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -64,6 +66,24 @@ record SwarmEveryday(LossModel model, AuditedSwarm swarm, boolean unlimited)
         .outcomes(event.nodes().stream().map(swarm.state()::node).toList())
         .getFirst()
         .harms();
+  }
+
+  @Override
+  public Set<Object> load(String id) {
+    SwarmState state = swarm.state();
+    Node node = state.node(id);
+    var load = new HashSet<Object>();
+    if (SwarmState.isManager(node)) {
+      load.add(state.leads(node) ? "leader" : "manager");
+    }
+    for (Task task : state.store().tasksOfNode(id)) {
+      if (SwarmState.isDesired(task)) {
+        // Only a run shows whether a task that moves finds its mounts.
+        boolean plain = task.getSlot() == 0 || task.getSpec().getContainer().getMountsCount() == 0;
+        load.add(plain ? List.of(task.getServiceId(), task.getSpec()) : task.getId());
+      }
+    }
+    return load;
   }
 
   private Stream<String> servicesOn(Node node) {
