@@ -59,7 +59,9 @@ public final class Shortfalls {
     return explain(state, service, true);
   }
 
-  /** Like {@link #reason}, with Docker's message alone; the details name just one of the nodes. */
+  /**
+   * Like {@link #reason}, without the details on one node, unless the task is tied to that node.
+   */
   public static String brief(SwarmState state, Service service) {
     return explain(state, service, false).text();
   }
@@ -102,7 +104,8 @@ public final class Shortfalls {
                     .thenComparingLong(node -> -node.memoryBytes()));
     String details =
         nearest.map(node -> "; on " + state.name(node.nodeId()) + ": " + details(node)).orElse("");
-    return SwarmMessages.ofScheduler(explanation.refusal()).within("", withNode ? details : "");
+    return SwarmMessages.ofScheduler(explanation.refusal())
+        .within("", withNode || !task.getNodeId().isEmpty() ? details : "");
   }
 
   private static boolean lacksAddress(AllocationReason reason) {
