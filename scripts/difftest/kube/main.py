@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from ..advice.main import add_options, check_options
 from ..compare import Difference, diff
 from ..engine import Failure
 from ..shrink import shrink
@@ -33,17 +34,10 @@ def options(description: str | None) -> argparse.Namespace:
     parser.add_argument("kubeconfig", type=Path, nargs="?", help="the kubeconfig of a fresh lab; the family advice needs none")
     parser.add_argument("--family", action="append", choices=[*FAMILIES, "advice"],
                         help="the family of cases (default: all but advice, mixed)")
-    parser.add_argument("--seed", type=int, default=1, help="the seed of the first case; the next has the next (default: 1)")
-    parser.add_argument("--cases", type=int, default=100, help="how many (default: %(default)s)")
-    parser.add_argument("--case", type=Path, metavar="FILE", help="run this printed or stored case instead")
+    add_options(parser)
     parser.add_argument("--shrink", type=int, metavar="RUNS",
                         help="runs for shrinking a case (default: 100, of which a sequence gets a tenth; for advice 0)")
     parser.add_argument("--parallel", type=int, metavar="N", help="cases that settle at the same time (default: 12; for advice 16)")
-    group = parser.add_argument_group("only for --family advice")
-    group.add_argument("--results", type=Path, metavar="DIR",
-                       help="store each case here, and skip the seeds that are stored already (default: a new directory in target/)")
-    group.add_argument("--replay", type=Path, nargs="+", metavar="PATH",
-                       help="ask swarmsim again about these stored cases, or directories of them, without a lab")
     chosen = parser.parse_args()
     chosen.advice = "advice" in (chosen.family or [])
     if chosen.advice and set(chosen.family) != {"advice"}:
@@ -52,15 +46,11 @@ def options(description: str | None) -> argparse.Namespace:
         parser.error("--results and --replay need --family advice")
     if not chosen.advice and not chosen.kubeconfig:
         parser.error("name the kubeconfig of a fresh lab; scripts/kubernetes/lab.py up starts one")
-    for name in ("kubeconfig", "case", "results", "shrink", "seed", "cases") if chosen.replay else ():
-        if getattr(chosen, name) != parser.get_default(name):
-            parser.error(f"--replay only reads stored cases; leave out {'the ' if name == 'kubeconfig' else '--'}{name}")
-    if chosen.shrink is None:
-        chosen.shrink = 0 if chosen.advice else 100
     if chosen.parallel is None:
         chosen.parallel = 16 if chosen.advice else 12
-    if chosen.cases < 1 or chosen.parallel < 1:
-        parser.error("--cases and --parallel must be at least 1")
+    check_options(parser, chosen, "kubeconfig", "shrink")
+    if chosen.shrink is None:
+        chosen.shrink = 0 if chosen.advice else 100
     return chosen
 
 

@@ -1,8 +1,8 @@
 """The family `advice`: scores swarmsim's answers by what then happens on a real control plane. Start at `trial`.
 
-`clusters` and `actions` draw a case, and `guard` rejects one that could reach beyond its lab. `labs` starts that lab, `mirror` watches it,
-and `rest` waits for it. `provided` reads what it provides, `replacement` whether new pods start, and `harm` compares two such readings.
-None of these knows swarmsim: only `advisor` runs it. `score` counts the answers, `store` keeps the cases, and `main` runs them.
+`clusters`, `databases` and `actions` draw a case, and `guard` rejects one that could reach beyond its lab. `labs` starts that lab, `mirror`
+watches it, and `rest` waits for it. `provided` reads what it provides, `replacement` whether new pods start, and `harm` compares two such
+readings. None of these knows swarmsim: the package `difftest.advice` asks it, and scores and stores the cases.
 
 A case is JSON:
 

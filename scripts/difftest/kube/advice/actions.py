@@ -5,11 +5,13 @@ import shlex
 from collections.abc import Callable, Iterator
 from typing import Any
 
+from ...advice.advisor import command
 from ...draw import Draw
 from ..cluster import KINDS as API
 from ..cluster import Cluster
 from ..tables import Json
 from .clusters import REPLICATED, WORKLOADS, ZONE, RandomCluster
+from .databases import TAGS
 from .guard import OBJECTS, parse
 from .provided import ready
 
@@ -38,6 +40,15 @@ def resolved(api: Cluster, step: str) -> str:
 
 def kubectl(*words: str) -> Json:
     return {"steps": [shlex.join(["kubectl", *words])]}
+
+
+def question(action: Json) -> list[str]:
+    names = [parse(step).names[0] for step in action["steps"]]
+    if command(action) == "safe":
+        return [names[0], "--to", action["kind"]]
+    if command(action) == "survive":
+        return ["--only", f"zone={action['zone']}" if "zone" in action else ",".join(names)]
+    return ["--", *shlex.split(action["steps"][0])]
 
 
 def fields(value: Any, place: Place = ()) -> Iterator[tuple[Place, Any]]:
@@ -116,8 +127,11 @@ class Actions:
 
     def rollout(self, draw: Draw) -> Json | None:
         one = self.pick(draw, ("Deployment", "StatefulSet", "DaemonSet"))
-        return one and draw.choice([kubectl("rollout", "restart", *target(one)),
-                                    kubectl("set", "image", *target(one), f"main=example/{one['metadata']['name']}:2")])
+        if not one:
+            return None
+        image = one["spec"]["template"]["spec"]["containers"][0]["image"].partition(":")[0]
+        return draw.choice([kubectl("rollout", "restart", *target(one)),
+                            kubectl("set", "image", *target(one), f"main={image}:{TAGS[image][1] if image in TAGS else 2}")])
 
     def scale(self, draw: Draw) -> Json | None:
         one = self.pick(draw, REPLICATED)

@@ -1,10 +1,8 @@
-"""The truth of a run: what has become worse through the action, and was not asked for.
-
-A harm has a `kind`, a `subject`, a reason `why`, and `scripted`: whether a stand-in of the lab has decided it.
-"""
+"""The truth of a run: what has become worse through the action, and was not asked for."""
 import re
 from collections.abc import Iterator
 
+from ...advice.family import COMMAND, harm
 from ..tables import Json
 from .guard import parse
 from .provided import KUBELET, WRONG_PORT, subject
@@ -18,8 +16,23 @@ def concerns_kubelet(action: Json) -> bool:
     return any(parse(step).kind in ("ConfigMap", "Secret") or re.search(OF_THE_KUBELET, step) for step in action["steps"])
 
 
-def harm(kind: str, name: str, why: str, scripted: bool = False) -> Json:
-    return {"kind": kind, "subject": name, "why": why, "scripted": scripted}
+def for_score(run: Json) -> list[Json]:
+    """Returns the stored harms of a run, with the other subjects by which an answer may name them."""
+    before = run["before"]
+
+    def through(one: Json) -> list[str]:
+        name = one["subject"]
+        if name in before["data"]:
+            return [name, before["data"][name]["claim"]]
+        if name in before["routes"]:  # An ingress fails with its service, and both with their workload.
+            behind = before["routes"][name]["workloads"]
+            return [*behind, *(other["subject"] for other in run["harms"] if other["kind"] == "route" and name.startswith("Ingress ")
+                               and set(behind) & set(before["routes"][other["subject"]]["workloads"]))]
+        return [pod["claim"] for pod in before["workloads"][name]["storage"].values()] if one["kind"] == "data-lost" else []
+
+    return [one | {"subject": COMMAND if one["subject"] == "kubectl" else one["subject"],
+                   "through": [name.replace("PersistentVolumeClaim", "claim").replace("PersistentVolume", "volume")
+                               for name in through(one)]} for one in run["harms"]]
 
 
 class Comparison:
@@ -68,17 +81,28 @@ class Comparison:
             if self.after["data"].get(name, {}).get("uid") != old["uid"] and not {name, old["claim"]} & self.deleted:
                 yield harm("data", name, "it is deleted")
 
+    def directories(self) -> Iterator[Json]:
+        for name, workload in self.before["workloads"].items():
+            old, new = workload.get("storage", {}), self.after["workloads"].get(name, {}).get("storage", {})
+            fresh = {pod: one for pod, one in new.items() if one["uid"] != old.get(pod, {}).get("uid")}
+            for pod, one in old.items():
+                successor = fresh.get(pod) if name.startswith("StatefulSet ") else next(iter(fresh.values()), None)
+                if successor and one["place"] not in ("", *(other["place"] for other in new.values())) and one["claim"] not in self.deleted:
+                    yield harm("data-lost", name, f"its directory was {one['place']}, and is {successor['place'] or 'not mounted'}")
+        for name in self.run.get("shared", []):
+            yield harm("data-shared", name, "two pods ran on one directory")
+
     def command(self) -> Iterator[Json]:
         if why := self.run["unended"]:
             lasting = [one["scripted"] for one in self.workloads() if one["kind"] != "gap"]
             yield harm("progress", "kubectl", why, why == FOREIGN_FINALIZER or bool(lasting) and all(lasting))
 
     def evident(self) -> list[Json]:
-        return [*self.workloads(), *self.routes(), *self.data(), *self.command()]
+        return [*self.workloads(), *self.routes(), *self.data(), *self.directories(), *self.command()]
 
     def suspects(self) -> dict[str, str]:
         """Returns what failed only when pods were replaced. The action is to blame if that works without it."""
-        harmed = {one["subject"] for one in self.evident() if one["kind"] != "gap"}
+        harmed = {one["subject"] for one in self.evident() if one["kind"] not in ("gap", "data-lost", "data-shared")}
         return {name: why for name, why in self.run["replacements"].items() if why and name not in harmed and not self.asked_to_go(name)}
 
     def harms(self, control: dict[str, str]) -> list[Json]:

@@ -6,11 +6,11 @@ import socket
 import subprocess
 import sys
 import tempfile
-import threading
 import time
 from collections.abc import Iterator
 from pathlib import Path
 
+from ...advice.family import PROCESSORS, THRIFTY, pause
 from ...engine import Failure
 from ..cluster import KINDS, SCRIPTS, lab
 from ..steps import until
@@ -18,11 +18,6 @@ from ..tables import Json
 from .mirror import Mirror
 
 PROGRAMS = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubectl", "openssl")
-# Held while a lab starts or swarmsim runs. More of these at a time would starve the other labs, which would then seem to be at rest.
-PROCESSORS = threading.Semaphore((os.cpu_count() or 1) + 1)
-# With these, Go's programs take less processor time and more memory.
-THRIFTY = {"GOMAXPROCS": "1", "GOGC": "300"}
-STOP = threading.Event()
 # What docs/reference/cluster-file.md tells a user to save.
 SAVED = """pods nodes replicasets.v1.apps controllerrevisions.v1.apps jobs.v1.batch replicationcontrollers deployments.v1.apps
     daemonsets.v1.apps statefulsets.v1.apps cronjobs.v1.batch horizontalpodautoscalers.v2.autoscaling poddisruptionbudgets.v1.policy
@@ -31,11 +26,6 @@ SAVED = """pods nodes replicasets.v1.apps controllerrevisions.v1.apps jobs.v1.ba
     csidrivers.v1.storage.k8s.io volumeattachments.v1.storage.k8s.io resourcequotas limitranges priorityclasses.v1.scheduling.k8s.io
     runtimeclasses.v1.node.k8s.io namespaces mutatingwebhookconfigurations.v1.admissionregistration.k8s.io
     validatingwebhookconfigurations.v1.admissionregistration.k8s.io validatingadmissionpolicies.v1.admissionregistration.k8s.io""".split()
-
-
-def pause(seconds: float) -> None:
-    if STOP.wait(seconds):
-        raise Failure("interrupted")
 
 
 def reserve_ports() -> socket.socket:

@@ -9,7 +9,7 @@ from ...engine import Failure
 from ..cluster import KINDS, Cluster
 from ..tables import Json
 from .clusters import WORKLOADS
-from .provided import Objects, serving
+from .provided import Objects, serving, shared
 
 WATCHED = (*WORKLOADS, "Node", "Namespace", "Service", "EndpointSlice", "Ingress", "PersistentVolumeClaim", "PersistentVolume",
            "VolumeAttachment", "ResourceQuota", "HorizontalPodAutoscaler")
@@ -28,6 +28,7 @@ class Mirror:
         self.by_uid: dict[str, dict[str, Json]] = {}
         self.changed = time.monotonic()
         self.uninterrupted: set[str] = set()  # A workload leaves this set when it has no ready pod.
+        self.shared: set[str] = set()  # A database joins this set when two of its pods run on one directory.
         self.broken = ""
         versions = {}
         for kind in WATCHED:
@@ -71,3 +72,5 @@ class Mirror:
                 self.changed = time.monotonic()
             if kind == "Pod" and self.uninterrupted:
                 self.uninterrupted &= serving(self.objects())
+            if kind == "Pod":
+                self.shared |= shared(self.objects())

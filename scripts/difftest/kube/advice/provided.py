@@ -2,9 +2,11 @@
 import collections
 import json
 import zlib
+from pathlib import PurePosixPath
 
 from ..tables import Json
 from .clusters import WORKLOADS
+from .databases import DIRECTORIES
 
 Objects = dict[str, list[Json]]
 KUBELET = "the scripted kubelet does not start it"
@@ -73,6 +75,34 @@ def claimed(objects: Objects, pod: Json) -> list[Json]:
     return [one for one in objects["PersistentVolume"] if "csi" in one["spec"] and one["metadata"]["name"] in bound]
 
 
+def program(pod: Json) -> str:
+    return str(pod["spec"]["containers"][0].get("image", "").partition(":")[0])
+
+
+def storage(objects: Objects, pod: Json) -> Json:
+    """Returns the `place` behind the directory that matters, or "" if nothing is mounted there, and its `claim`."""
+    meta, directory = pod["metadata"], PurePosixPath(DIRECTORIES.get(program(pod), "/data"))
+    mounts = [one for one in pod["spec"]["containers"][0].get("volumeMounts", []) if directory.is_relative_to(one["mountPath"])]
+    found = {"uid": meta["uid"], "place": "", "claim": ""}
+    if not mounts:
+        return found
+    mount = max(mounts, key=lambda one: len(one["mountPath"]))
+    inside = PurePosixPath("/", mount.get("subPath", ""), directory.relative_to(mount["mountPath"]))
+    source = next(one for one in pod["spec"]["volumes"] if one["name"] == mount["name"])
+    if "persistentVolumeClaim" not in source:
+        return found | {"place": f"{inside} of a volume in the pod {meta['uid']}"}
+    claim = subject("PersistentVolumeClaim", meta["namespace"], source["persistentVolumeClaim"]["claimName"])
+    volume = next((one["spec"].get("volumeName") for one in objects["PersistentVolumeClaim"] if named(one) == claim), claim)
+    return found | {"place": f"{inside} of the volume {volume}", "claim": claim}
+
+
+def shared(objects: Objects) -> set[str]:
+    """Returns the databases of which two ready pods have one directory."""
+    places = collections.Counter((name, storage(objects, pod)["place"]) for name, family in families(objects).items()
+                                 for pod in pods(family) if ready(pod) and program(pod) in DIRECTORIES)
+    return {name for (name, place), count in places.items() if place and count > 1}
+
+
 def why_unready(objects: Objects, pod: Json) -> str:
     if not (node := pod["spec"].get("nodeName")):
         return str(condition(pod, "PodScheduled").get("message", "no scheduler places it")).partition(". ")[0]
@@ -111,6 +141,7 @@ def workload(objects: Objects, family: list[Json]) -> Json:
     # Only these kinds roll out a changed template.
     template = spec["template"] if kind in ("Deployment", "StatefulSet", "DaemonSet") else None
     return {"desired": desired, "ready": len(nodes), "nodes": nodes, "complete": complete,
+            "storage": {pod["metadata"]["name"]: storage(objects, pod) for pod in pods(family) if ready(pod)},
             "template": zlib.crc32(json.dumps(template, sort_keys=True).encode()), "why": "" if complete else why_short(objects, family)}
 
 

@@ -3,12 +3,13 @@ import calendar
 import time
 from collections.abc import Callable, Iterator
 
+from ...advice.family import pause
 from ...engine import Failure
 from ..cluster import KINDS
 from ..steps import OBSERVING
 from ..tables import Json
 from . import provided
-from .labs import Lab, pause
+from .labs import Lab
 from .provided import Objects, deleting, named
 
 QUIET_SECONDS = 4

@@ -2,18 +2,20 @@
 from collections import Counter
 from typing import Any
 
+from ...advice.advisor import Advisor
+from ...advice.family import Family, pause
+from ...advice.score import Scored, counted
 from ...compare import diff
 from ...draw import Draw
 from ...engine import Failure
 from ..tables import Json
 from . import labs, provided, replacement, rest
-from .actions import KINDS, Actions, resolved
-from .advisor import Advisor
+from .actions import KINDS, Actions, kubectl, question, resolved
 from .clusters import FINALIZER, RandomCluster
+from .databases import Database
 from .guard import OBJECTS, parse, require_contained
 from .harm import FOREIGN_FINALIZER, Comparison
 from .labs import Lab
-from .score import Scored, counted
 
 # Runs of the action, each from the same saved state. A false alarm gets most, since one run with harm would justify it.
 RUNS = {"missed harm": 2, "false alarm": 4}
@@ -22,8 +24,10 @@ RUNS = {"missed harm": 2, "false alarm": 4}
 DRAWS = 2
 
 
-def of_seed(seed: int) -> Json:
+def of_seed(family: Family, seed: int) -> Json:
     cluster = RandomCluster(f"cluster {seed}")
+    data = Draw(f"database {seed}")
+    database = Database(cluster) if data.chance(0.3) else None
     setup: list[Any] = list(cluster.objects)
     with labs.fresh(cluster.workers) as lab:
         build(lab, setup)
@@ -33,28 +37,30 @@ def of_seed(seed: int) -> Json:
             setup += earlier
         for left in reversed(range(1 if seed % 2 else DRAWS)):
             advisor = Advisor(lab.directory, lab.save())
-            action = Actions(lab.api, setup, advisor.fixes).draw(f"action {seed} {left}", list(KINDS))
+            if database and data.chance(0.6):
+                action = {"kind": "change"} | kubectl(*database.change(data))
+            else:
+                action = Actions(lab.api, setup, advisor.fixes).draw(f"action {seed} {left}", list(KINDS))
+            database = None  # Its changes fit only the objects as they were drawn.
             trial = Trial(lab, {"workers": cluster.workers, "setup": setup, "action": action})
             # After a control run, the lab no longer shows the action.
             if trial.run() or trial.control or not left:
                 break
             setup += action["steps"]
             rest.wait(lab)
-        return trial.finish(advisor)
+        return trial.finish(family, advisor)
 
 
-def of_case(case: Json) -> Json:
+def of_case(family: Family, case: Json) -> Json:
     require_contained(case)
     with labs.fresh(case["workers"]) as lab:
         build(lab, case["setup"])
         advisor = Advisor(lab.directory, lab.save())
-        if finding := case["action"].get("finding"):  # Its fix depends on where the pods are this time.
-            if not (fix := next((one for one in advisor.fixes() if one["finding"] == finding), None)):
-                raise Failure(f"check offers no fix for {finding} this time")
-            case = case | {"action": case["action"] | fix}
+        if "finding" in case["action"]:
+            case = case | {"action": advisor.same_fix(case["action"])}
         trial = Trial(lab, case)
         trial.run()
-        return trial.finish(advisor)
+        return trial.finish(family, advisor)
 
 
 def build(lab: Lab, setup: list[Any]) -> None:
@@ -112,15 +118,18 @@ class Trial:
         mirror = self.lab.mirror
         serving = provided.serving(mirror.objects())
         mirror.uninterrupted = set(serving)
+        mirror.shared = set()
+        shared = provided.shared(mirror.objects())
         run = {"before": self.before, "unended": perform(self.lab, self.action["steps"]), "after": provided.read(mirror.objects()),
-               "interrupted": sorted(serving - mirror.uninterrupted), "replacements": self.replacements()}
+               "interrupted": sorted(serving - mirror.uninterrupted), "shared": sorted(mirror.shared - shared),
+               "replacements": self.replacements()}
         comparison = Comparison(self.action, run)
         if untried := comparison.suspects().keys() - self.control.keys():
             self.go_back()
             without = self.replacements()
             self.control |= {name: without.get(name, "it had no ready pod") for name in sorted(untried)}
         self.runs.append({"harms": comparison.harms(self.control)} | run)
-        return counted(self.action, self.runs[-1])
+        return counted(self.action, self.runs[-1]["harms"])
 
     def replacements(self) -> dict[str, str]:
         nodes = {name for step in map(parse, self.action["steps"]) if step.kind == "Node" for name in step.names}
@@ -136,18 +145,18 @@ class Trial:
                     for one in diff(self.before, provided.read(self.lab.mirror.objects()), "") if not one.path.endswith("why")]
 
         self.lab.restore()
-        labs.pause(rest.QUIET_SECONDS)
+        pause(rest.QUIET_SECONDS)
         if not rest.wait(self.lab, lambda: not differences()):
             raise Failure("the restored lab differs from the saved one: " + "; ".join(differences()))
 
-    def finish(self, advisor: Advisor) -> Json:
+    def finish(self, family: Family, advisor: Advisor) -> Json:
         """Asks about the saved cluster, repeats the run where chance could matter, and returns the case to store."""
-        record = {"case": self.case, "action": self.action, "answer": advisor.answer(self.action), "runs": self.runs,
+        record = {"case": self.case, "action": self.action, "answer": advisor.answer(self.action, question), "runs": self.runs,
                   "control": self.control, "saved": advisor.saved}
         # The scheduler breaks ties at random, so a run that has changed where pods are is repeated whatever the answer was.
         moved = any(Counter(one["nodes"]) - Counter(self.before["workloads"].get(name, {}).get("nodes"))
                     for name, one in self.runs[0]["after"]["workloads"].items())
-        while not (scored := Scored.of(record)).by_chance and len(self.runs) < RUNS.get(scored.verdict, 2 if moved else 1):
+        while not (scored := Scored.of(family, record)).by_chance and len(self.runs) < RUNS.get(scored.verdict, 2 if moved else 1):
             self.go_back()
             self.run()
         return record

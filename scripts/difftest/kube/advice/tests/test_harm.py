@@ -92,6 +92,28 @@ class HarmTest(unittest.TestCase):
         self.assertEqual(["replicas Deployment shop/web"], harms(shop(waiting, ready=1)))
 
 
+class DirectoryTest(unittest.TestCase):
+    @staticmethod
+    def database(name: str, volume: Json | None = None, **mount: str) -> Json:
+        container = {"image": "mongo:7", "volumeMounts": [{"name": name, "mountPath": "/data/db"} | mount]}
+        return pod(name, READY, nodeName="w1", containers=[container],
+                   volumes=[{"name": name} | (volume or {"persistentVolumeClaim": {"claimName": "books"}})])
+
+    def replace(self, old: Json, new: Json) -> list[str]:
+        return harms(shop(new, desired=1, ready=0), before=shop(old, desired=1, ready=0))
+
+    def test_another_volume_path_or_sub_path_loses_the_data(self) -> None:
+        for change in ({"volume": {"emptyDir": {}}}, {"mountPath": "/mnt"}, {"mountPath": "/data"}, {"subPath": "v2"}):
+            self.assertEqual(["data-lost Deployment shop/web"], self.replace(self.database("old"), self.database("new", **change)))
+
+    def test_the_same_place_under_other_names_keeps_the_data(self) -> None:
+        self.assertEqual([], self.replace(self.database("old", subPath="db"), self.database("new", mountPath="/data/")))
+
+    def test_two_pods_share_a_claim_but_no_empty_dir(self) -> None:
+        self.assertEqual([{"Deployment shop/web"}, set()], [provided.shared(shop(self.database("a", volume), self.database("b", volume)))
+                                                            for volume in (None, {"emptyDir": {}})])
+
+
 class RestTest(unittest.TestCase):
     def test_a_crash_is_awaited_until_it_is_noticed(self) -> None:
         self.assertEqual([], list(rest.timers(shop(), set())))
