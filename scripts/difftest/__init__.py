@@ -1,7 +1,7 @@
 """The differential test behind scripts/differential. Start at `main`.
 
 `engine` talks to one Engine, `swarm` has the two sides, `compare` finds and lists differences,
-`shrink` makes a case small, and `draw` helps to generate cases.
+`shrink` makes a case small, and `draw` helps to generate cases. The family `advice` is in `swarm_advice`.
 
 Each kind of work is one module in `kinds` and one row in `main.KINDS`. Such a module has:
 
