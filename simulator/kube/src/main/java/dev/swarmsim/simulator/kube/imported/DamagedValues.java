@@ -5,6 +5,7 @@ import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.schema.SchemaField;
+import dev.swarmsim.kubernetes.schema.SchemaTable;
 import dev.swarmsim.kubernetes.schema.SchemaType;
 import dev.swarmsim.kubernetes.schema.TreeDecoder;
 import dev.swarmsim.simulator.imported.ImportException;
@@ -40,8 +41,16 @@ final class DamagedValues {
    * @throws ImportException if a damaged value is needed
    */
   Tree repair(ApiKind kind, Tree object) {
-    return repair(
-        kind.type(), object, kind.kind(), "the %s \"%s\"".formatted(kind.kind(), object.name()));
+    String subject = "the %s \"%s\"".formatted(kind.kind(), object.name());
+    Tree repaired = repair(kind.type(), object, kind.kind(), subject);
+    if (kind != ApiKind.CONTROLLER_REVISION) {
+      return repaired;
+    }
+    // The schema gives the data of a revision no type.
+    Tree template = ClusterCollector.template(repaired);
+    String path = kind.kind() + ".data.spec.template";
+    return ClusterCollector.withTemplate(
+        repaired, repair(SchemaTable.type("PodTemplateSpec"), template, path, subject));
   }
 
   private Tree repair(SchemaType type, Tree tree, String parent, String subject) {
