@@ -79,9 +79,12 @@ public record KubectlErrors(List<String> lines, List<String> doubts) {
                   other -> other.result().succeeded() && other.request().equals(write.request()))) {
         continue;
       }
-      if (!unknown.apply(kind).isEmpty()
-          && write.result().code() != 422
-          && write.result().code() != 400) {
+      // Whether a patch is valid depends on the stored object, of which the copy has only a
+      // stand-in.
+      boolean invalid =
+          write.result().code() == 400
+              || (write.result().code() == 422 && write.before().isEmpty());
+      if (!unknown.apply(kind).isEmpty() && !invalid) {
         doubts.addAll(unknown.apply(kind));
       } else {
         lines.add(
