@@ -11,8 +11,10 @@ import dev.swarmsim.scheduler.model.SwarmMessage.Assignments;
 import dev.swarmsim.scheduler.model.SwarmMessage.AssignmentsAck;
 import dev.swarmsim.scheduler.model.SwarmMessage.SessionReply;
 import dev.swarmsim.scheduler.model.SwarmMessage.TaskStatusReply;
+import dev.swarmsim.scheduler.model.Task;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -83,6 +85,14 @@ public final class Agent {
   /** Returns the state that would be on disk if the process ended now. */
   public AgentState saved() {
     return new AgentState(role, session.managers(), tasks.tasks());
+  }
+
+  /**
+   * Returns the error of a task whose secret or config was removed. A rollback can create such a
+   * task.
+   */
+  public Optional<String> missingPayload(Task task) {
+    return payloads.missing(task);
   }
 
   /** Returns the secrets that the node's tasks use, ordered by id. They are never saved. */

@@ -152,15 +152,18 @@ public final class TaskContainers {
         allocatePorts(lifecycle(task));
         lifecycle(task).start();
       } catch (EngineException inUse) {
-        var failed =
-            new ContainerEvent.Failed(
-                task.getId(), "starting container failed: " + inUse.getMessage());
-        var unused = platform.after(0, () -> listener.accept(failed));
+        failStart(task, inUse.getMessage());
       }
     } else {
       listener.accept(
           new ContainerEvent.Failed(task.getId(), "No such container: " + task.getId()));
     }
+  }
+
+  /** Reports that the container that was prepared cannot start. */
+  public void failStart(Task task, String error) {
+    var failed = new ContainerEvent.Failed(task.getId(), "starting container failed: " + error);
+    var unused = platform.after(0, () -> listener.accept(failed));
   }
 
   /** Stops the container, killing it after the grace period. */

@@ -54,7 +54,8 @@ public record HiddenValues(String key) {
           "|task: non-zero exit \\(-?\\d+\\)(: dockerexec: unhealthy container)?|No such"
               + " (image|container): \\S+|no suitable node.*|assigned node no longer meets"
               + " constraints|invalid mount config for type \"bind\": bind source path does not"
-              + " exist.*");
+              + " exist.*|starting container failed: unable to get \\w+ from \\w+ store: \\w+ \\w+"
+              + " not found");
 
   /** Returns whether a text is a placeholder. */
   public static boolean isHidden(String text) {

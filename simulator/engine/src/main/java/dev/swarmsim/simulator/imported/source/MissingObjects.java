@@ -5,7 +5,6 @@ import dev.swarmsim.scheduler.Networks;
 import dev.swarmsim.scheduler.allocator.Subnet;
 import dev.swarmsim.scheduler.model.Annotations;
 import dev.swarmsim.scheduler.model.ConfigReference;
-import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.Driver;
 import dev.swarmsim.scheduler.model.EndpointSpec;
 import dev.swarmsim.scheduler.model.Meta;
@@ -14,6 +13,7 @@ import dev.swarmsim.scheduler.model.NetworkSpec;
 import dev.swarmsim.scheduler.model.SecretReference;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.StoreSnapshot;
+import dev.swarmsim.scheduler.model.TaskSpec;
 import dev.swarmsim.scheduler.model.VirtualIp;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.imported.ImportGap;
@@ -66,10 +66,24 @@ final class MissingObjects {
       notes.accept(ImportGap.SWARM_SETTINGS.note());
     }
     int configs = all.getConfigsCount();
+    int secrets = all.getSecretsCount();
     for (Service service : all.getServicesList()) {
-      payloads(service.getSpec().getTask().getContainer());
+      secrets(service.getSpec().getTask());
+      configs(service.getSpec().getTask());
       networks(service, notes);
     }
+    // Only a list that was read shows that an object of an earlier version is gone.
+    int current = ids.size();
+    if (all.getSecretsCount() > secrets || (partial && secrets == 0)) {
+      previousSpecs().forEach(this::secrets);
+    }
+    if (all.getConfigsCount() > configs || (partial && configs == 0)) {
+      previousSpecs().forEach(this::configs);
+    }
+    if (ids.size() > current) {
+      notes.accept("assumed: the secrets and configs that a rollback needs still exist");
+    }
+
     for (Network usual : Networks.first(random)) {
       // The ingress network can be removed on purpose.
       boolean missing =
@@ -95,8 +109,14 @@ final class MissingObjects {
     }
   }
 
-  private void payloads(ContainerSpec spec) {
-    for (SecretReference secret : spec.getSecretsList()) {
+  private List<TaskSpec> previousSpecs() {
+    return all.getServicesList().stream()
+        .map(service -> service.getPreviousSpec().getTask())
+        .toList();
+  }
+
+  private void secrets(TaskSpec spec) {
+    for (SecretReference secret : spec.getContainer().getSecretsList()) {
       if (ids.add(secret.getSecretId())) {
         all.addSecretsBuilder()
             .setId(secret.getSecretId())
@@ -106,7 +126,10 @@ final class MissingObjects {
             .setName(secret.getSecretName());
       }
     }
-    for (ConfigReference config : spec.getConfigsList()) {
+  }
+
+  private void configs(TaskSpec spec) {
+    for (ConfigReference config : spec.getContainer().getConfigsList()) {
       if (ids.add(config.getConfigId())) {
         all.addConfigsBuilder()
             .setId(config.getConfigId())

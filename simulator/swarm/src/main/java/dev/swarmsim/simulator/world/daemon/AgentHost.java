@@ -197,7 +197,11 @@ public final class AgentHost {
       case AgentEffect.Send(var address, var message) ->
           daemon.send(address, new NodeMessage.Swarm(message));
       case AgentEffect.Prepare(var task) -> containers.prepare(task);
-      case AgentEffect.Start(var task) -> containers.start(task);
+      case AgentEffect.Start(var task) ->
+          agent
+              .missingPayload(task)
+              .ifPresentOrElse(
+                  error -> containers.failStart(task, error), () -> containers.start(task));
       case AgentEffect.Stop(var task, var afterNanos, var graceNanos) -> {
         attachments.forget(task.getId());
         stops.stop(task, afterNanos, graceNanos);
