@@ -56,8 +56,8 @@ public record SwarmImporter(DockerHostOptions engine) implements Importer {
   public Result read(ImportRequest request) {
     SwarmFile read =
         request.saved().isEmpty()
-            ? SwarmFile.of(hide(live(request), request))
-            : AssumedTasks.addTo(SwarmFile.of(hide(saved(request), request)));
+            ? hide(live(request), request)
+            : AssumedTasks.addTo(hide(saved(request), request));
     SwarmFile file = request.down().isEmpty() ? read : read.withDown(request.down());
     if (!EmbeddedSwarm.fits(file.text())) {
       throw new ImportException(
@@ -107,9 +107,9 @@ public record SwarmImporter(DockerHostOptions engine) implements Importer {
         .map(file -> ImportRequest.parse(file, SwarmFile::parse));
   }
 
-  private static SwarmCapture hide(SwarmCapture capture, ImportRequest request) {
+  private static SwarmFile hide(SwarmCapture capture, ImportRequest request) {
     if (request.withValues()) {
-      return capture;
+      return SwarmFile.of(capture);
     }
     // An earlier import, and a served copy of one, have a key already.
     HiddenValues values =
@@ -123,7 +123,7 @@ public record SwarmImporter(DockerHostOptions engine) implements Importer {
                         .map(SwarmFile::hidden)
                         .filter(HiddenValues::canCompare))
             .orElseGet(ImportRequest::newKey);
-    SwarmCapture hidden = values.hide(capture);
-    return request.forgetKey() ? hidden.withoutKey() : hidden;
+    SwarmFile hidden = SwarmFile.hiding(capture, values);
+    return request.forgetKey() ? hidden.with(hidden.capture().withoutKey()) : hidden;
   }
 }

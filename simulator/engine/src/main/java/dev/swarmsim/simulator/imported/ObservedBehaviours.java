@@ -56,7 +56,10 @@ final class ObservedBehaviours {
   private final Set<HealthCheck> passingChecks = new HashSet<>();
   private final SortedSet<String> notes = new TreeSet<>();
 
-  ObservedBehaviours(StoreSnapshot objects, long capturedNanos) {
+  private final NodeContents contents;
+
+  ObservedBehaviours(StoreSnapshot objects, long capturedNanos, NodeContents contents) {
+    this.contents = contents;
     var services = new HashMap<String, Service>();
     objects.getServicesList().forEach(service -> services.put(service.getId(), service));
     objects.getTasksList().stream()
@@ -193,6 +196,12 @@ final class ObservedBehaviours {
       exits = exit(ending.afterNanos(), ending.status().getExitCode());
     } else {
       starting = always(ending.status().getErr().replaceFirst("^starting container failed: ", ""));
+    }
+    Optional<String> rejection = contents.rejection(task.getSpec(), task.getNodeId());
+    if (rejection.isPresent()) {
+      creation = always(rejection.get());
+    } else if (contents.suffices(task.getSpec(), task.getNodeId())) {
+      creation = usual.creation();
     }
     return new Behaviour(
         usual.image(),

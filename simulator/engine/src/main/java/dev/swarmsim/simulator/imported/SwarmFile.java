@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 
 /** A swarm as {@code swarmsim import} has read it. Immutable. */
@@ -39,13 +40,17 @@ public final class SwarmFile implements ImportedCluster {
   private final SortedMap<String, NodePlan> plansById;
   private final SortedMap<String, Node> nodesByMachine = new TreeMap<>(NaturalOrder.INSTANCE);
   private final Map<NodePlan.Part, List<NodePlan>> plansByPart;
+  private final SortedMap<String, String> publicParts;
+  private final NodeContents contents;
   private final ObservedBehaviours behaviours;
   private final ObservedTimings timings;
   private final UnchangedValues unchanged;
 
   private SwarmFile(String text) {
     this.text = text;
-    this.capture = DroppedManagers.demoteIn(SwarmFileFormat.read(text));
+    SwarmFileFormat.Content content = SwarmFileFormat.read(text);
+    this.capture = DroppedManagers.demoteIn(content.capture());
+    this.publicParts = content.publicParts();
     checkSize(capture.objects().getNodesList());
     this.objects = DerivedFields.addTo(capture.objects());
     this.plansById = ImportedMachines.of(objects.getNodesList());
@@ -55,7 +60,8 @@ public final class SwarmFile implements ImportedCluster {
             .sorted(Comparator.comparing(node -> !isUp(node)))
             .map(node -> plansById.get(node.getId()))
             .collect(Collectors.groupingBy(NodePlan::part, Collectors.toUnmodifiableList()));
-    this.behaviours = new ObservedBehaviours(objects, capture.capturedNanos());
+    this.contents = new NodeContents(objects.getTasksList());
+    this.behaviours = new ObservedBehaviours(objects, capture.capturedNanos(), contents);
     this.timings = new ObservedTimings(objects);
     this.unchanged = new UnchangedValues(objects, capture, text);
   }
@@ -82,7 +88,32 @@ public final class SwarmFile implements ImportedCluster {
 
   /** Returns the file with this content. It never holds join tokens, unlock keys or secret data. */
   public static SwarmFile of(SwarmCapture capture) {
-    return new SwarmFile(SwarmFileFormat.write(capture));
+    return new SwarmFile(SwarmFileFormat.write(capture, new TreeMap<>()));
+  }
+
+  /** Returns the file of a swarm without its private values, but with their {@link PublicParts}. */
+  public static SwarmFile hiding(SwarmCapture capture, HiddenValues key) {
+    return new SwarmFile(
+        SwarmFileFormat.write(key.hide(capture), PublicParts.of(capture.objects(), key)));
+  }
+
+  /** Returns this file with other content, which has the same hidden values. */
+  public SwarmFile with(SwarmCapture changed) {
+    return new SwarmFile(SwarmFileFormat.write(changed, publicParts));
+  }
+
+  /** Returns a text in which each placeholder that has a public part is replaced by that. */
+  public String withPublicParts(String value) {
+    return HiddenValues.PLACEHOLDER
+        .matcher(value)
+        .replaceAll(
+            found ->
+                Matcher.quoteReplacement(publicParts.getOrDefault(found.group(), found.group())));
+  }
+
+  /** Returns what the tasks show of each node. Internal: not a supported API. */
+  public NodeContents contents() {
+    return contents;
   }
 
   /** Returns the file that a scenario's cluster comes from, if any. */
@@ -176,6 +207,7 @@ public final class SwarmFile implements ImportedCluster {
           }
         });
     notes.addAll(behaviours.notes());
+    notes.addAll(contents.notes(this::machine));
     notes.addAll(timings.notes());
     return notes;
   }
@@ -210,7 +242,7 @@ public final class SwarmFile implements ImportedCluster {
         }
       }
     }
-    return of(capture.with(changed.build(), List.of()));
+    return with(capture.with(changed.build(), List.of()));
   }
 
   /** Returns a behaviour, changed by what the task history shows about this task's container. */

@@ -24,6 +24,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,7 +41,10 @@ final class SwarmFileFormat {
 
   private SwarmFileFormat() {}
 
-  static String write(SwarmCapture capture) {
+  /** The content of a file, with the {@link PublicParts} of its hidden values. */
+  record Content(SwarmCapture capture, SortedMap<String, String> publicParts) {}
+
+  static String write(SwarmCapture capture, SortedMap<String, String> publicParts) {
     StoreSnapshot objects = capture.objects();
     var specs = new LinkedHashMap<TaskSpec, Integer>();
     objects.getTasksList().forEach(task -> specs.putIfAbsent(task.getSpec(), specs.size()));
@@ -47,6 +52,7 @@ final class SwarmFileFormat {
             field("format", FORMAT),
             field("captured", Rfc3339.text(capture.capturedNanos())),
             field("hashKey", capture.hidden().key()),
+            publicParts.isEmpty() ? "" : field("publicParts", publicParts),
             list("notes", capture.notes(), note -> note),
             field("swarm", ClusterJson.info(objects.getClusters(0), Optional.empty())),
             list("nodes", objects.getNodesList(), NodeJson::of),
@@ -59,6 +65,7 @@ final class SwarmFileFormat {
                 specs.keySet(),
                 spec -> TaskJson.of(Task.newBuilder().setSpec(spec).build()).get("Spec")),
             list("tasks", objects.getTasksList(), task -> task(task, specs.get(task.getSpec()))))
+        .filter(line -> !line.isEmpty())
         .collect(Collectors.joining(",\n", "{", "}\n"));
   }
 
@@ -97,7 +104,7 @@ final class SwarmFileFormat {
         .build();
   }
 
-  static SwarmCapture read(String text) {
+  static Content read(String text) {
     try {
       var file = new JsonTree(Json.parseWhole(text));
       String format = file.text("format");
@@ -107,11 +114,17 @@ final class SwarmFileFormat {
                 ? "the format \"" + format + "\" needs a newer swarmsim"
                 : "not a swarm file; swarmsim import converts the output of docker into one");
       }
-      return new SwarmCapture(
-          objects(file),
-          Rfc3339.nanos(file.text("captured")),
-          new HiddenValues(file.text("hashKey")),
-          file.items("notes").stream().map(JsonTree::text).toList());
+      var capture =
+          new SwarmCapture(
+              objects(file),
+              Rfc3339.nanos(file.text("captured")),
+              new HiddenValues(file.text("hashKey")),
+              file.items("notes").stream().map(JsonTree::text).toList());
+      var publicParts = new TreeMap<String, String>();
+      if (file.at("publicParts").value() instanceof Map<?, ?> parts) {
+        parts.forEach((key, part) -> publicParts.put(key.toString(), String.valueOf(part)));
+      }
+      return new Content(capture, publicParts);
     } catch (JsonException invalid) {
       throw new ImportException(
           "not a swarm file, or a damaged one ("

@@ -35,6 +35,6 @@ public final class AssumedTasks {
     StoreSnapshot objects = WorldCapture.of(SwarmCluster.of(stage.cluster()).world()).objects();
     return objects.getTasksCount() == 0
         ? file
-        : SwarmFile.of(placed.with(objects, List.of(ImportGap.PLACEMENT.note())));
+        : file.with(placed.with(objects, List.of(ImportGap.PLACEMENT.note())));
   }
 }
