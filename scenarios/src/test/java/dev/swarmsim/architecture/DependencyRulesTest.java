@@ -93,7 +93,7 @@ class DependencyRulesTest {
     noClasses()
         .that()
         .resideInAPackage(
-            "dev.swarmsim.simulator.[advice|advisor|rehearsal|harm|plan|survive|maintenance|audit|drift]..")
+            "dev.swarmsim.simulator.[advice|advisor|rehearsal|harm|data|plan|survive|maintenance|audit|drift]..")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
+import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.scenario.CpuPlatform;
 import dev.swarmsim.simulator.scenario.NodePlan;
@@ -20,7 +21,7 @@ import java.util.function.UnaryOperator;
  * .Node.Platform.Architecture}, {@code .Task.ID}, {@code .Task.Name} and {@code .Task.Slot}
  * (SwarmKit, {@code template/expand.go}). Managers reject a service that uses any other field.
  */
-final class Templates {
+public final class Templates {
   private final Task task;
   private final String host;
   private final CpuPlatform processor;
@@ -38,6 +39,14 @@ final class Templates {
    */
   static Task filled(Task task, NodePlan machine) {
     return new Templates(task, machine.name(), machine.host().platform()).filled();
+  }
+
+  /**
+   * Returns a task's mounts on a host, with their templates expanded. Internal: not a supported
+   * API.
+   */
+  public static List<Mount> mounts(Task task, String host) {
+    return of(task, host).filled().getSpec().getContainer().getMountsList();
   }
 
   /** Creates an expander for a task on a host. */

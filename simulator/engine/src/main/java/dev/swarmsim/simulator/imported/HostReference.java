@@ -25,7 +25,7 @@ public record HostReference(String host, int port) {
   private static final Pattern SKIPPED =
       Pattern.compile(
           "(?m)^\\h*+#.*|(?<=://)[^\\s,\"']{1,256}@"
-              + "|(?:passw(?:or)?d|(?<!(?:proxy|cgi|wsgi|grpc)_)pass|pwd|secret|token|key|auth|no_proxy)[\"']?(?:=|:\\h|\\h(?=[^-]))[\\h=]*+[^\\s;&]++");
+              + "|(?:passw(?:or)?d|(?<!(?:proxy|cgi|wsgi|grpc)_)pass|pwd|secret|token|key|auth|no_proxy)[\"']?(?:=|:\\h|\\h(?=[^-]))[\\h=]*+(?!\\w+://)[^\\s;&]++");
 
   /** What precedes a host without a port: the start of a URL, or a word such as "host". */
   private static final Pattern INTRODUCTION =

@@ -28,6 +28,9 @@ public final class PublicParts {
   public static final Pattern PROXY_NETWORK =
       Pattern.compile("(?i)(?:docker|swarm)[._]network=([\\w.-]+)");
 
+  /** The option with which Redis is a database, and not a cache. */
+  public static final Pattern DURABLE = Pattern.compile("--appendonly[\\x00 ]yes");
+
   private static final Pattern PROXY_LABEL =
       Pattern.compile("(?i)(traefik|com\\.df)\\.((.*\\.)?port=\\d{1,5}|enable=(true|false))");
   private static final Pattern LOCAL_VOLUME =
@@ -90,14 +93,18 @@ public final class PublicParts {
 
   private String references(String text) {
     var found = new StringJoiner(" ");
+    if (DURABLE.matcher(text).find()) {
+      found.add("--appendonly yes");
+    }
     for (HostReference reference : HostReference.in(text)) {
       if (services.contains(reference.service())) {
         found.add(reference.url());
       }
     }
     Matcher option = PROXY_NETWORK.matcher(text);
+    // The space keeps the option apart from the name of a variable.
     if (option.find() && networks.contains(option.group(1))) {
-      found.add("swarm.network=" + option.group(1));
+      found.add(" swarm.network=" + option.group(1));
     }
     return found.toString();
   }

@@ -39,6 +39,7 @@ public record Assumption(AssumptionForm form, List<String> arguments) {
             new Assumption(
                 form, IntStream.rangeClosed(1, found.groupCount()).mapToObj(found::group).toList());
         var unused = assumption.gapNanos();
+        assumption.checkPaths();
         return assumption;
       }
     }
@@ -48,6 +49,20 @@ public record Assumption(AssumptionForm form, List<String> arguments) {
     throw new RehearsalException(
         "cannot read \"%s\"; write it as:\n  %s"
             .formatted(text, String.join("\n  ", near.isEmpty() ? forms : near)));
+  }
+
+  private void checkPaths() {
+    for (String subject : subjects()) {
+      if (form.namesDirectories() && !subject.matches("[^:]+:[/*].*")) {
+        throw new RehearsalException(
+            "\"%s\" names no directory; write the workload and the path in its container, as in db:/data or db:*"
+                .formatted(subject));
+      }
+      if (form == AssumptionForm.SHARED_PATH && !subject.matches("[/*].*")) {
+        throw new RehearsalException(
+            "\"%s\" is no absolute path, such as /mnt/nfs".formatted(subject));
+      }
+    }
   }
 
   /** Returns what it is about; {@code *} matches any text. */

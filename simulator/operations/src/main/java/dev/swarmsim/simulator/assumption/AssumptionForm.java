@@ -13,6 +13,11 @@ public enum AssumptionForm {
   GROWS("assume node group LABEL grows to NUMBER nodes"),
   NONE("assume there are no other NAMES"),
   UNSAVED("assume unsaved NAMES do not matter"),
+  DISPOSABLE("assume data in NAMES is disposable"),
+  MATTERS("assume data in NAMES matters"),
+  SINGLE_WRITER("assume data in NAMES needs a single writer"),
+  SEVERAL_WRITERS("assume data in NAMES allows several writers"),
+  SHARED_PATH("assume path NAMES is shared by all nodes"),
   HARMLESS("assume no harm from TEXT"),
   GAP_IN("tolerate gaps in NAMES of TIME"),
   GAP("tolerate gaps of TIME");
@@ -49,6 +54,23 @@ public enum AssumptionForm {
   /** Returns whether it adds something to the simulation, and does not just end a doubt. */
   public boolean changesCopy() {
     return this == REPLACES || this == LIFTS || this == FINALIZER || this == GROWS;
+  }
+
+  /** Returns whether it names directories of workloads. */
+  boolean namesDirectories() {
+    return this == DISPOSABLE
+        || this == MATTERS
+        || this == SINGLE_WRITER
+        || this == SEVERAL_WRITERS;
+  }
+
+  /** Returns whether it can hold for any orchestrator. */
+  public boolean isGeneral() {
+    return namesDirectories()
+        || this == SHARED_PATH
+        || this == HARMLESS
+        || this == GAP
+        || this == GAP_IN;
   }
 
   /** Returns the assumption of this form with some arguments. */

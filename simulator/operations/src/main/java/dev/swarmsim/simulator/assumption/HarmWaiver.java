@@ -44,11 +44,14 @@ public record HarmWaiver(String rule, String subject, String line) {
    * is away.
    */
   private static Stream<String> rules(Harm harm, Threshold command) {
+    if (harm.is(Harm.Kind.DATA_LEFT)) {
+      return Stream.of(harm.kind().finding(), "data-left-behind");
+    }
     Stream<String> withoutNode =
         switch (harm.kind()) {
           case GAP -> Stream.of("single-replica", "not-spread", "single-place", "volume-tied");
           case REPLICAS, REPLACEMENT -> Stream.of("single-place", "volume-tied", "no-replacement");
-          case DATA_LEFT -> Stream.of("data-left-behind");
+
           default -> Stream.empty();
         };
     return Stream.concat(

@@ -39,10 +39,11 @@ public record Settlement(Map<String, Assumption> lines, Optional<String> likely)
       UserAssumptions more = assumptions.plus(lines.values());
       Advice next = question.apply(more);
       lines.putAll(more.settling(next.undecided()));
+      // Nothing says that a line about data or routes is more likely true than false.
+      boolean isGuess = lines.values().stream().anyMatch(line -> line.form().isGeneral());
+      String verdict = (isGuess ? "If these lines are true: " : "") + next.verdict();
       likely =
-          next.undecided().isEmpty()
-              ? Optional.of(next.verdict())
-              : more.likelyHarm(next.undecided());
+          next.undecided().isEmpty() ? Optional.of(verdict) : more.likelyHarm(next.undecided());
     }
     return new Settlement(lines, likely);
   }

@@ -99,6 +99,11 @@ public final class UserAssumptions {
         .toList();
   }
 
+  /** Returns whether there is a doubt, and the user has ruled out harm from it. */
+  public boolean rulesOut(Optional<String> doubt) {
+    return doubt.isPresent() && open(List.of(doubt.get())).isEmpty();
+  }
+
   /** Returns some harms without the gaps that the user tolerates. */
   public List<Harm> withoutToleratedGaps(List<Harm> harms) {
     return harms.stream()
@@ -124,7 +129,7 @@ public final class UserAssumptions {
   public List<Harm> remaining(List<Harm> harms, Threshold command, List<String> lost) {
     var remaining = new ArrayList<Harm>();
     for (Harm harm : withoutToleratedGaps(harms)) {
-      if (!harm.isCertain() && open(Harm.doubts(List.of(harm))).isEmpty()) {
+      if (rulesOut(harm.reason().doubt())) {
         continue;
       }
       if (!accept(

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.audit;
 
+import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.Prose;
@@ -91,8 +92,9 @@ final class FixRuns {
     var rejected = new HashSet<Remedy>();
     List<SideEffect> sideEffects =
         run.effectsOf(() -> apply(run, remedies.values(), false, rejected));
-    if (sideEffects.stream().anyMatch(SideEffect.Damage.class::isInstance)) {
-      return withoutHarmful(remedies, sideEffects);
+    Set<String> damaged = damaged(remedies, sideEffects);
+    if (!damaged.isEmpty()) {
+      return withoutHarmful(remedies, damaged);
     }
     List<Weakness> remaining = run.suspects();
     Set<String> remainingIds = remaining.stream().map(Weakness::id).collect(Collectors.toSet());
@@ -134,18 +136,38 @@ final class FixRuns {
   }
 
   /**
+   * Returns the subjects that some remedies harm. New storage is no harm if the data is copied
+   * there.
+   */
+  private static Set<String> damaged(Map<Weakness, Remedy> remedies, List<SideEffect> effects) {
+    var left = new HashSet<>(effects);
+    remedies.forEach(
+        (weakness, remedy) -> {
+          if (remedy.type() == Remedy.Type.MIGRATION) {
+            left.remove(new SideEffect.Damage(weakness.subject(), Cause.NEW_STORAGE));
+          }
+        });
+    var subjects = new HashSet<String>();
+    for (SideEffect effect : left) {
+      if (effect instanceof SideEffect.Damage damage) {
+        subjects.add(damage.subject());
+      }
+    }
+    return subjects;
+  }
+
+  /**
    * Tries remedies again that do harm together: without those that harm their own subjects, or else
    * each half.
    */
   private Map<String, ExaminedWeakness.Fix> withoutHarmful(
-      Map<Weakness, Remedy> remedies, List<SideEffect> effects) {
+      Map<Weakness, Remedy> remedies, Set<String> damaged) {
     var fixes = new HashMap<String, ExaminedWeakness.Fix>();
     var first = new LinkedHashMap<Weakness, Remedy>();
     var second = new LinkedHashMap<Weakness, Remedy>();
     remedies.forEach(
         (weakness, remedy) ->
-            (effects.contains(new SideEffect.Damage(weakness.subject())) ? first : second)
-                .put(weakness, remedy));
+            (damaged.contains(weakness.subject()) ? first : second).put(weakness, remedy));
     if (!first.isEmpty()) {
       return attempt(second);
     } else if (remedies.size() > 1) {

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 public enum HarmRule implements AuditRule {
   QUORUM_LOST,
   DATA_LOST,
+  DATA_SHARED,
   REPLICAS_LOST,
   NO_ROUTE,
   NEVER_FINISHES,
@@ -32,6 +33,16 @@ public enum HarmRule implements AuditRule {
       return Severity.CRITICAL;
     }
     return event.kind() == Event.Kind.MAXIMUM ? Severity.MEDIUM : Severity.HIGH;
+  }
+
+  String advice() {
+    return switch (this) {
+      case DATA_LOST ->
+          "Keep the data on storage that the next replica gets too. If it can be lost, waive this.";
+      case DATA_SHARED ->
+          "Stop the old replica before the new one starts, and give each replica its own storage.";
+      default -> "Remove that cause, or waive this.";
+    };
   }
 
   @Override

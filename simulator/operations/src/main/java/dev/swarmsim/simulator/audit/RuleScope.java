@@ -36,6 +36,10 @@ public enum RuleScope {
    * the event.
    */
   boolean covers(Weakness finding, Event event, Harm harm) {
+    if (harm.concernsFiles() && this != DATA) {
+      // A finding about replicas, or its waiver, must not hide lost data.
+      return false;
+    }
     return switch (this) {
       case NONE -> false;
       case SUBJECT -> true;

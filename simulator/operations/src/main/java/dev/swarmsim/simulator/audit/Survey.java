@@ -187,7 +187,8 @@ final class Survey {
             .anyMatch(one -> one.rule().scope().covers(one, event, harm))) {
           continue;
         }
-        if (!Threshold.CHECK.counts(harm) || events.accepts(event, harm)) {
+        if (!Threshold.CHECK.counts(harm)
+            || (!harm.concernsFiles() && events.accepts(event, harm))) {
           accepted.merge(
               Prose.word(harm.kind()) + ":" + subject,
               harm,
@@ -223,7 +224,8 @@ final class Survey {
     }
     Outcome again = play(single);
     for (Harm one : again.harms()) {
-      boolean same = alone ? Threshold.CHECK.counts(one) : one.is(harm.kind());
+      boolean same =
+          alone ? Threshold.CHECK.counts(one) && !one.concernsFiles() : one.is(harm.kind());
       if (same && one.subject().equals(harm.subject())) {
         return Optional.of(finding(again, one));
       }
@@ -244,7 +246,7 @@ final class Survey {
     Weakness.Proof proof = outcome.run().isEmpty() ? events.show(harm) : new Weakness.Observed();
     Weakness weakness =
         new Weakness(rule, rule.severity(event), events.subject(harm), text + ".", proof)
-            .advising("Remove that cause, or waive this.")
+            .advising(rule.advice())
             .dependingOn(harm.reason().doubt().stream().toList())
             .causedBy(now ? Harm.Reason.NONE : harm.reason());
     String evidence = outcome.method() == Method.COMPUTED ? "Computed, and not seen in a run." : "";

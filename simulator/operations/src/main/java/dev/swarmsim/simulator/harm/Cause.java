@@ -32,6 +32,10 @@ public enum Cause {
   NOT_ROUTED,
   /** A network policy closes a route. */
   NETWORK_POLICY,
+  /**
+   * A directory has moved from one lasting storage to another, to which its files can be copied.
+   */
+  NEW_STORAGE,
   /** Anything on which no decision depends. */
   OTHER;
 

@@ -22,6 +22,10 @@ public record Harm(Kind kind, Subject subject, String effect, Reason reason, Ext
     QUORUM,
     /** Data is deleted that the command does not name. */
     DATA_DELETED,
+    /** A new replica does not see what its predecessor wrote. */
+    DATA_LOST,
+    /** Two replicas write to a directory that allows only one. */
+    DATA_SHARED,
     /** A workload has fewer ready replicas. */
     REPLICAS,
     /** Requests reach no replica. */
@@ -36,14 +40,15 @@ public record Harm(Kind kind, Subject subject, String effect, Reason reason, Ext
     QUORUM_GAP,
     /** A workload has no ready replica for a while. */
     GAP,
-    /** Data is deleted as the command asks. */
+    /** Data is deleted as the command asks, or an application without a volume loses its files. */
     DATA_DISCARDED;
 
     /** Returns the rule under which {@code check} reports it if no other knows its cause. */
     public String finding() {
       return switch (this) {
         case QUORUM, QUORUM_GAP -> "quorum-lost";
-        case DATA_DELETED, DATA_LEFT, DATA_DISCARDED -> "data-lost";
+        case DATA_DELETED, DATA_LOST, DATA_LEFT, DATA_DISCARDED -> "data-lost";
+        case DATA_SHARED -> "data-shared";
         case REPLICAS, GAP -> "replicas-lost";
         case ROUTE -> "no-route";
         case PROGRESS -> "never-finishes";
@@ -127,6 +132,11 @@ public record Harm(Kind kind, Subject subject, String effect, Reason reason, Ext
   /** Returns whether it is of one of these kinds. */
   public boolean is(Kind... kinds) {
     return List.of(kinds).contains(kind);
+  }
+
+  /** Returns whether it is about the files that replicas see. */
+  public boolean concernsFiles() {
+    return is(Kind.DATA_LOST, Kind.DATA_SHARED, Kind.DATA_LEFT);
   }
 
   /** Returns whether a scheduler has found no room. */

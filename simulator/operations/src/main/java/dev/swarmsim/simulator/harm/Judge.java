@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.harm;
 
 import dev.swarmsim.simulator.text.NaturalOrder;
 import dev.swarmsim.simulator.text.Prose;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -10,6 +11,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Decides what has become worse. What the user asked for is no harm, and neither is what was wrong
@@ -21,10 +24,15 @@ public final class Judge {
           .thenComparing(harm -> harm.subject().name(), NaturalOrder.INSTANCE)
           .thenComparing(harm -> harm.subject().kind());
 
+  private static final int MAX_DIRECTORIES = 5;
+
   private final Map<String, Harm> harms = new HashMap<>();
 
   /** The workloads that lack replicas. Their routes and replacements add nothing to that. */
   private final Set<Harm.Subject> broken = new HashSet<>();
+
+  /** By kind and workload, which make one harm. */
+  private final Map<List<Object>, List<Observation.Data>> directories = new HashMap<>();
 
   private Judge() {}
 
@@ -34,6 +42,7 @@ public final class Judge {
     observations.stream()
         .sorted(Comparator.comparing(one -> !(one instanceof Observation.Replicas)))
         .forEachOrdered(judge::consider);
+    judge.directories.values().forEach(judge::data);
     return judge.harms.values().stream().sorted(ORDER).toList();
   }
 
@@ -49,8 +58,18 @@ public final class Judge {
               subject,
               named(subject) + " is deleted",
               Harm.Reason.of(detail));
-      case Observation.LeftData data ->
-          add(Harm.Kind.DATA_LEFT, data.subject(), data.text(), Harm.Reason.NONE);
+      case Observation.Data data ->
+          directories
+              .computeIfAbsent(List.of(data.kind(), data.subject()), unused -> new ArrayList<>())
+              .add(data);
+      case Observation.DoubtfulReplicas(var subject, var level, var reason) ->
+          add(
+              new Harm(
+                  Harm.Kind.REPLICAS,
+                  subject,
+                  "%s may stay at %s/%s".formatted(subject.name(), level.ready(), level.desired()),
+                  reason,
+                  new Harm.Extent(level.ready(), level.desired(), 0)));
       case Observation.Waiting(var operation, var subject, var reason) ->
           add(
               Harm.Kind.PROGRESS,
@@ -133,6 +152,33 @@ public final class Judge {
               Harm.Reason.NONE,
               new Harm.Extent(after.ready(), desired, nanos)));
     }
+  }
+
+  /** Names all directories that are certain to be harmed, or else the first doubtful one. */
+  private void data(List<Observation.Data> same) {
+    Observation.Data first = same.getFirst();
+    var certain = new TreeSet<String>(NaturalOrder.INSTANCE);
+    same.stream()
+        .filter(one -> one.reason().doubt().isEmpty())
+        .forEach(one -> certain.add(one.reason().text()));
+    String listed = certain.stream().limit(MAX_DIRECTORIES).collect(Collectors.joining("; "));
+    String more =
+        certain.size() > MAX_DIRECTORIES
+            ? "; and " + (certain.size() - MAX_DIRECTORIES) + " more"
+            : "";
+    Cause cause =
+        same.stream().allMatch(one -> one.reason().is(first.reason().cause()))
+            ? first.reason().cause()
+            : Cause.OTHER;
+    Harm.Reason reason = certain.isEmpty() ? first.reason() : Harm.Reason.of(cause, listed + more);
+    String effect =
+        switch (first.kind()) {
+          case DATA_LEFT -> verb(reason, "moves", "may move") + " away from its data";
+          case DATA_SHARED -> "has two writers on its data";
+          case DATA_DISCARDED -> "keeps no files that it has written";
+          default -> verb(reason, "starts", "may start") + " without its data";
+        };
+    add(first.kind(), first.subject(), first.subject().name() + " " + effect, reason);
   }
 
   private void route(Observation.Route route) {

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.harm;
 
-import dev.swarmsim.simulator.text.Prose;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -76,15 +75,14 @@ public sealed interface Observation {
   record DeletedData(Harm.Subject subject, boolean requested, String detail)
       implements Observation {}
 
-  /** Local volumes that stay on some nodes, while a replica has moved away from them. */
-  record LeftData(Harm.Subject subject, List<String> volumes, List<String> nodes)
-      implements Observation {
-    /** Describes it. */
-    public String text() {
-      return "%s moves, but its local volume %s stays on %s"
-          .formatted(subject.name(), Prose.list(volumes), Prose.list(nodes));
-    }
-  }
+  /** A directory whose files a new replica does not see, or shares with another writer. */
+  record Data(Harm.Kind kind, Harm.Subject subject, Harm.Reason reason) implements Observation {}
+
+  /**
+   * Replicas that run on the copy, and that the real cluster may lack for a reason with a doubt.
+   */
+  record DoubtfulReplicas(Harm.Subject subject, Level without, Harm.Reason reason)
+      implements Observation {}
 
   /**
    * An operation that is still waiting when the cluster is at rest.

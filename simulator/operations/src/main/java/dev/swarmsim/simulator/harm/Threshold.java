@@ -16,8 +16,10 @@ public enum Threshold {
   /** Returns whether a harm fails the command if it is certain, and else leaves it undecided. */
   public boolean counts(Harm harm) {
     return switch (harm.kind()) {
-      case QUORUM, DATA_DELETED, REPLICAS, ROUTE, PROGRESS, REPLACEMENT -> true;
-      case DATA_LEFT, QUORUM_GAP, GAP -> this == SAFE;
+      case QUORUM, DATA_DELETED, DATA_LOST, DATA_SHARED, REPLICAS, ROUTE, PROGRESS, REPLACEMENT ->
+          true;
+      case DATA_LEFT -> this != SURVIVE;
+      case QUORUM_GAP, GAP -> this == SAFE;
       case DATA_DISCARDED -> false;
     };
   }

@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.harm.Threshold;
 import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.rehearsal.SteppedRun;
 import dev.swarmsim.simulator.text.NaturalOrder;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -107,6 +108,19 @@ public final class Forecast {
   /** Returns the client's different errors; those that differ only in random ids are one. */
   List<Runs<String>> errors() {
     return runs.grouped(Plan::errors, error -> ID.matcher(error).replaceAll(""));
+  }
+
+  /** Names the changes whose effect the copy cannot show, such as "service web (env)". */
+  List<String> unjudged() {
+    var names = new ArrayList<String>();
+    for (Runs<ObjectChange> same : changes) {
+      ObjectChange change = shown(same);
+      List<String> parts = worst.wording().unjudged(change);
+      if (!parts.isEmpty()) {
+        names.add("%s %s (%s)".formatted(change.kind(), change.name(), String.join(", ", parts)));
+      }
+    }
+    return names;
   }
 
   /** Returns the submitted services that no run changes. */

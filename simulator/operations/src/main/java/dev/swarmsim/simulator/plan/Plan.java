@@ -98,11 +98,19 @@ public record Plan(
         .filter(
             harm ->
                 switch (harm.kind()) {
-                  case GAP, DATA_LEFT -> false;
+                  case GAP -> false;
                   case QUORUM -> errors.isEmpty();
                   case REPLICAS, PROGRESS ->
                       !shown.contains(harm.subject().kind() + " " + harm.subject().name());
-                  case DATA_DELETED, DATA_DISCARDED, ROUTE, REPLACEMENT, QUORUM_GAP -> true;
+                  case DATA_DELETED,
+                      DATA_LOST,
+                      DATA_SHARED,
+                      DATA_LEFT,
+                      DATA_DISCARDED,
+                      ROUTE,
+                      REPLACEMENT,
+                      QUORUM_GAP ->
+                      true;
                 })
         .toList();
   }

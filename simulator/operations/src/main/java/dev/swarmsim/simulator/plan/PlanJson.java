@@ -37,6 +37,7 @@ final class PlanJson {
             .put(
                 "changes",
                 forecast.changes().stream().map(change -> change(change, forecast)).toList())
+            .put("unjudged", forecast.unjudged())
             .put("unchanged", forecast.unchanged())
 
             // These three are for PlanWording.remarks to fill in.

@@ -67,6 +67,9 @@ public interface PlanWording {
   /** Returns the sentences of the verdict on what the plan cannot promise. */
   List<String> caveats(Forecast forecast);
 
+  /** Names the parts of a change whose effect the copy cannot show, such as "env". */
+  List<String> unjudged(ObjectChange change);
+
   /** Returns the sentences on what the import lacks, each after a space. */
   default String limits() {
     return "";

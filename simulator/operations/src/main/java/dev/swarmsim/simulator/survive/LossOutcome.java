@@ -98,7 +98,12 @@ public record LossOutcome(
 
   /** Returns all that it depends on and the copy lacks. */
   public List<String> undecided() {
-    return Stream.concat(Harm.doubts(harms).stream(), doubts.stream()).distinct().sorted().toList();
+    return Stream.concat(
+            Harm.doubts(harms.stream().filter(Threshold.SURVIVE::counts).toList()).stream(),
+            doubts.stream())
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /** Orders from harmless to worst. */

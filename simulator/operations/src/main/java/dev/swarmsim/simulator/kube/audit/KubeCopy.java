@@ -208,8 +208,12 @@ public final class KubeCopy implements AuditedCopy {
     var effects = new ArrayList<SideEffect>();
     List<Harm> harms = new KubeObservations(run, watch).harms();
     harms.stream()
-        .filter(Threshold.CHECK::fails)
-        .forEach(harm -> effects.add(new SideEffect.Damage(audited().subject(harm.subject()))));
+        .filter(harm -> Threshold.CHECK.fails(harm) || harm.concernsFiles())
+        .forEach(
+            harm ->
+                effects.add(
+                    new SideEffect.Damage(
+                        audited().subject(harm.subject()), harm.reason().cause())));
     for (WorkloadImpact impact : watch.impacts()) {
       if (!impact.stopped().isEmpty() && !impact.workload().isJob()) {
         String gap = impact.hasGap() ? impact.lowPoint() : "";

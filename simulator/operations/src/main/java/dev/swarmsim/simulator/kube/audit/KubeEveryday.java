@@ -11,6 +11,7 @@ import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Judge;
 import dev.swarmsim.simulator.kube.harm.KubeObservations;
+import dev.swarmsim.simulator.kube.harm.KubeData;
 import dev.swarmsim.simulator.kube.harm.KubeRoutes;
 import dev.swarmsim.simulator.kube.harm.PodLevels;
 import dev.swarmsim.simulator.kube.harm.PodReplacements;
@@ -92,9 +93,12 @@ final class KubeEveryday implements EverydayEvents {
 
   @Override
   public List<Harm> compute(Event event) {
-    return event.kind().isLoss()
-        ? model.outcomes(losses.get(event)).getFirst().harms()
-        : Judge.harms(new KubeRoutes(state, cluster.unknowns()).present());
+    if (event.kind().isLoss()) {
+      return model.outcomes(losses.get(event)).getFirst().harms();
+    }
+    var seen = new ArrayList<>(new KubeRoutes(state, cluster.unknowns()).present());
+    seen.addAll(new KubeData(state, model.opened().assumptions()).present());
+    return Judge.harms(seen);
   }
 
   @Override

@@ -11,6 +11,7 @@ import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Judge;
 import dev.swarmsim.simulator.harm.Observation;
+import dev.swarmsim.simulator.kube.harm.KubeData;
 import dev.swarmsim.simulator.kube.harm.KubeObservations;
 import dev.swarmsim.simulator.kube.harm.PodReplacements;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
@@ -60,7 +61,7 @@ final class KubePlayer {
     }
     WorkloadWatch watch = run.watch();
     if (event.kind() == Event.Kind.RESTART) {
-      List<Harm> harms = restart();
+      List<Harm> harms = restart(watch);
       return aftermath(watch, harms, () -> harms);
     }
     start();
@@ -129,11 +130,13 @@ final class KubePlayer {
     return workloads.stream().flatMap(one -> run.state().ready(one).stream().limit(1)).toList();
   }
 
-  private List<Harm> restart() {
+  private List<Harm> restart(WorkloadWatch watch) {
     var failed = new ArrayList<Observation>();
     PodReplacements.ofAll(() -> run, workloads)
         .forEach(
             (one, why) -> failed.add(new Observation.FailedStart(one.subject(), "pod", true, why)));
+    failed.addAll(
+        new KubeData(watch.before(), run.assumptions()).until(run.state(), watch.impacts()));
     return Judge.harms(failed);
   }
 

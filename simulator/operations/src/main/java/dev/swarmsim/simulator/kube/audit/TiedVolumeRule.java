@@ -117,6 +117,7 @@ final class TiedVolumeRule {
     Tree patch = Tree.EMPTY.with(KubectlRemedies.POD + "volumes", shared);
     return List.of(
         KubectlRemedies.patch(object, patch, source)
+            .asMigration()
             .provided("Copy the data to your server first; the program must support NFS."));
   }
 }

@@ -19,6 +19,7 @@ import dev.swarmsim.simulator.plan.Rollout;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +29,6 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Observes a cluster at the start of a watch, and now that it is at rest. */
 public final class KubeObservations {
@@ -112,12 +112,13 @@ public final class KubeObservations {
     seen.add(
         new Observation.Control(CONTROL, before.hasQuorum(), withoutQuorum, after.hasQuorum()));
     Set<String> changed = before.namespacesThatDiffer(after);
-    Stream.concat(before.workloads().stream(), after.workloads().stream())
-        .filter(one -> changed.contains(one.namespace()))
-        .distinct()
-        .filter(this::isTouched)
-        .map(this::replicas)
-        .forEach(seen::add);
+    var touched = new LinkedHashSet<>(before.workloads());
+    touched.addAll(after.workloads());
+    touched.removeIf(one -> !changed.contains(one.namespace()) || !isTouched(one));
+    touched.forEach(one -> seen.add(replicas(one)));
+    seen.addAll(
+        new KubeData(before, run.assumptions())
+            .until(after, touched.stream().map(watch::impact).toList()));
     if (after.hasQuorum()) {
       seen.addAll(
           new KubeRoutes(before, unknowns)

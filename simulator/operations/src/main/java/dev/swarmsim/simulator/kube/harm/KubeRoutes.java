@@ -107,8 +107,12 @@ public final class KubeRoutes {
         changed.or(namespace -> !later.objects().in(ApiKind.NETWORK_POLICY, namespace).isEmpty());
     Map<Harm.Subject, List<Path>> before = routes(concerned);
     var seen = new ArrayList<Observation>();
-    new KubeRoutes(later, unknowns, Optional.of(this))
-        .routes(concerned)
+    var next = new KubeRoutes(later, unknowns, Optional.of(this));
+    later
+        .objects()
+        .all(ApiKind.SERVICE)
+        .forEach(service -> newlyLocal(service, next).ifPresent(seen::add));
+    next.routes(concerned)
         .forEach(
             (subject, paths) -> {
               List<Path> old = before.getOrDefault(subject, List.of());
@@ -135,6 +139,52 @@ public final class KubeRoutes {
                       dead(counted)));
             });
     return seen;
+  }
+
+  /**
+   * Returns the harm if a service has reached its pods from all nodes, and later does so only from
+   * some.
+   */
+  private Optional<Observation> newlyLocal(Tree service, KubeRoutes later) {
+    List<String> nodes = later.unserved(service);
+    Optional<Tree> old = state.objects().find(ApiKind.SERVICE, service.key());
+    if (nodes.isEmpty() || old.isEmpty() || !unserved(old.get()).isEmpty()) {
+      return Optional.empty();
+    }
+    Harm.Reason reason =
+        Harm.Reason.of(
+                "its internalTrafficPolicy is Local, and it has no pod on " + Prose.list(nodes))
+            .dependingOn(
+                Optional.of(
+                    "the clients of the service "
+                        + service.key()
+                        + ", which may run on other nodes than its pods"));
+    return Optional.of(
+        new Observation.Route(
+            new Harm.Subject("service", service.key()), Set.of(), false, 0, List.of(reason)));
+  }
+
+  /**
+   * Returns the nodes that have pods of the user, and whose proxy has none of a service's
+   * endpoints.
+   */
+  private List<String> unserved(Tree service) {
+    if (!service.text("spec.internalTrafficPolicy").equals("Local")
+        || service.text("spec.clusterIP").equals("None")) {
+      return List.of();
+    }
+    Set<String> served =
+        allEnds(service).map(end -> Pods.node(end.pod())).collect(Collectors.toSet());
+    var nodes = new ArrayList<String>();
+    for (Tree node : state.nodes()) {
+      boolean hasClients =
+          state.objects().podsOn(node.name()).stream()
+              .anyMatch(pod -> state.serves(pod) && !pod.namespace().equals("kube-system"));
+      if (hasClients && !served.isEmpty() && !served.contains(node.name())) {
+        nodes.add(node.name());
+      }
+    }
+    return nodes;
   }
 
   private static List<Harm.Reason> dead(Stream<Path> paths) {

@@ -98,4 +98,9 @@ record KubePlanWording(
   public Block nodes() {
     return before.picture(after);
   }
+
+  @Override
+  public List<String> unjudged(ObjectChange change) {
+    return UnjudgedSettings.of(change);
+  }
 }

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.kube.rehearsal;
 
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.advice.Block;
+import dev.swarmsim.simulator.rehearsal.Lifetime;
 import dev.swarmsim.simulator.rehearsal.ServiceImpact;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.List;
@@ -19,6 +20,7 @@ public record WorkloadImpact(
     List<Block.Point> levels,
     List<Tree> stopped,
     List<Tree> started,
+    List<Lifetime<Tree>> lifetimes,
     int failed,
     long gapNanos,
     long durationNanos)

@@ -4,16 +4,15 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.kube.plane.CommittedChange;
 import dev.swarmsim.simulator.rehearsal.LevelLog;
+import dev.swarmsim.simulator.rehearsal.RunningReplicas;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -158,7 +157,7 @@ public final class WorkloadWatch {
   /** Drops the pods of stopped machines, which the controllers notice only later. */
   void machinesChanged(long nowNanos) {
     for (PodGauge gauge : gauges.values()) {
-      if (gauge.ready.values().removeIf(pod -> !probe.runs(pod))) {
+      if (gauge.ready.stopIf(pod -> !probe.runs(pod), nowNanos)) {
         gauge.sample(nowNanos);
       }
     }
@@ -167,21 +166,14 @@ public final class WorkloadWatch {
   /** The measurements of one workload. Pods are kept by uid. */
   private final class PodGauge {
     private final KubeWorkload workload;
-    private final List<Tree> initial;
-    private final Map<String, Tree> ready = new LinkedHashMap<>();
-
-    /** The pods that have been ready all the time. */
-    private final Set<String> kept = new HashSet<>();
-
+    private final RunningReplicas<Tree> ready;
     private final Map<String, Tree> created = new LinkedHashMap<>();
     private final LevelLog log;
     private int failed;
 
     PodGauge(KubeWorkload workload, List<Tree> pods) {
       this.workload = workload;
-      this.initial = pods;
-      pods.forEach(pod -> ready.put(pod.uid(), pod));
-      kept.addAll(ready.keySet());
+      this.ready = new RunningReplicas<>(pods, Tree::uid);
       this.log = new LevelLog(pods.size());
     }
 
@@ -192,16 +184,14 @@ public final class WorkloadWatch {
         failed += KubeProbe.restarts(pod) - KubeProbe.restarts(change.before());
       }
       boolean differs =
-          (!change.after().isEmpty() && probe.serves(pod))
-              ? ready.put(pod.uid(), pod) == null
-              : ready.remove(pod.uid()) != null;
+          ready.update(pod, !change.after().isEmpty() && probe.serves(pod), change.timeNanos());
       if (differs || change.before().isEmpty() || change.after().isEmpty()) {
         sample(change.timeNanos());
       }
     }
 
     void sample(long nowNanos) {
-      kept.retainAll(ready.keySet());
+
       log.sample(nowNanos - startNanos, ready.size());
     }
 
@@ -209,8 +199,9 @@ public final class WorkloadWatch {
       return new WorkloadImpact(
           workload,
           log.levels(),
-          initial.stream().filter(pod -> !kept.contains(pod.uid())).toList(),
-          ready.values().stream().filter(pod -> !kept.contains(pod.uid())).toList(),
+          ready.stopped(),
+          ready.started(),
+          ready.lifetimes(),
           failed,
           log.gapNanos(),
           log.changedNanos());

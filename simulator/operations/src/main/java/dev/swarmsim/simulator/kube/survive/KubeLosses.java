@@ -13,6 +13,7 @@ import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Judge;
 import dev.swarmsim.simulator.harm.Observation;
+import dev.swarmsim.simulator.kube.harm.KubeData;
 import dev.swarmsim.simulator.kube.harm.KubeObservations;
 import dev.swarmsim.simulator.kube.harm.NextPlaces;
 import dev.swarmsim.simulator.kube.harm.PodLevels;
@@ -243,6 +244,10 @@ public final class KubeLosses implements LossStudy<Tree> {
         interrupted.add(workload);
       }
       if (kept.size() < ready.size() && before.isSteady(workload)) {
+        List<Tree> stopped = ready.stream().filter(pod -> !survives(pod)).toList();
+        List<Tree> successors = placed.stream().map(Rescheduling::underOldName).toList();
+        seen.addAll(
+            new KubeData(before, opened.assumptions()).replaced(workload, stopped, successors));
         boolean daemon = workload.is(ApiKind.DAEMON_SET);
         int count = Math.min(ready.size(), kept.size() + placed.size());
         Observation.Level old = PodLevels.of(before, workload);

@@ -80,6 +80,11 @@ final class Rescheduling {
     put(ApiKind.POD, next, next);
   }
 
+  /** Returns a replacement with the name of its predecessor, as a stateful set creates it. */
+  static Tree underOldName(Tree replacement) {
+    return replacement.with("metadata.name", replacement.name().replace("+", ""));
+  }
+
   /** Adds nodes with their pods, and schedules again. */
   void add(List<Tree> added) {
     added.forEach(object -> put(ApiKind.of(object).orElseThrow(), object, object));

@@ -3,7 +3,6 @@ package dev.swarmsim.simulator.swarm.advisor;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.simulator.advisor.Advisor;
 import dev.swarmsim.simulator.assumption.Assumption;
-import dev.swarmsim.simulator.assumption.AssumptionForm;
 import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.audit.AuditRule;
 import dev.swarmsim.simulator.audit.AuditedCopy;
@@ -99,10 +98,9 @@ public final class SwarmAdvisor implements Advisor<Rehearsal, Node> {
 
   @Override
   public void validate(Assumption assumption, Optional<ScenarioSpec> cluster) {
-    if (assumption.form() != AssumptionForm.GAP && assumption.form() != AssumptionForm.GAP_IN) {
+    if (!assumption.form().isGeneral()) {
       throw new RehearsalException(
-          "\"%s\" is about Kubernetes; a swarm takes only waivers and tolerated gaps"
-              .formatted(assumption.line()));
+          "\"%s\" is about Kubernetes, and cannot hold for a swarm".formatted(assumption.line()));
     }
   }
 }

@@ -59,6 +59,20 @@ final class PlacementRemedies {
                     ofStack(service, "add " + constraint + " to deploy.placement.constraints")));
   }
 
+  /**
+   * Returns remedies that restart a service, after a constraint that keeps it on its nodes if it
+   * must not move.
+   */
+  static List<Remedy> inPlace(AuditedSwarm swarm, Service service, List<Remedy> remedies) {
+    if (!PlacementRules.mustNotMove(swarm, service)) {
+      return remedies;
+    }
+    Remedy pin = pin(swarm, service);
+    return remedies.stream()
+        .map(remedy -> pin.then(remedy).inSource(joined(", and ", pin.source(), remedy.source())))
+        .toList();
+  }
+
   /** Lets a service run on other nodes than the given ones. */
   static List<Remedy> morePlaces(AuditedSwarm swarm, Service service, List<Node> confined) {
     List<String> constraints = ServiceTraits.constraints(service);
@@ -196,6 +210,7 @@ final class PlacementRemedies {
             .map(ServiceTraits::name)
             .toList();
     return remedy
+        .asMigration()
         .provided(
             sentences(
                 "Put in your NFS-SERVER and EXPORT, and copy the data there first.",

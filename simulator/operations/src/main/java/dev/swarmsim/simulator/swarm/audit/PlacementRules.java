@@ -11,10 +11,13 @@ import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.imported.NodeContents;
 import dev.swarmsim.simulator.survive.Loss;
+import dev.swarmsim.simulator.swarm.harm.SwarmData;
 import dev.swarmsim.simulator.swarm.rehearsal.Impact;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
 import dev.swarmsim.simulator.text.Prose;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,7 +32,7 @@ final class PlacementRules {
     }
     SwarmState state = swarm.state();
     List<Node> places = swarm.places(service);
-    String volumes = Prose.list(SwarmState.localVolumes(service));
+    String volumes = Prose.list(new SwarmData(swarm.state()).localVolumes(service));
     Node drained = places.getFirst();
     Weakness.Trial trial =
         Event.drain(state.name(drained), drained.getId()).shows(run -> moved(run, service, places));
@@ -57,11 +60,32 @@ final class PlacementRules {
   }
 
   /** Returns whether a new task of a service can start on a node that lacks its local volume. */
-  static boolean mayLeaveData(AuditedSwarm swarm, Service service) {
+  private static boolean mayLeaveData(AuditedSwarm swarm, Service service) {
     return swarm.runs(service)
         && service.getSpec().hasReplicated()
-        && !SwarmState.localVolumes(service).isEmpty()
+        && !new SwarmData(swarm.state()).localVolumes(service).isEmpty()
         && !swarm.places(service).containsAll(swarm.eligible(service));
+  }
+
+  /**
+   * Returns whether a restart can take a service to a node that may lack its data, its image or a
+   * path.
+   */
+  static boolean mustNotMove(AuditedSwarm swarm, Service service) {
+    var elsewhere = new ArrayList<>(swarm.eligible(service));
+    elsewhere.removeAll(swarm.places(service));
+    if (!swarm.runs(service) || !service.getSpec().hasReplicated() || elsewhere.isEmpty()) {
+      return false;
+    }
+    Task task = swarm.state().running(service).getFirst();
+    NodeContents contents = swarm.state().unknowns().contents();
+    if (contents.restricts(task.getSpec())
+        && !elsewhere.stream().allMatch(node -> contents.suffices(task.getSpec(), node.getId()))) {
+      return true;
+    }
+    return new SwarmData(swarm.state())
+        .ofMove(service, elsewhere.getFirst()).stream()
+            .anyMatch(harm -> harm.is(Harm.Kind.DATA_LEFT));
   }
 
   static Optional<Weakness> singlePlace(AuditedSwarm swarm, Service service) {
@@ -126,7 +150,7 @@ final class PlacementRules {
 
   static Optional<Weakness> notSpread(AuditedSwarm swarm, Service service) {
     int tasks = swarm.state().running(service).size();
-    if (tasks < 2 || !SwarmState.localVolumes(service).isEmpty()) {
+    if (tasks < 2 || !new SwarmData(swarm.state()).localVolumes(service).isEmpty()) {
       return Optional.empty();
     }
     Optional<Loss<Node>> place = commonPlace(swarm, service);

@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.audit.EverydayEvents;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.SideEffect;
 import dev.swarmsim.simulator.audit.Weakness;
+import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Threshold;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.swarm.harm.SwarmObservations;
@@ -141,15 +142,16 @@ public final class SwarmCopy implements AuditedCopy {
     new SwarmObservations(before, run.state())
         .harms(watch.impacts()).stream()
             .filter(Threshold.CHECK::counts)
-            .forEach(harm -> effects.add(new SideEffect.Damage(harm.subject().name())));
+            .forEach(
+                harm ->
+                    effects.add(
+                        new SideEffect.Damage(harm.subject().name(), harm.reason().cause())));
     for (Impact impact :
         watch.impacts().stream().filter(one -> !one.stopped().isEmpty()).toList()) {
       effects.add(new SideEffect.Restart(impact.name(), impact.hasGap() ? impact.lowPoint() : ""));
-      if (PlacementRules.mayLeaveData(audited(), impact.service())) {
-        effects.add(
-            new SideEffect.Caution(
-                Optional.of(impact.name()),
-                "Fix " + SwarmRule.DATA_LEFT_BEHIND.id() + ":" + impact.name() + " first."));
+      // This run may have been lucky in its choice of a node.
+      if (!impact.started().isEmpty() && PlacementRules.mustNotMove(audited(), impact.service())) {
+        effects.add(new SideEffect.Damage(impact.name(), Cause.OTHER));
       }
     }
     return effects;

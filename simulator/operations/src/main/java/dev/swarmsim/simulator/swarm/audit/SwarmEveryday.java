@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.audit.Event;
 import dev.swarmsim.simulator.audit.EverydayEvents;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.swarm.harm.SwarmObservations;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
 import dev.swarmsim.simulator.swarm.survive.LossModel;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ record SwarmEveryday(LossModel model, AuditedSwarm swarm, boolean unlimited)
     if (!swarm.knowsServices()) {
       return events;
     }
+    events.add(Event.of(Event.Kind.NOTHING, "the swarm", List.of()));
     List<Service> running =
         state.services().stream()
             .filter(one -> swarm.runs(one) && !TaskHealthRules.runsOnce(swarm, one))
@@ -62,6 +64,9 @@ record SwarmEveryday(LossModel model, AuditedSwarm swarm, boolean unlimited)
 
   @Override
   public List<Harm> compute(Event event) {
+    if (!event.kind().isLoss()) {
+      return SwarmObservations.present(swarm.state());
+    }
     return model
         .outcomes(event.nodes().stream().map(swarm.state()::node).toList())
         .getFirst()

@@ -9,6 +9,7 @@ import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.RestartPolicy;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.scheduler.model.TaskSpec;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.model.TaskStatus;
 import dev.swarmsim.scheduler.model.UpdateStatus;
@@ -19,6 +20,7 @@ import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.swarm.harm.SwarmData;
 import dev.swarmsim.simulator.swarm.rehearsal.Shortfalls;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
 import dev.swarmsim.simulator.text.Prose;
@@ -92,7 +94,7 @@ final class TaskHealthRules {
               } else if (reason.is(Cause.NO_ROOM)) {
                 remedies.addAll(PlacementRemedies.moreRoom(swarm, service));
               } else if (swarm.eligible(service).isEmpty()
-                  && SwarmState.localVolumes(service).isEmpty()) {
+                  && new SwarmData(state).localVolumes(service).isEmpty()) {
                 remedies.addAll(PlacementRemedies.morePlaces(swarm, service, List.of()));
               }
               if (waits && running > 0 && service.getSpec().hasReplicated()) {
@@ -135,12 +137,7 @@ final class TaskHealthRules {
     if (setback.isEmpty() || runsOnce(swarm, service)) {
       return Optional.empty();
     }
-    Remedy remedy =
-        never
-            ? DockerRemedies.update(service, "--restart-condition", "on-failure")
-                .inSource(ofStack(service, "set deploy.restart_policy.condition: on-failure"))
-            : DockerRemedies.update(service, "--restart-max-attempts", "0")
-                .inSource(ofStack(service, "remove deploy.restart_policy.max_attempts"));
+    Remedy remedy = alwaysRestart(service);
     String cause =
         never ? " has the restart condition none." : " has used up its restart attempts.";
     String text = name(service) + cause;
@@ -148,6 +145,23 @@ final class TaskHealthRules {
     var weakness =
         new Weakness(SwarmRule.NO_REPLACEMENT, Severity.HIGH, name(service), text, trial);
     return Optional.of(weakness.curedBy(() -> List.of(remedy)));
+  }
+
+  /** The condition on-failure would not do: at a reboot, a program may exit with 0. */
+  private static Remedy alwaysRestart(Service service) {
+    TaskSpec spec = service.getSpec().getTask();
+    var options = new ArrayList<String>();
+    var changes = new ArrayList<String>();
+    if (Defaults.restartCondition(spec) != RestartPolicy.Condition.ANY) {
+      options.addAll(List.of("--restart-condition", "any"));
+      changes.add("set deploy.restart_policy.condition: any");
+    }
+    if (spec.getRestart().getMaxAttempts() != 0) {
+      options.addAll(List.of("--restart-max-attempts", "0"));
+      changes.add("remove deploy.restart_policy.max_attempts");
+    }
+    return DockerRemedies.update(service, options)
+        .inSource(ofStack(service, String.join(", and ", changes)));
   }
 
   /**
@@ -181,7 +195,7 @@ final class TaskHealthRules {
     String text = name(service) + " has no health check, unless its image has one.";
     return Optional.of(
         new Weakness(SwarmRule.NO_HEALTH_CHECK, Severity.LOW, name(service), text, trial)
-            .curedBy(() -> healthChecks(service))
+            .curedBy(() -> PlacementRemedies.inPlace(swarm, service, healthChecks(service)))
             .advising("If the image has a HEALTHCHECK, waive this."));
   }
 

@@ -18,19 +18,33 @@ import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Observes a swarm before and after an event. It has no routes of its own to observe: a published
- * port belongs to its service, and reaches each task that runs.
+ * Observes a swarm before and after an event.
+ *
+ * @param command the words of the user's command, which may ask for the end of a route
  */
-public record SwarmObservations(SwarmState before, SwarmState after) {
+public record SwarmObservations(SwarmState before, SwarmState after, List<String> command) {
   /** What has the quorum. */
   public static final String CONTROL = "the swarm";
 
+  /** Observes an event that asks for the end of no route. */
+  public SwarmObservations(SwarmState before, SwarmState after) {
+    this(before, after, List.of());
+  }
+
+  /** Returns the routes and the data that are harmed now. */
+  public static List<Harm> present(SwarmState state) {
+    var seen = new ArrayList<>(new SwarmData(state).present());
+    seen.addAll(SwarmRoutes.present(state));
+    return Judge.harms(seen);
+  }
+
   /** Returns the harms of a run. */
   public List<Harm> harms(List<Impact> impacts) {
-    return harms(impacts, Optional.empty(), service -> Shortfalls.reason(after, service));
+    return harms(impacts, Optional.empty(), Set.of(), service -> Shortfalls.reason(after, service));
   }
 
   /**
@@ -41,6 +55,7 @@ public record SwarmObservations(SwarmState before, SwarmState after) {
   public List<Harm> harms(
       List<Impact> impacts,
       Optional<String> withoutQuorum,
+      Set<String> rebootedIds,
       Function<Service, Harm.Reason> whyShort) {
     var seen = new ArrayList<Observation>();
     seen.add(
@@ -48,16 +63,35 @@ public record SwarmObservations(SwarmState before, SwarmState after) {
     for (Impact impact : impacts) {
       if (after.store().get(ObjectKind.SERVICE, impact.service().getId()).isPresent()) {
         replicas(impact, whyShort).ifPresent(seen::add);
-        impact
-            .dataLeftBehind(before)
-            .filter(any -> before.isSteady(impact.service()))
-            .ifPresent(seen::add);
+        seen.addAll(doubts(impact, rebootedIds));
       }
     }
+    seen.addAll(new SwarmData(before).after(impacts));
     if (after.hasQuorum()) {
+      seen.addAll(SwarmRoutes.between(before, after, command));
       seen.addAll(failedStarts(List.of()));
     }
     return Judge.harms(seen);
+  }
+
+  private List<Observation> doubts(Impact impact, Set<String> rebootedIds) {
+    Service service = impact.service();
+    if (!before.isSteady(service)) {
+      return List.of();
+    }
+    var tasks = new DoubtfulTasks(before, after);
+    var level = new Observation.Level(impact.after(), after.desired(service), true);
+    // A rejected task is tried on other nodes, but it pauses an update.
+    boolean isRetried =
+        service.getSpec().hasReplicated()
+            && before
+                .store()
+                .get(ObjectKind.SERVICE, service.getId())
+                .filter(old -> isUpdated(old, impact))
+                .isEmpty();
+    var seen = new ArrayList<>(tasks.afterReboot(impact, level, rebootedIds));
+    seen.addAll(tasks.onUntriedNodes(service, impact.started(), level, node -> isRetried));
+    return seen;
   }
 
   /**

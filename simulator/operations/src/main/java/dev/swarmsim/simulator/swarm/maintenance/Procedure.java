@@ -181,6 +181,7 @@ final class Procedure {
             .harms(
                 impacts(),
                 log.withoutQuorum(),
+                turnedOff,
                 service ->
                     log.waited(ObjectKind.SERVICE.name(service))
                         .orElseGet(() -> whyShort(service)));

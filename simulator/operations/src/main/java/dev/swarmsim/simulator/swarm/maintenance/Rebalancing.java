@@ -9,11 +9,13 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.maintenance.Assessment;
 import dev.swarmsim.simulator.maintenance.Attempt;
 import dev.swarmsim.simulator.maintenance.Attempts;
 import dev.swarmsim.simulator.rehearsal.Pictures;
 import dev.swarmsim.simulator.rehearsal.Runs;
+import dev.swarmsim.simulator.swarm.harm.SwarmData;
 import dev.swarmsim.simulator.swarm.rehearsal.Impact;
 import dev.swarmsim.simulator.swarm.rehearsal.ImpactWatch;
 import dev.swarmsim.simulator.swarm.rehearsal.Rehearsal;
@@ -108,7 +110,7 @@ public final class Rebalancing {
 
   private Optional<String> objection(SwarmState state, Service service) {
     UpdateConfig config = Defaults.update(service.getSpec());
-    if (!SwarmState.localVolumes(service).isEmpty()) {
+    if (!new SwarmData(state).localVolumes(service).isEmpty()) {
       return Optional.of("its local volume would not move with it");
     }
     if (List.of(
@@ -134,6 +136,10 @@ public final class Rebalancing {
     String name = ObjectKind.SERVICE.name(service);
     procedure.docker("", "service", "update", "--force", name);
     Attempt attempt = procedure.finish();
+    Optional<Harm> toData = attempt.harms().stream().filter(Harm::concernsFiles).findFirst();
+    if (toData.isPresent()) {
+      return toData.map(Harm::text);
+    }
     Optional<Impact> completed =
         procedure.impacts().stream()
             .filter(

@@ -15,6 +15,7 @@ import dev.swarmsim.simulator.maintenance.Attempt;
 import dev.swarmsim.simulator.maintenance.NodeSafety;
 import dev.swarmsim.simulator.maintenance.Upkeep;
 import dev.swarmsim.simulator.rehearsal.Pictures;
+import dev.swarmsim.simulator.swarm.harm.SwarmData;
 import dev.swarmsim.simulator.swarm.rehearsal.ImpactWatch;
 import dev.swarmsim.simulator.swarm.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.swarm.rehearsal.Shortfalls;
@@ -153,7 +154,7 @@ public final class SwarmUpkeep implements Upkeep<Rehearsal, Node> {
   /** A gap does less harm than a start on an empty volume. */
   private static boolean needsPin(SwarmState state, Service service, Node node) {
     return runsOnlyOn(state, service, node)
-        && !SwarmState.localVolumes(service).isEmpty()
+        && !new SwarmData(state).localVolumes(service).isEmpty()
         && Shortfalls.confinement(state, service, List.of(state.name(node))).isEmpty();
   }
 

@@ -103,7 +103,8 @@ public final class Planner {
       }
     }
     ScenarioSpec run = rehearsal.scenario();
-    List<Harm> harms = new SwarmObservations(before, after).harms(List.copyOf(impacts.values()));
+    List<Harm> harms =
+        new SwarmObservations(before, after, command.words()).harms(List.copyOf(impacts.values()));
     if (end.exitCode() != 0) {
       return new Plan(
           changes,
@@ -111,7 +112,7 @@ public final class Planner {
           List.of(),
           List.of(),
           harms,
-          List.of(),
+          Harm.doubts(harms),
           new SwarmPlanWording(before, after, run, List.of(), new TreeMap<>()),
           run);
     }
@@ -128,7 +129,7 @@ public final class Planner {
         messages,
         List.copyOf(sent),
         harms,
-        List.of(),
+        Harm.doubts(harms),
         new SwarmPlanWording(before, after, run, orphans, KeptNetworks.of(before, command)),
         run);
   }

@@ -7,7 +7,6 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.harm.Cause;
-import dev.swarmsim.simulator.harm.Observation;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.plan.ChangeText;
 import dev.swarmsim.simulator.plan.Forecast;
@@ -15,7 +14,6 @@ import dev.swarmsim.simulator.plan.ObjectChange;
 import dev.swarmsim.simulator.plan.PlanAdvice;
 import dev.swarmsim.simulator.plan.PlanWording;
 import dev.swarmsim.simulator.plan.Rollout;
-import dev.swarmsim.simulator.rehearsal.Finding;
 import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.rehearsal.SteppedRun;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -29,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -53,6 +53,11 @@ record SwarmPlanWording(
           List.of("cluster", "node", "network", "secret", "config", "service"),
           true,
           Integer.MAX_VALUE);
+
+  /** The settings whose effect the copy shows. What any other does depends on the program. */
+  private static final Pattern JUDGED =
+      Pattern.compile(
+          "(image|replicas|force_update|placement|reservations|restart|update|rollback|stop_grace_period|health_check|networks|endpoint|\\w+_job)\\b.*|mounts\\[.*](\\.(source|type|volume\\..*))?");
 
   @Override
   public Terms terms() {
@@ -153,15 +158,6 @@ record SwarmPlanWording(
     var warnings = new ArrayList<Block.Paragraph>();
     keptVolumes(Forecast.shown(change))
         .forEach(text -> warnings.add(new Block.Paragraph(Tone.WARNING, text)));
-    warnings.addAll(
-        change.findings(
-            one ->
-                impact(one)
-                    .flatMap(impact -> impact.dataLeftBehind(before))
-                    .map(Observation.LeftData::text)
-                    .stream()
-                    .map(text -> new Finding("data", Tone.WARNING, text, text.length()))
-                    .toList()));
     return warnings;
   }
 
@@ -272,5 +268,25 @@ record SwarmPlanWording(
   @Override
   public Block nodes() {
     return SwarmState.picture(before, after);
+  }
+
+  @Override
+  public List<String> unjudged(ObjectChange change) {
+    if (!change.kind().equals("service")) {
+      return List.of();
+    }
+    var parts = new TreeSet<String>();
+    for (ObjectChange.Setting setting : change.settings()) {
+      if (!JUDGED.matcher(setting.name()).matches()) {
+        parts.add(setting.name().split("[.\\[]", 2)[0]);
+      }
+    }
+    if (change
+        .rollout()
+        .filter(rollout -> rollout.desired() == 0 && rollout.impact().before() > 0)
+        .isPresent()) {
+      parts.add("what uses it");
+    }
+    return List.copyOf(parts);
   }
 }

@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.rehearsal.StepWords;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Target;
+import dev.swarmsim.simulator.swarm.harm.SwarmData;
 import dev.swarmsim.simulator.swarm.rehearsal.Impact;
 import dev.swarmsim.simulator.swarm.rehearsal.ImpactWatch;
 import dev.swarmsim.simulator.swarm.rehearsal.Rehearsal;
@@ -207,7 +208,7 @@ final class RecoveryAttempt {
         .filter(task -> SwarmState.isDesired(task) && !task.getNodeId().isEmpty())
         .forEach(task -> left.add(before.name(task.getNodeId())));
     running.forEach(task -> left.remove(after.name(task.getNodeId())));
-    List<String> volumes = SwarmState.localVolumes(service);
+    List<String> volumes = new SwarmData(before).localVolumes(service);
     if (!left.isEmpty()
         && !volumes.isEmpty()
         && !running.isEmpty()

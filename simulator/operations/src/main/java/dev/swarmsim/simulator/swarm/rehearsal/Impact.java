@@ -4,11 +4,9 @@ import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Block;
-import dev.swarmsim.simulator.harm.Observation;
+import dev.swarmsim.simulator.rehearsal.Lifetime;
 import dev.swarmsim.simulator.rehearsal.ServiceImpact;
 import java.util.List;
-import java.util.Optional;
-import java.util.TreeSet;
 
 /**
  * The effect of some steps on one service.
@@ -26,6 +24,7 @@ public record Impact(
     List<Block.Point> levels,
     List<Task> stopped,
     List<Task> started,
+    List<Lifetime<Task>> lifetimes,
     int failed,
     long gapNanos,
     long durationNanos)
@@ -39,14 +38,6 @@ public record Impact(
   @Override
   public String name() {
     return ObjectKind.SERVICE.name(service);
-  }
-
-  /** Returns the local volumes that stay behind, if tasks have moved to other nodes. */
-  public Optional<Observation.LeftData> dataLeftBehind(SwarmState before) {
-    var from = new TreeSet<String>();
-    stopped.forEach(task -> from.add(before.name(task.getNodeId())));
-    started.forEach(task -> from.remove(before.name(task.getNodeId())));
-    return SwarmState.dataLeftOn(service, from).filter(any -> !started.isEmpty());
   }
 
   /** Returns an impact that was measured on a swarm. */

@@ -10,6 +10,7 @@ import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.rehearsal.LevelLog;
+import dev.swarmsim.simulator.rehearsal.RunningReplicas;
 import dev.swarmsim.simulator.text.NaturalOrder;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -69,12 +70,12 @@ public final class ImpactWatch {
         Gauge gauge = gauges.computeIfAbsent(service.getId(), id -> new Gauge(service, List.of()));
         gauge.service = service;
         if (event.after().isEmpty()) {
-          gauge.running.clear();
+          gauge.running.stopIf(task -> true, commit.timeNanos());
         }
         touched.add(gauge);
       } else if (event.object() instanceof Task task && gauges.containsKey(task.getServiceId())) {
         Gauge gauge = gauges.get(task.getServiceId());
-        gauge.apply(event.about(ObjectKind.TASK).orElseThrow());
+        gauge.apply(event.about(ObjectKind.TASK).orElseThrow(), commit.timeNanos());
         touched.add(gauge);
       } else if (event.object() instanceof Node node
           && isDown(node)
@@ -92,7 +93,7 @@ public final class ImpactWatch {
   /** Drops the tasks of stopped machines, which the managers notice only later. */
   void machinesChanged(long nowNanos) {
     for (Gauge gauge : gauges.values()) {
-      if (gauge.running.values().removeIf(task -> !probe.isRunning(task))) {
+      if (gauge.running.stopIf(task -> !probe.isRunning(task), nowNanos)) {
         gauge.sample(nowNanos - startNanos);
       }
     }
@@ -100,26 +101,20 @@ public final class ImpactWatch {
 
   /** The measurements of one service. */
   private final class Gauge {
-    private final Map<String, Task> initial = new TreeMap<>();
-    private final Map<String, Task> running = new TreeMap<>();
+    private final RunningReplicas<Task> running;
     private final LevelLog log;
     private Service service;
     private int failed;
 
     Gauge(Service service, List<Task> tasks) {
       this.service = service;
-      tasks.forEach(task -> initial.put(task.getId(), task));
-      running.putAll(initial);
+      this.running = new RunningReplicas<>(tasks, Task::getId);
       this.log = new LevelLog(tasks.size());
     }
 
-    void apply(StoreEvent<Task> event) {
+    void apply(StoreEvent<Task> event, long nowNanos) {
       Task task = event.object();
-      if (event.after().isPresent() && probe.isRunning(task)) {
-        running.put(task.getId(), task);
-      } else {
-        running.remove(task.getId());
-      }
+      running.update(task, event.after().isPresent() && probe.isRunning(task), nowNanos);
       if (Quiescence.isExit(event) && task.getStatus().getState() != TaskState.COMPLETE) {
         failed++;
       }
@@ -133,15 +128,12 @@ public final class ImpactWatch {
       return new Impact(
           service,
           log.levels(),
-          without(initial, running),
-          without(running, initial),
+          running.stopped(),
+          running.started(),
+          running.lifetimes(),
           failed,
           log.gapNanos(),
           log.changedNanos());
     }
-  }
-
-  private static List<Task> without(Map<String, Task> tasks, Map<String, Task> excluded) {
-    return tasks.values().stream().filter(task -> !excluded.containsKey(task.getId())).toList();
   }
 }

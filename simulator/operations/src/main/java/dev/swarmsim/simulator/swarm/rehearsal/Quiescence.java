@@ -12,6 +12,7 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.check.StoreCommit;
+import dev.swarmsim.simulator.imported.NodeContents;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -34,7 +35,11 @@ final class Quiescence {
   /** The longest wait for a task's next state; a longer restart delay is a schedule. */
   private static final long TRANSITION_NANOS = TimeUnit.MINUTES.toNanos(15);
 
+  /** The scheduler forgets failures after five minutes, in which it tries about this many nodes. */
+  private static final int MAX_AVOIDED_NODES = 12;
+
   private final SwarmProbe probe;
+  private final NodeContents contents;
   private final Map<String, Long> changedNanos = new HashMap<>();
   private final Map<Slot, Integer> exits = new HashMap<>();
   private long disturbedNanos;
@@ -49,7 +54,8 @@ final class Quiescence {
     }
   }
 
-  Quiescence(SwarmProbe probe) {
+  Quiescence(SwarmProbe probe, NodeContents contents) {
+    this.contents = contents;
     this.probe = probe;
   }
 
@@ -83,7 +89,17 @@ final class Quiescence {
   }
 
   private boolean loops(Task task) {
-    return exits.getOrDefault(Slot.of(task), 0) >= LOOP_EXITS;
+    int count = exits.getOrDefault(Slot.of(task), 0);
+    if (count < LOOP_EXITS || task.getSlot() == 0 || !contents.restricts(task.getSpec())) {
+      return count >= LOOP_EXITS;
+    }
+    // The scheduler avoids a node after five failures there, and may then find one that works.
+    long rejecting =
+        probe.store().all(ObjectKind.NODE).stream()
+            .filter(node -> contents.rejection(task.getSpec(), node.getId()).isPresent())
+            .limit(MAX_AVOIDED_NODES)
+            .count();
+    return count >= LOOP_EXITS * (rejecting + 1);
   }
 
   /** Returns the ids of the services in a restart loop. */

@@ -29,6 +29,7 @@ public final class Rehearsal extends SteppedRun<Rehearsal> {
   private final SwarmProbe probe;
   private final UserAssumptions assumptions;
   private final Quiescence quiescence;
+  private final Unknowns unknowns;
   private final List<ImpactWatch> watches = new ArrayList<>();
   private boolean rootRotated;
 
@@ -37,7 +38,8 @@ public final class Rehearsal extends SteppedRun<Rehearsal> {
     this.assumptions = assumptions;
     SwarmCluster cluster = SwarmCluster.of(stage().cluster());
     this.probe = new SwarmProbe(cluster.world());
-    this.quiescence = new Quiescence(probe);
+    this.unknowns = Unknowns.of(swarm);
+    this.quiescence = new Quiescence(probe, unknowns.contents());
     var events = new Events();
     stage().watchedBy(events);
     cluster.watchedBy(events);
@@ -99,7 +101,7 @@ public final class Rehearsal extends SteppedRun<Rehearsal> {
 
   @Override
   public SwarmState state() {
-    return new SwarmState(probe, quiescence.restarting());
+    return new SwarmState(probe, quiescence.restarting(), unknowns, assumptions);
   }
 
   /** Starts measuring the impact of the following steps. */

@@ -14,7 +14,7 @@ public final class SwarmMessages {
   }
 
   /** Classifies the error of a task that has failed or was rejected. */
-  static Harm.Reason ofTask(String error) {
+  public static Harm.Reason ofTask(String error) {
     Cause cause = Cause.OTHER;
     if (error.contains("non-zero exit")) {
       cause = Cause.PROGRAM;

@@ -15,8 +15,8 @@ import dev.swarmsim.scheduler.store.Store;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.harm.Harm;
-import dev.swarmsim.simulator.harm.Observation;
 import dev.swarmsim.simulator.rehearsal.NodeInventory;
 import dev.swarmsim.simulator.scenario.ClusterWords;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
@@ -24,7 +24,6 @@ import dev.swarmsim.simulator.text.NaturalOrder;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.world.node.Machine;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,7 +51,13 @@ public final class SwarmState implements NodeInventory<Node> {
   private final Optional<String> leader;
   private final int quorum;
 
-  SwarmState(SwarmProbe probe, Set<String> restarting) {
+  private final Unknowns unknowns;
+  private final UserAssumptions assumptions;
+
+  SwarmState(
+      SwarmProbe probe, Set<String> restarting, Unknowns unknowns, UserAssumptions assumptions) {
+    this.unknowns = unknowns;
+    this.assumptions = assumptions;
     probe.refresh();
     this.store = Store.restore(((Store) probe.store()).save());
     this.restarting = Set.copyOf(restarting);
@@ -111,14 +116,6 @@ public final class SwarmState implements NodeInventory<Node> {
     return node.getRole() == NodeSpec.Role.MANAGER;
   }
 
-  /** Returns the named volumes that a service writes to and that exist per node. */
-  public static List<String> localVolumes(Service service) {
-    return localMounts(service).stream()
-        .filter(mount -> !mount.getReadOnly())
-        .map(Mount::getSource)
-        .toList();
-  }
-
   /** Returns a service's mounts of named volumes that exist per node, including read-only ones. */
   public static List<Mount> localMounts(Service service) {
     return service.getSpec().getTask().getContainer().getMountsList().stream()
@@ -127,13 +124,14 @@ public final class SwarmState implements NodeInventory<Node> {
         .toList();
   }
 
-  /** Returns the data that stays behind if tasks of a service move away from some nodes. */
-  public static Optional<Observation.LeftData> dataLeftOn(
-      Service service, Collection<String> nodes) {
-    List<String> volumes = localVolumes(service);
-    return volumes.isEmpty() || nodes.isEmpty() || !service.getSpec().hasReplicated()
-        ? Optional.empty()
-        : Optional.of(new Observation.LeftData(subject(service), volumes, List.copyOf(nodes)));
+  /** Returns what the import has shown, and what it could not know. */
+  public Unknowns unknowns() {
+    return unknowns;
+  }
+
+  /** Returns what the user has stated. */
+  public UserAssumptions assumptions() {
+    return assumptions;
   }
 
   /** Returns a service as the judge names it. */

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.swarm.rehearsal;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.imported.ImportGap;
+import dev.swarmsim.simulator.imported.NodeContents;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -57,5 +58,15 @@ public final class Unknowns {
   /** Returns whether a manager may be locked after a restart, although the swarm file says no. */
   public boolean mayAutolock() {
     return has(ImportGap.SWARM_SETTINGS);
+  }
+
+  /** Returns what the imported tasks show of each node. */
+  public NodeContents contents() {
+    return file.map(SwarmFile::contents).orElse(NodeContents.UNKNOWN);
+  }
+
+  /** Returns a value, or as much of a hidden one as the import has kept. */
+  public String readable(String value) {
+    return file.map(known -> known.withPublicParts(value)).orElse(value);
   }
 }

@@ -7,6 +7,7 @@ import dev.swarmsim.scheduler.model.Resources;
 import dev.swarmsim.scheduler.model.RestartPolicy;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.scheduler.model.TaskSpec;
 import dev.swarmsim.scheduler.placement.NodeUsage;
 import dev.swarmsim.scheduler.placement.Placed;
 import dev.swarmsim.scheduler.placement.RecentFailures;
@@ -15,7 +16,10 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Judge;
 import dev.swarmsim.simulator.harm.Observation;
+import dev.swarmsim.simulator.imported.NodeContents;
 import dev.swarmsim.simulator.survive.LossOutcome;
+import dev.swarmsim.simulator.swarm.harm.DoubtfulTasks;
+import dev.swarmsim.simulator.swarm.harm.SwarmData;
 import dev.swarmsim.simulator.swarm.harm.SwarmObservations;
 import dev.swarmsim.simulator.swarm.rehearsal.Shortfalls;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmMessages;
@@ -32,6 +36,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +47,7 @@ import java.util.stream.Stream;
  */
 public final class LossModel {
   private final SwarmState state;
+  private final NodeContents contents;
   private final Set<String> lost = new LinkedHashSet<>();
   private final Map<String, NodeUsage> usages = new LinkedHashMap<>();
 
@@ -59,6 +65,7 @@ public final class LossModel {
   /** Creates a model for any number of failures of one swarm, computed one after another. */
   public LossModel(SwarmState state) {
     this.state = state;
+    this.contents = state.unknowns().contents();
     // In the order of their ids, so that the scheduler has nothing to sort.
     state.store().all(ObjectKind.NODE).forEach(node -> usages.put(node.getId(), state.usage(node)));
   }
@@ -139,6 +146,8 @@ public final class LossModel {
     seen.add(
         new Observation.Control(
             SwarmObservations.CONTROL, state.hasQuorum(), Optional.empty(), quorum));
+    Map<String, List<Task>> startedByService =
+        assigned.stream().collect(Collectors.groupingBy(Task::getServiceId));
     for (String serviceId : tasksOn(lost).stream().map(Task::getServiceId).distinct().toList()) {
       Service service = service(serviceId);
       List<Task> ran = state.running(service);
@@ -161,15 +170,17 @@ public final class LossModel {
                   quorum
                       ? reasonsByService.getOrDefault(serviceId, Shortfalls.NO_NODE)
                       : Shortfalls.NO_QUORUM));
-      SwarmState.dataLeftOn(
-              service,
-              ran.stream()
-                  .filter(task -> replaced.contains(task.getId()))
-                  .map(task -> state.name(task.getNodeId()))
-                  .distinct()
-                  .sorted()
-                  .toList())
-          .ifPresent(seen::add);
+      List<Task> started = startedByService.getOrDefault(serviceId, List.of());
+      seen.addAll(
+          new SwarmData(state)
+              .replaced(
+                  service,
+                  ran.stream().filter(task -> replaced.contains(task.getId())).toList(),
+                  started));
+      var level = new Observation.Level(kept + moved, desired, true);
+      seen.addAll(
+          new DoubtfulTasks(state, state)
+              .onUntriedNodes(service, started, level, node -> !lost.contains(node.getId())));
     }
     if (quorum) {
       seen.addAll(
@@ -205,12 +216,34 @@ public final class LossModel {
       }
     }
     // The scheduler retries pending tasks, so their reasons count all lost nodes.
-    unplacedByService.forEach(
-        (id, task) ->
-            reasonsByService.put(
-                id,
-                SwarmMessages.ofScheduler(
-                    scheduler().place(List.of(task)).explanation().noSuitableNode())));
+    unplacedByService.forEach((id, task) -> reasonsByService.put(id, whyUnplaced(task)));
+  }
+
+  private Harm.Reason whyUnplaced(Task task) {
+    if (contents.restricts(task.getSpec())) {
+      for (String name : Shortfalls.eligibleNodes(state, service(task.getServiceId()))) {
+        String nodeId = state.node(name).getId();
+        Optional<String> rejection = contents.rejection(task.getSpec(), nodeId);
+        if (rejection.isPresent() && !lost.contains(nodeId)) {
+          return SwarmMessages.ofTask(rejection.get());
+        }
+      }
+    }
+    return SwarmMessages.ofScheduler(
+        scheduler().place(List.of(task)).explanation().noSuitableNode());
+  }
+
+  /** After some failures, the scheduler avoids the nodes that lack an image or a path. */
+  private Scheduler.Outcome place(Scheduler usual, List<Task> group) {
+    TaskSpec spec = group.getFirst().getSpec();
+    if (!contents.restricts(spec)) {
+      return usual.place(group);
+    }
+    List<NodeUsage> accepting =
+        usages.values().stream()
+            .filter(usage -> contents.rejection(spec, usage.id()).isEmpty())
+            .toList();
+    return new Scheduler(accepting, new RecentFailures(), 0).place(group);
   }
 
   /** The tasks that are yet to move stay on the node, where spread preferences count them. */
@@ -246,7 +279,7 @@ public final class LossModel {
     var misplaced = new ArrayList<Task>();
     groups.forEach(
         (serviceId, group) -> {
-          Scheduler.Outcome outcome = scheduler.place(group);
+          Scheduler.Outcome outcome = place(scheduler, group);
           for (Placed placed : outcome.placements()) {
             Task task =
                 placed.task().toBuilder()

@@ -96,7 +96,8 @@ class MaintenanceTest {
         advice
             .blocks()
             .contains(
-                new Block.Paragraph(Tone.BAD, "db moves, but its local volume data stays on w1")));
+                new Block.Paragraph(
+                    Tone.BAD, "db moves away from its data: the volume data stays on w1")));
   }
 
   @ParameterizedTest
