@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.audit;
 
-import dev.swarmsim.simulator.harm.Cause;
+import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.Prose;
@@ -144,7 +144,7 @@ final class FixRuns {
     remedies.forEach(
         (weakness, remedy) -> {
           if (remedy.type() == Remedy.Type.MIGRATION) {
-            left.remove(new SideEffect.Damage(weakness.subject(), Cause.NEW_STORAGE));
+            left.remove(new SideEffect.Damage(weakness.subject(), HarmCause.NEW_STORAGE));
           }
         });
     var subjects = new HashSet<String>();

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.audit;
 
-import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.HarmCause;
 
 /** The harms whose cause a rule's finding names, so that they need no finding of their own. */
 public enum RuleScope {
@@ -46,7 +46,7 @@ public enum RuleScope {
       case QUORUM -> harm.is(Harm.Kind.QUORUM);
       case ROOM -> event.kind().takesNodes() && harm.lacksRoom();
       case NAMED -> names(harm, new Harm.Subject(finding.rule().subjectKind(), finding.subject()));
-      case ADDRESSES -> harm.reason().is(Cause.NO_ADDRESS);
+      case ADDRESSES -> harm.reason().is(HarmCause.NO_ADDRESS);
       case PLACE -> event.kind().takesNodes();
       case GAP -> harm.is(Harm.Kind.GAP);
       case UPDATE -> event.kind() == Event.Kind.UPDATE;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.audit;
 
-import dev.swarmsim.simulator.harm.Cause;
+import dev.swarmsim.simulator.harm.HarmCause;
 import java.util.Optional;
 
 /** Something else that a fix does, or needs. */
@@ -10,7 +10,7 @@ public sealed interface SideEffect {
    *
    * @param subject the name of what is harmed, as findings have it
    */
-  record Damage(String subject, Cause cause) implements SideEffect {}
+  record Damage(String subject, HarmCause cause) implements SideEffect {}
 
   /**
    * The restart of a workload.

@@ -3,8 +3,8 @@ package dev.swarmsim.simulator.data;
 import dev.swarmsim.simulator.assumption.Assumption;
 import dev.swarmsim.simulator.assumption.AssumptionForm;
 import dev.swarmsim.simulator.assumption.UserAssumptions;
-import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.harm.Observation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -226,7 +226,8 @@ public final class DataComparison {
     report(
         Harm.Kind.DATA_LOST,
         written,
-        Harm.Reason.of(now.lasts() ? Cause.NEW_STORAGE : Cause.OTHER, detail).dependingOn(doubt));
+        Harm.Reason.of(now.lasts() ? HarmCause.NEW_STORAGE : HarmCause.OTHER, detail)
+            .dependingOn(doubt));
   }
 
   private static String newSettings(Written written) {

@@ -73,22 +73,22 @@ public record Harm(Kind kind, Subject subject, String effect, Reason reason, Ext
    * @param doubt what the copy lacks, and may prevent the harm in the real cluster
    */
   public record Reason(
-      Cause cause, String text, String gist, List<Subject> named, Optional<String> doubt) {
+      HarmCause cause, String text, String gist, List<Subject> named, Optional<String> doubt) {
     /** The reason of a harm that needs none. */
     public static final Reason NONE = of("");
 
     /** Returns a reason that depends on nothing unknown. */
-    public static Reason of(Cause cause, String text) {
+    public static Reason of(HarmCause cause, String text) {
       return new Reason(cause, text, text, List.of(), Optional.empty());
     }
 
-    /** Returns a reason with the cause {@link Cause#OTHER}. */
+    /** Returns a reason with the cause {@link HarmCause#OTHER}. */
     public static Reason of(String text) {
-      return of(Cause.OTHER, text);
+      return of(HarmCause.OTHER, text);
     }
 
     /** Returns whether it has one of these causes. */
-    public boolean is(Cause... causes) {
+    public boolean is(HarmCause... causes) {
       return List.of(causes).contains(cause);
     }
 
@@ -141,7 +141,7 @@ public record Harm(Kind kind, Subject subject, String effect, Reason reason, Ext
 
   /** Returns whether a scheduler has found no room. */
   public boolean lacksRoom() {
-    return reason.is(Cause.NO_ROOM);
+    return reason.is(HarmCause.NO_ROOM);
   }
 
   /** Identifies it in all runs and commands. */

@@ -166,10 +166,10 @@ public final class Judge {
         certain.size() > MAX_DIRECTORIES
             ? "; and " + (certain.size() - MAX_DIRECTORIES) + " more"
             : "";
-    Cause cause =
+    HarmCause cause =
         same.stream().allMatch(one -> one.reason().is(first.reason().cause()))
             ? first.reason().cause()
-            : Cause.OTHER;
+            : HarmCause.OTHER;
     Harm.Reason reason = certain.isEmpty() ? first.reason() : Harm.Reason.of(cause, listed + more);
     String effect =
         switch (first.kind()) {

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.plan;
 
-import dev.swarmsim.simulator.harm.Cause;
+import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.harm.Threshold;
 import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.rehearsal.SteppedRun;
@@ -168,7 +168,7 @@ public final class Forecast {
         .flatMap(plan -> plan.changes().stream())
         .filter(other -> !change.untried().isEmpty() && other.key().equals(change.key()))
         .flatMap(other -> other.rollout().stream())
-        .filter(rollout -> rollout.reason().is(Cause.IMAGE))
+        .filter(rollout -> rollout.reason().is(HarmCause.IMAGE))
         .filter(
             rollout ->
                 change.rollout().map(Rollout::reason).filter(rollout.reason()::equals).isEmpty())

@@ -2,8 +2,8 @@ package dev.swarmsim.simulator.survive;
 
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.assumption.UserAssumptions;
-import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.harm.Threshold;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
@@ -127,7 +127,7 @@ public record LossOutcome(
 
   /** A service that stays short of tasks, and why. */
   public record Shortage(
-      String service, int running, int desired, Cause cause, String reason, boolean certain) {
+      String service, int running, int desired, HarmCause cause, String reason, boolean certain) {
     /** Returns, for example, "web 4/6". */
     public String brief() {
       return service + " " + running + "/" + desired;

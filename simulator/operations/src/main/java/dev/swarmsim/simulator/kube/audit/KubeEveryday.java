@@ -7,11 +7,11 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.audit.Event;
 import dev.swarmsim.simulator.audit.EverydayEvents;
 import dev.swarmsim.simulator.audit.Weakness;
-import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.harm.Judge;
-import dev.swarmsim.simulator.kube.harm.KubeObservations;
 import dev.swarmsim.simulator.kube.harm.KubeData;
+import dev.swarmsim.simulator.kube.harm.KubeObservations;
 import dev.swarmsim.simulator.kube.harm.KubeRoutes;
 import dev.swarmsim.simulator.kube.harm.PodLevels;
 import dev.swarmsim.simulator.kube.harm.PodReplacements;
@@ -204,7 +204,7 @@ final class KubeEveryday implements EverydayEvents {
     }
     // Pods that are kept apart, or keep their identity, are meant to wait for their node while the
     // others serve.
-    boolean waitsForNode = reason.is(Cause.NO_PLACE, Cause.STRANDED);
+    boolean waitsForNode = reason.is(HarmCause.NO_PLACE, HarmCause.STRANDED);
     // What needs the only control plane is part of the finding about the quorum.
     boolean needsPlane =
         state.controlPlanes().equals(List.of(event.target()))
@@ -220,12 +220,12 @@ final class KubeEveryday implements EverydayEvents {
   private boolean isUnused(Harm harm) {
     Harm.Reason reason = harm.reason();
     if (!harm.subject().kind().equals("service")) {
-      return reason.is(Cause.NO_SERVICE) && !cluster.hasOwnNodes();
+      return reason.is(HarmCause.NO_SERVICE) && !cluster.hasOwnNodes();
     }
     Tree service = state.objects().find(ApiKind.SERVICE, harm.subject().name()).orElseThrow();
     boolean internal = PodTraits.entrance(cluster, service).isEmpty();
-    if (!reason.is(Cause.NO_BACKEND)) {
-      return internal && reason.is(Cause.NETWORK_POLICY);
+    if (!reason.is(HarmCause.NO_BACKEND)) {
+      return internal && reason.is(HarmCause.NETWORK_POLICY);
     }
     return incomplete
         || !cluster.knowsTargetOf(service)

@@ -9,8 +9,8 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
-import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.kube.harm.PodLevels;
 import dev.swarmsim.simulator.kube.rehearsal.KubeMessages;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
@@ -74,7 +74,7 @@ final class NotRunningRule {
 
     Harm.Reason reason = PodShortfalls.reason(state, workload);
     // Programs that fail alike may still do so for different reasons.
-    boolean ofProgram = reason.is(Cause.PROGRAM);
+    boolean ofProgram = reason.is(HarmCause.PROGRAM);
     String desired = Prose.count(state.desired(workload), "pod");
     String text =
         "%s has %s of %s ready: %s.".formatted(workload.label(), ready, desired, reason.text());

@@ -3,8 +3,8 @@ package dev.swarmsim.simulator.kube.harm;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.harm.Judge;
 import dev.swarmsim.simulator.harm.Observation;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
@@ -203,14 +203,14 @@ public final class KubeObservations {
 
   private Harm.Reason reason(KubeWorkload workload) {
     if (isPaused(workload) && PodLevels.of(after, workload).complete()) {
-      return Harm.Reason.of(Cause.PAUSED, PAUSED);
+      return Harm.Reason.of(HarmCause.PAUSED, PAUSED);
     }
     return withSecrets(PodReplacements.reason(after, workload, unknowns, lostZones));
   }
 
   /** The real cluster may have a secret that the copy lacks, unless the event has written it. */
   private Harm.Reason withSecrets(Harm.Reason reason) {
-    if (!reason.is(Cause.SECRET)) {
+    if (!reason.is(HarmCause.SECRET)) {
       return reason;
     }
     for (UserWrite write : watch.writes()) {
@@ -236,7 +236,7 @@ public final class KubeObservations {
     int pending = (int) waiting.stream().filter(pod -> Pods.node(pod).isEmpty()).count();
     Harm.Reason reason = reason(workload);
     Rollout.Ending ending =
-        reason.is(Cause.PAUSED) ? Rollout.Ending.PAUSED : Rollout.Ending.UNFINISHED;
+        reason.is(HarmCause.PAUSED) ? Rollout.Ending.PAUSED : Rollout.Ending.UNFINISHED;
     if (!waiting.isEmpty()) {
       ending = pending > 0 ? Rollout.Ending.PENDING : Rollout.Ending.FAILING;
     }

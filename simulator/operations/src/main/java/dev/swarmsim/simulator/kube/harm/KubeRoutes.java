@@ -6,8 +6,8 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.proxy.NetworkPolicies;
 import dev.swarmsim.kubernetes.proxy.ServiceRoutes;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.harm.Observation;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeUnknowns;
@@ -55,10 +55,10 @@ public final class KubeRoutes {
     static final Path ELSEWHERE = new Path(List.of(), Optional.empty(), false);
 
     boolean lacksWorkload() {
-      return idle || dead.filter(reason -> reason.is(Cause.NO_BACKEND)).isPresent();
+      return idle || dead.filter(reason -> reason.is(HarmCause.NO_BACKEND)).isPresent();
     }
 
-    static Path broken(Cause cause, String reason) {
+    static Path broken(HarmCause cause, String reason) {
       return new Path(List.of(), Optional.of(Harm.Reason.of(cause, reason)), false);
     }
   }
@@ -203,7 +203,8 @@ public final class KubeRoutes {
         .map(
             service ->
                 Harm.Reason.of(
-                        Cause.NOT_ROUTED, "the service " + service.key() + " does not lead to it")
+                        HarmCause.NOT_ROUTED,
+                        "the service " + service.key() + " does not lead to it")
                     .dependingOn(ofLabels(service, pod)));
   }
 
@@ -272,7 +273,7 @@ public final class KubeRoutes {
             .orElse(Tree.EMPTY);
     if (service.isEmpty()) {
       return unknowns.unread().knows(ApiKind.SERVICE, namespace)
-          ? Path.broken(Cause.NO_SERVICE, named + " does not exist")
+          ? Path.broken(HarmCause.NO_SERVICE, named + " does not exist")
           : Path.ELSEWHERE;
     } else if (service.text("spec.type").equals("ExternalName")) {
       return Path.ELSEWHERE;
@@ -295,7 +296,7 @@ public final class KubeRoutes {
         .orElseGet(
             () ->
                 Path.broken(
-                    Cause.OTHER,
+                    HarmCause.OTHER,
                     named
                         + " has no port "
                         + port.text("name", Long.toString(port.number("number")))));
@@ -320,7 +321,7 @@ public final class KubeRoutes {
     End first = ends.getFirst();
     if (open.isEmpty()) {
       return Path.broken(
-          Cause.NETWORK_POLICY,
+          HarmCause.NETWORK_POLICY,
           "the network policy %s lets no client reach the port %s of its pods"
               .formatted(
                   Prose.list(
@@ -330,7 +331,7 @@ public final class KubeRoutes {
     return open.stream().anyMatch(end -> listens(service, end))
         ? new Path(open, Optional.empty(), false)
         : Path.broken(
-            Cause.OTHER,
+            HarmCause.OTHER,
             "it now leads to the port %s/%s, which its pods do not declare"
                 .formatted(first.port(), first.protocol()));
   }
@@ -402,7 +403,7 @@ public final class KubeRoutes {
             pod ->
                 state.serves(pod)
                     && Pods.port(pod, port.get("targetPort"), port.text("protocol")) == 0)) {
-      return Path.broken(Cause.OTHER, "its pods have no port named " + port.text("targetPort"));
+      return Path.broken(HarmCause.OTHER, "its pods have no port named " + port.text("targetPort"));
     }
     boolean idle = !pods.isEmpty() || hasTemplate(state, service.namespace(), selector);
     Optional<String> doubt =
@@ -412,7 +413,7 @@ public final class KubeRoutes {
     Harm.Reason reason =
         idle
             ? Harm.Reason.of("none of its pods is ready")
-            : Harm.Reason.of(Cause.NO_BACKEND, "its selector matches no pod");
+            : Harm.Reason.of(HarmCause.NO_BACKEND, "its selector matches no pod");
     return new Path(List.of(), Optional.of(reason.dependingOn(doubt)), idle);
   }
 

@@ -4,8 +4,8 @@ import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.scheduling.PlacementModel;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.harm.Observation;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
@@ -221,7 +221,7 @@ public final class PodReplacements {
     boolean crowdedOut =
         reason.cause().isUnplaced()
             && state.pending(owner).stream().anyMatch(pod -> places.refusal(old, pod).isEmpty());
-    if (!crowdedOut && !reason.is(Cause.DISK_IN_USE)) {
+    if (!crowdedOut && !reason.is(HarmCause.DISK_IN_USE)) {
       failed.put(workload, reason);
     }
   }

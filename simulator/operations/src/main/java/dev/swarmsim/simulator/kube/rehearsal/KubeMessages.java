@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.kube.rehearsal;
 
 import dev.swarmsim.kubernetes.object.Tree;
-import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.HarmCause;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,12 +24,12 @@ public final class KubeMessages {
   public static Harm.Reason ofScheduler(Tree pod, String message) {
     String filters =
         message.split("\\.? (no new claims|preemption:)", -1)[0].replaceFirst("\\.$", "");
-    Cause cause = Cause.OTHER;
+    HarmCause cause = HarmCause.OTHER;
     if (NO_ROOM.matcher(filters).find()) {
-      cause = Cause.NO_ROOM;
+      cause = HarmCause.NO_ROOM;
     } else if (filters.contains("nodes are available")
         || filters.startsWith("no node is available")) {
-      cause = Cause.NO_PLACE;
+      cause = HarmCause.NO_PLACE;
     }
     Harm.Reason reason = Harm.Reason.of(cause, filters);
     Matcher claim = CLAIM.matcher(filters);
@@ -56,18 +56,19 @@ public final class KubeMessages {
     String text = message.replaceFirst("pod: \"[^\"]*\", ", "");
     Matcher secret = SECRET.matcher(text);
     return secret.find()
-        ? reason(Cause.SECRET, text).naming("secret", pod.namespace() + "/" + secret.group(1))
-        : reason(Cause.OTHER, text);
+        ? reason(HarmCause.SECRET, text).naming("secret", pod.namespace() + "/" + secret.group(1))
+        : reason(HarmCause.OTHER, text);
   }
 
   /** Classifies why the API server rejects a pod. */
   static Harm.Reason ofAdmission(String message) {
     String text = message.replaceFirst("^pods \"[^\"]*\" is forbidden: ", "");
     return reason(
-        text.contains(" quota: ") ? Cause.QUOTA : Cause.OTHER, "its pods are rejected: " + text);
+        text.contains(" quota: ") ? HarmCause.QUOTA : HarmCause.OTHER,
+        "its pods are rejected: " + text);
   }
 
-  private static Harm.Reason reason(Cause cause, String text) {
+  private static Harm.Reason reason(HarmCause cause, String text) {
     return Harm.Reason.of(cause, text).withGist(DETAILS.matcher(text).replaceFirst(""));
   }
 }

@@ -8,8 +8,8 @@ import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.security.PodSecurity;
-import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.kube.PodState;
 import dev.swarmsim.simulator.kube.imported.ObservedPrograms;
 import java.util.List;
@@ -33,17 +33,17 @@ public final class PodShortfalls {
   /** The reason for a pod of a stateful set on a lost node. */
   public static final Harm.Reason STATEFUL =
       Harm.Reason.of(
-          Cause.STRANDED,
+          HarmCause.STRANDED,
           "a stateful set replaces no pod of a lost node until you delete the pod with --force, or"
               + " the node");
 
   /** The reason for a pod that stays on a lost node because of its tolerations. */
   public static final Harm.Reason TOLERATES =
-      Harm.Reason.of(Cause.STRANDED, "its pods tolerate a lost node, and are not evicted");
+      Harm.Reason.of(HarmCause.STRANDED, "its pods tolerate a lost node, and are not evicted");
 
   /** The reason for a pod on a node that gets no taint. */
   public static final Harm.Reason SPARED =
-      Harm.Reason.of(Cause.STRANDED, "so many nodes are lost that Kubernetes evicts nothing");
+      Harm.Reason.of(HarmCause.STRANDED, "so many nodes are lost that Kubernetes evicts nothing");
 
   /** The reason for a daemon set without pods. */
   public static final Harm.Reason NO_NODE = Harm.Reason.of("no live node matches this daemon set");
@@ -143,7 +143,7 @@ public final class PodShortfalls {
 
   private static Harm.Reason diskInUse(String node) {
     return Harm.Reason.of(
-        Cause.DISK_IN_USE,
+        HarmCause.DISK_IN_USE,
         "its ReadWriteOnce disk stays attached to %s, where another pod uses it (Multi-Attach)"
             .formatted(node));
   }
@@ -183,7 +183,8 @@ public final class PodShortfalls {
     String reason = waiting.map(status -> status.text("state.waiting.reason")).orElse("");
     if (reason.contains("Image")) {
       return Harm.Reason.of(
-          Cause.IMAGE, "the image " + waiting.orElseThrow().text("image") + " cannot be pulled");
+          HarmCause.IMAGE,
+          "the image " + waiting.orElseThrow().text("image") + " cannot be pulled");
     } else if (reason.startsWith("CreateContainer")) {
       return KubeMessages.ofKubelet(pod, waiting.orElseThrow().text("state.waiting.message"));
     }
@@ -197,7 +198,7 @@ public final class PodShortfalls {
                 .formatted(status.text("name"), port.get()));
       } else if (!status.flag("ready") && !ended.isEmpty()) {
         return Harm.Reason.of(
-            Cause.PROGRAM,
+            HarmCause.PROGRAM,
             "the container %s keeps exiting with code %s%s"
                 .formatted(
                     status.text("name"),
@@ -209,7 +210,7 @@ public final class PodShortfalls {
       return Harm.Reason.of("a container cannot start: " + reason);
     }
     return Harm.Reason.of(
-        Cause.PROGRAM,
+        HarmCause.PROGRAM,
         ObservedPrograms.statuses(pod).stream().allMatch(ObservedPrograms::isCreating)
             ? "a pod stays in ContainerCreating, as when a volume, secret or config map is missing"
             : "a pod runs and does not become ready");

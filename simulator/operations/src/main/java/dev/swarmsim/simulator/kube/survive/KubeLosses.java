@@ -9,8 +9,8 @@ import dev.swarmsim.kubernetes.object.Quantity;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.harm.Judge;
 import dev.swarmsim.simulator.harm.Observation;
 import dev.swarmsim.simulator.kube.harm.KubeData;
@@ -326,7 +326,7 @@ public final class KubeLosses implements LossStudy<Tree> {
    */
   private Optional<Harm.Reason> failedStart(KubeWorkload workload) {
     return Optional.ofNullable(failing.get(workload))
-        .filter(why -> !why.cause().isUnplaced() && !why.is(Cause.QUOTA, Cause.NOT_ROUTED));
+        .filter(why -> !why.cause().isUnplaced() && !why.is(HarmCause.QUOTA, HarmCause.NOT_ROUTED));
   }
 
   /**

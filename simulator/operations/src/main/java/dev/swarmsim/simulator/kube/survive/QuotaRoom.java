@@ -9,8 +9,8 @@ import dev.swarmsim.kubernetes.rules.LimitRanges;
 import dev.swarmsim.kubernetes.rules.QuotaScopes;
 import dev.swarmsim.kubernetes.rules.ResourceUse;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.HashMap;
 import java.util.List;
@@ -72,7 +72,7 @@ final class QuotaRoom {
                     .formatted(quota.name(), Prose.list(exceeded))
                 : "its pods are rejected: the quota %s needs %s of each container"
                     .formatted(quota.name(), Prose.list(unstated));
-        return new Admission(Optional.of(Harm.Reason.of(Cause.QUOTA, text)), 0);
+        return new Admission(Optional.of(Harm.Reason.of(HarmCause.QUOTA, text)), 0);
       }
       waits |= !exceeded(quota, used(early, quota), use).isEmpty();
     }

@@ -5,7 +5,7 @@ import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.audit.Weakness;
-import dev.swarmsim.simulator.harm.Cause;
+import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.imported.ImportGap;
 import dev.swarmsim.simulator.imported.RootExpiry;
 import dev.swarmsim.simulator.imported.SwarmFile;
@@ -169,7 +169,7 @@ final class AuditedSwarm {
   }
 
   /** Returns the smallest and then worst failure that leaves a service short with this cause. */
-  Optional<Setback> setback(Service service, Cause cause) {
+  Optional<Setback> setback(Service service, HarmCause cause) {
     return setbacks.getOrDefault(ObjectKind.SERVICE.name(service), List.of()).stream()
         .filter(one -> one.shortage().cause() == cause)
         .min(

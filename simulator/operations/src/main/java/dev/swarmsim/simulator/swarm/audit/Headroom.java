@@ -16,7 +16,7 @@ import dev.swarmsim.scheduler.placement.HostModePort;
 import dev.swarmsim.scheduler.placement.NodeUsage;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.audit.CapacityReport;
-import dev.swarmsim.simulator.harm.Cause;
+import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.survive.Loss;
 import dev.swarmsim.simulator.survive.LossOutcome;
 import dev.swarmsim.simulator.swarm.rehearsal.Shortfalls;
@@ -244,7 +244,7 @@ final class Headroom {
         }
         for (LossOutcome.Shortage shortage : remainder.outcome().shortages()) {
           if (shortage.service().equals(name(service))
-              && shortage.cause() != Cause.RESTART_POLICY) {
+              && shortage.cause() != HarmCause.RESTART_POLICY) {
             replicas = (long) shortage.running() - shortage.desired();
           }
         }

@@ -9,8 +9,8 @@ import dev.swarmsim.simulator.audit.Aftermath;
 import dev.swarmsim.simulator.audit.Event;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
-import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.imported.NodeContents;
 import dev.swarmsim.simulator.survive.Loss;
 import dev.swarmsim.simulator.swarm.harm.SwarmData;
@@ -128,7 +128,7 @@ final class PlacementRules {
   }
 
   static Optional<Weakness> noRoom(AuditedSwarm swarm, Service service) {
-    Optional<AuditedSwarm.Setback> setback = swarm.setback(service, Cause.NO_ROOM);
+    Optional<AuditedSwarm.Setback> setback = swarm.setback(service, HarmCause.NO_ROOM);
     if (setback.isEmpty() || !service.getSpec().hasReplicated()) {
       return Optional.empty();
     }

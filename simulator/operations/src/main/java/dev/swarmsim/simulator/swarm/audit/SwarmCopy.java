@@ -10,7 +10,7 @@ import dev.swarmsim.simulator.audit.EverydayEvents;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.SideEffect;
 import dev.swarmsim.simulator.audit.Weakness;
-import dev.swarmsim.simulator.harm.Cause;
+import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.harm.Threshold;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.swarm.harm.SwarmObservations;
@@ -151,7 +151,7 @@ public final class SwarmCopy implements AuditedCopy {
       effects.add(new SideEffect.Restart(impact.name(), impact.hasGap() ? impact.lowPoint() : ""));
       // This run may have been lucky in its choice of a node.
       if (!impact.started().isEmpty() && PlacementRules.mustNotMove(audited(), impact.service())) {
-        effects.add(new SideEffect.Damage(impact.name(), Cause.OTHER));
+        effects.add(new SideEffect.Damage(impact.name(), HarmCause.OTHER));
       }
     }
     return effects;

@@ -18,8 +18,8 @@ import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.engine.ImageName;
-import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.swarm.harm.SwarmData;
 import dev.swarmsim.simulator.swarm.rehearsal.Shortfalls;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
@@ -91,7 +91,7 @@ final class TaskHealthRules {
                 remedies.add(
                     DockerRemedies.update(service, "--force")
                         .provided("The cause of the failure must be gone."));
-              } else if (reason.is(Cause.NO_ROOM)) {
+              } else if (reason.is(HarmCause.NO_ROOM)) {
                 remedies.addAll(PlacementRemedies.moreRoom(swarm, service));
               } else if (swarm.eligible(service).isEmpty()
                   && new SwarmData(state).localVolumes(service).isEmpty()) {
@@ -133,7 +133,7 @@ final class TaskHealthRules {
   static Optional<Weakness> noReplacement(AuditedSwarm swarm, Service service) {
     boolean never =
         Defaults.restartCondition(service.getSpec().getTask()) == RestartPolicy.Condition.NONE;
-    Optional<AuditedSwarm.Setback> setback = swarm.setback(service, Cause.RESTART_POLICY);
+    Optional<AuditedSwarm.Setback> setback = swarm.setback(service, HarmCause.RESTART_POLICY);
     if (setback.isEmpty() || runsOnce(swarm, service)) {
       return Optional.empty();
     }

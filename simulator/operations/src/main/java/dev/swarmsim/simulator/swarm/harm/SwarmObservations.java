@@ -5,8 +5,8 @@ import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.UpdateStatus;
 import dev.swarmsim.scheduler.store.ObjectKind;
-import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.harm.Judge;
 import dev.swarmsim.simulator.harm.Observation;
 import dev.swarmsim.simulator.plan.Rollout;
@@ -177,7 +177,7 @@ public record SwarmObservations(SwarmState before, SwarmState after, List<String
                         .filter(old -> Shortfalls.eligibleNodes(before, old).isEmpty())
                         .isEmpty(),
                     Harm.Reason.of(
-                        Cause.NO_PLACE, "its node is paused, and no active node suits it")))
+                        HarmCause.NO_PLACE, "its node is paused, and no active node suits it")))
         .toList();
   }
 

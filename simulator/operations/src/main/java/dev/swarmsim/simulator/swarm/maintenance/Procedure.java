@@ -6,8 +6,8 @@ import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.cluster.CommandEnd;
-import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.maintenance.Attempt;
 import dev.swarmsim.simulator.maintenance.ProcedureLog;
 import dev.swarmsim.simulator.rehearsal.Finding;
@@ -156,7 +156,7 @@ final class Procedure {
             .map(before::name)
             .toList();
     return Shortfalls.confinement(before, service, unavailable)
-        .map(text -> Harm.Reason.of(Cause.NO_PLACE, text))
+        .map(text -> Harm.Reason.of(HarmCause.NO_PLACE, text))
         .orElseGet(() -> Shortfalls.reason(state, service));
   }
 

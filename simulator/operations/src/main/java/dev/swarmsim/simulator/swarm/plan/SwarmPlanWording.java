@@ -6,7 +6,7 @@ import dev.swarmsim.scheduler.model.UpdateStatus;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
-import dev.swarmsim.simulator.harm.Cause;
+import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.plan.ChangeText;
 import dev.swarmsim.simulator.plan.Forecast;
@@ -176,7 +176,7 @@ record SwarmPlanWording(
         .rollout()
         .filter(
             rollout ->
-                rollout.reason().is(Cause.PROGRAM)
+                rollout.reason().is(HarmCause.PROGRAM)
                     && hasScript(Impact.of(rollout.impact()).service()))
         .isPresent()) {
       remarks.add(

@@ -11,8 +11,8 @@ import dev.swarmsim.scheduler.placement.NodeVerdict;
 import dev.swarmsim.scheduler.placement.PlacementExplainer;
 import dev.swarmsim.scheduler.placement.PlacementExplanation;
 import dev.swarmsim.scheduler.store.ObjectKind;
-import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.text.NaturalOrder;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 public final class Shortfalls {
   /** The reason for a task that its restart policy does not replace. */
   public static final Harm.Reason NOT_REPLACED =
-      Harm.Reason.of(Cause.RESTART_POLICY, "its restart policy allows no replacement");
+      Harm.Reason.of(HarmCause.RESTART_POLICY, "its restart policy allows no replacement");
 
   /** The reason for a task that cannot be replaced for lack of a leader. */
   public static final Harm.Reason NO_QUORUM =
@@ -90,8 +90,10 @@ public final class Shortfalls {
   private static Harm.Reason whyPending(SwarmState state, Task task, boolean withNode) {
     if (task.getStatus().getState() == TaskState.NEW) {
       List<AllocationReason> reasons = AllocationExplanation.of(state.store(), task);
-      Cause cause =
-          reasons.stream().anyMatch(Shortfalls::lacksAddress) ? Cause.NO_ADDRESS : Cause.OTHER;
+      HarmCause cause =
+          reasons.stream().anyMatch(Shortfalls::lacksAddress)
+              ? HarmCause.NO_ADDRESS
+              : HarmCause.OTHER;
       return Harm.Reason.of(cause, AllocationExplanation.join(reasons));
     }
     PlacementExplanation explanation = PlacementExplainer.explain(state.store(), task, 0);

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.swarm.rehearsal;
 
-import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.HarmCause;
 
 /** Classifies the messages of Swarm's scheduler and of dockerd. */
 public final class SwarmMessages {
@@ -10,18 +10,19 @@ public final class SwarmMessages {
   /** Classifies why a task has no node. */
   public static Harm.Reason ofScheduler(String message) {
     return Harm.Reason.of(
-        message.contains("insufficient resources") ? Cause.NO_ROOM : Cause.NO_PLACE, message);
+        message.contains("insufficient resources") ? HarmCause.NO_ROOM : HarmCause.NO_PLACE,
+        message);
   }
 
   /** Classifies the error of a task that has failed or was rejected. */
   public static Harm.Reason ofTask(String error) {
-    Cause cause = Cause.OTHER;
+    HarmCause cause = HarmCause.OTHER;
     if (error.contains("non-zero exit")) {
-      cause = Cause.PROGRAM;
+      cause = HarmCause.PROGRAM;
     } else if (error.contains("addresses")) {
-      cause = Cause.NO_ADDRESS;
+      cause = HarmCause.NO_ADDRESS;
     } else if (error.contains("image")) {
-      cause = Cause.IMAGE;
+      cause = HarmCause.IMAGE;
     }
     return Harm.Reason.of(cause, error).withGist(error.replaceFirst("(?<=\"): .*", ""));
   }

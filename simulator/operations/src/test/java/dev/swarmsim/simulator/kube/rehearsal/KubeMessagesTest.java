@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.harm.Cause;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.HarmCause;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -16,9 +16,9 @@ class KubeMessagesTest {
   void lackOfRoomOutranksTheOtherFilters() {
     String tainted = "0/2 nodes are available: 1 node(s) had untolerated taint(s)";
 
-    assertEquals(Cause.NO_PLACE, KubeMessages.ofScheduler(POD, tainted).cause());
+    assertEquals(HarmCause.NO_PLACE, KubeMessages.ofScheduler(POD, tainted).cause());
     assertEquals(
-        Cause.NO_ROOM, KubeMessages.ofScheduler(POD, tainted + ", 1 Too many pods.").cause());
+        HarmCause.NO_ROOM, KubeMessages.ofScheduler(POD, tainted + ", 1 Too many pods.").cause());
   }
 
   @Test
@@ -38,7 +38,7 @@ class KubeMessagesTest {
   void gistOfAQuotaLeavesOutThePodsRequests() {
     Harm.Reason reason = KubeMessages.ofAdmission("exceeded quota: small, requested: cpu=1");
 
-    assertEquals(Cause.QUOTA, reason.cause());
+    assertEquals(HarmCause.QUOTA, reason.cause());
     assertEquals("its pods are rejected: exceeded quota: small", reason.gist());
   }
 }

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.harm;
 
 /** The type of a harm's reason. Decisions read this, and never the reason's text. */
-public enum Cause {
+public enum HarmCause {
   /** The nodes that suit a replica lack the resources for it. */
   NO_ROOM,
   /** The scheduler rejects each node for something other than resources. */
