@@ -46,6 +46,9 @@ public final class Templates {
    * API.
    */
   public static List<Mount> mounts(Task task, String host) {
+    if (task.getSpec().getContainer().getMountsCount() == 0) {
+      return List.of();
+    }
     return of(task, host).filled().getSpec().getContainer().getMountsList();
   }
 

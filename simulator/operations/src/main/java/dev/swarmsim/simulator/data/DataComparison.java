@@ -64,6 +64,12 @@ public final class DataComparison {
     return comparison.seen;
   }
 
+  /** Returns whether a replica has any directory to compare. Most have none. */
+  public static boolean mayHaveData(ReplicaMounts replica, UserAssumptions assumptions) {
+    return replica.containers().stream().anyMatch(table -> !table.entries().isEmpty())
+        || !assumptions.stated(AssumptionForm.MATTERS).isEmpty();
+  }
+
   private void compare(ReplicaMounts old, MountedPaths table) {
     var paths = new TreeSet<String>();
     table.entries().forEach(mount -> paths.add(mount.path()));

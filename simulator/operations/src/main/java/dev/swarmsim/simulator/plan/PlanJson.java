@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.rehearsal.ServiceImpact;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -65,16 +66,28 @@ final class PlanJson {
             .put("inRuns", runs.results().size())
             .put("settings", change.settings().stream().map(ObjectChange.Setting::json).toList())
             .put("assumptions", forecast.worst().wording().assumptions(runs))
-            .put(
-                "warnings",
-                forecast.worst().wording().warnings(runs).stream()
-                    .map(Block.Paragraph::text)
-                    .toList());
+            .put("warnings", warnings(runs, forecast));
     runs.having(ObjectChange::rollout).ifPresent(rollouts -> json.put("tasks", rollouts(rollouts)));
     forecast
         .withoutNewImage(change)
         .ifPresent(rollout -> json.put("tasksWithoutImage", rollout.json().build()));
     return json.build();
+  }
+
+  /** Programs that predate the field "harms" find lost data among an object's warnings. */
+  private static List<String> warnings(Runs<ObjectChange> runs, Forecast forecast) {
+    ObjectChange change = Forecast.shown(runs);
+    var subject = new Harm.Subject(change.kind(), change.name());
+    var warnings =
+        new ArrayList<>(
+            forecast.worst().wording().warnings(runs).stream().map(Block.Paragraph::text).toList());
+    for (Runs<Harm> same : forecast.runs().grouped(Plan::harms, Harm::key)) {
+      Harm harm = same.results().getFirst();
+      if (harm.concernsFiles() && harm.subject().equals(subject)) {
+        warnings.add(same.qualify(harm.text()));
+      }
+    }
+    return warnings;
   }
 
   private static Map<String, Object> rollouts(Runs<Rollout> runs) {

@@ -48,7 +48,7 @@ public record KubeData(KubeState state, UserAssumptions assumptions) {
     var touched = new HashSet<KubeWorkload>();
     for (WorkloadImpact impact : impacts) {
       KubeWorkload workload = impact.workload();
-      seen.addAll(pendingChange(workload, next));
+      seen.addAll(ofTemplates(workload, next));
       if (!workload.isJob() && impact.levels().size() > 1) {
         touched.add(workload);
         seen.addAll(compare(workload, impact.stopped(), next.replicas(workload, impact.started())));
@@ -61,8 +61,11 @@ public record KubeData(KubeState state, UserAssumptions assumptions) {
     return seen;
   }
 
-  /** With OnDelete or a partition, new mounts take effect only when a pod is next replaced. */
-  private List<Observation> pendingChange(KubeWorkload workload, KubeData next) {
+  /**
+   * Compares the templates if no ready pod is replaced: with OnDelete or a partition, or if none
+   * was ready.
+   */
+  private List<Observation> ofTemplates(KubeWorkload workload, KubeData next) {
     Tree old = state.object(workload);
     Tree now = next.state.object(workload);
     boolean changes =
@@ -72,13 +75,27 @@ public record KubeData(KubeState state, UserAssumptions assumptions) {
     if (!changes || !PodLevels.waiting(next.state, workload).isEmpty()) {
       return List.of();
     }
-    List<Tree> kept = state.ready(workload).stream().filter(next.state::serves).toList();
-    List<Tree> asBefore = kept.stream().map(pod -> fromTemplate(old, pod)).toList();
-    List<Tree> changed = kept.stream().map(pod -> fromTemplate(now, pod)).toList();
-    var seen = new ArrayList<>(compare(workload, asBefore, next.replicas(workload, changed)));
+    List<Tree> pods = state.ready(workload).stream().filter(next.state::serves).toList();
+    if (state.ready(workload).isEmpty()) {
+      pods =
+          next.state.ready(workload).stream()
+              .map(pod -> fromTemplate(old, pod))
+              .filter(this::hasBoundClaims)
+              .toList();
+    }
+    List<Tree> asBefore = pods.stream().map(pod -> fromTemplate(old, pod)).toList();
+    List<ReplicaMounts> changed =
+        next.replicas(workload, pods.stream().map(pod -> fromTemplate(now, pod)).toList());
+    var seen = new ArrayList<>(compare(workload, asBefore, changed));
+    // A rollback returns to the mounts that the pods still have.
+    seen.retainAll(compare(workload, pods, changed));
     // What any replacement would lose is not due to the change.
     seen.removeAll(compare(workload, asBefore, replicas(workload, asBefore)));
     return seen;
+  }
+
+  private boolean hasBoundClaims(Tree pod) {
+    return !Pods.claims(pod).isEmpty() && state.volumes(pod).size() == Pods.claims(pod).size();
   }
 
   private static Tree fromTemplate(Tree workload, Tree pod) {

@@ -2,7 +2,7 @@
  * What Kubernetes provides, for the judge. Start at {@code KubeObservations}. {@code PodLevels}
  * reads the replicas, {@code KubeRoutes} the services and ingresses, and {@code KubeDeletions} the
  * data and the deletions that hang. {@code PodReplacements} tries whether new pods work, and {@code
- * NextPlaces} computes whether they have a node.
+ * NextPlaces} computes whether they have a node. {@code KubeData} describes their mounts.
  *
  * <p>Internal: not a supported API.
  */

@@ -1,11 +1,13 @@
 package dev.swarmsim.simulator.swarm.harm;
 
+import dev.swarmsim.scheduler.model.Annotations;
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.Driver;
 import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.container.Templates;
 import dev.swarmsim.simulator.data.DataComparison;
 import dev.swarmsim.simulator.data.DataRoles;
@@ -13,6 +15,7 @@ import dev.swarmsim.simulator.data.MountBacking;
 import dev.swarmsim.simulator.data.MountedPaths;
 import dev.swarmsim.simulator.data.ReplicaMounts;
 import dev.swarmsim.simulator.data.Writers;
+import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Judge;
 import dev.swarmsim.simulator.harm.Observation;
@@ -21,8 +24,10 @@ import dev.swarmsim.simulator.rehearsal.Lifetime;
 import dev.swarmsim.simulator.swarm.rehearsal.Impact;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -31,6 +36,9 @@ public record SwarmData(SwarmState state) {
   /** Compares the tasks of a service that have stopped with those that have started. */
   public List<Observation> replaced(Service service, List<Task> stopped, List<Task> started) {
     List<ReplicaMounts> old = replicas(stopped);
+    if (old.stream().noneMatch(one -> DataComparison.mayHaveData(one, state.assumptions()))) {
+      return List.of();
+    }
     List<ReplicaMounts> next = replicas(started);
     return DataComparison.of(
         paired(old, next), paired(next, old), state.running(service).size(), state.assumptions());
@@ -67,6 +75,11 @@ public record SwarmData(SwarmState state) {
     var touched = new HashSet<String>();
     for (Impact impact : impacts) {
       touched.add(impact.service().getId());
+      if (!impact.service().hasJobStatus()
+          && (impact.before() == 0 || !state.isSteady(impact.service()))) {
+        seen.addAll(resumed(impact));
+        seen.addAll(renamed(impact, impacts));
+      }
       if (state.isSteady(impact.service())) {
         seen.addAll(replaced(impact.service(), impact.stopped(), impact.started()));
         impact.lifetimes().forEach(life -> lifetimes.add(life.map(this::replica)));
@@ -74,6 +87,61 @@ public record SwarmData(SwarmState state) {
     }
     seen.addAll(Writers.of(lifetimes, () -> runningExcept(touched), state.assumptions()));
     return seen;
+  }
+
+  /** A service that does not run still has its volumes, on the node of its last container. */
+  private List<Observation> resumed(Impact impact) {
+    Optional<Service> old = state.store().get(ObjectKind.SERVICE, impact.service().getId());
+    if (old.isEmpty() || impact.started().isEmpty()) {
+      return List.of();
+    }
+    Optional<Task> last =
+        state.store().tasksOfService(old.get().getId()).stream()
+            .filter(task -> !task.getStatus().getContainerId().isEmpty())
+            .max(Comparator.comparingLong(task -> task.getMeta().getCreatedAt()));
+    if (last.isEmpty() && state.desired(old.get()) > 0) {
+      return List.of();
+    }
+    // Scaling to zero removes the tasks, and so only the mounts can be compared.
+    List<Task> predecessor =
+        List.of(
+            last.orElse(
+                impact.started().getFirst().toBuilder()
+                    .setSpec(old.get().getSpec().getTask())
+                    .build()));
+    var seen = new ArrayList<>(replaced(old.get(), predecessor, impact.started()));
+    // Temporary storage was lost before the event.
+    seen.removeAll(replaced(old.get(), predecessor, predecessor));
+    return seen;
+  }
+
+  /**
+   * A new service succeeds one with the same image and mounted paths that ends in the same event.
+   */
+  private List<Observation> renamed(Impact added, List<Impact> impacts) {
+    if (state.store().get(ObjectKind.SERVICE, added.service().getId()).isPresent()) {
+      return List.of();
+    }
+    for (Impact ended : impacts) {
+      if (ended.before() > 0
+          && ended.after() == 0
+          && outline(ended.service()).equals(outline(added.service()))) {
+        Annotations name = added.service().getSpec().getAnnotations();
+        List<Task> old =
+            ended.stopped().stream()
+                .map(task -> task.toBuilder().setServiceAnnotations(name).build())
+                .toList();
+        return replaced(ended.service(), old, added.started());
+      }
+    }
+    return List.of();
+  }
+
+  private static List<Object> outline(Service service) {
+    ContainerSpec container = service.getSpec().getTask().getContainer();
+    return List.of(
+        ImageName.of(container.getImage()).repository(),
+        container.getMountsList().stream().map(Mount::getTarget).collect(Collectors.toSet()));
   }
 
   /** Returns the directories that have two writers now. */

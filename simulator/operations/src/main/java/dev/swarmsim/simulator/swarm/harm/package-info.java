@@ -1,5 +1,7 @@
 /**
- * What a swarm provides, for the judge. Start at {@code SwarmObservations}.
+ * What a swarm provides, for the judge. Start at {@code SwarmObservations}. {@code SwarmData}
+ * describes the mounts, {@code SwarmRoutes} compares the {@code ServiceLinks}, and {@code
+ * DoubtfulTasks} finds tasks that may not run in the real swarm.
  *
  * <p>Internal: not a supported API.
  */

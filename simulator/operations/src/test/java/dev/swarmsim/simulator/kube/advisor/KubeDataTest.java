@@ -146,4 +146,18 @@ class KubeDataTest {
     assertEquals(List.of(), plan.errors());
     assertFalse(plan.doubts().isEmpty());
   }
+
+  @Test
+  void stoppedDatabaseMustGetItsClaimBack() {
+    KubeRehearsal copy = TestClusters.open(CLUSTER);
+    copy.type(List.of("scale", "deployment", "db", "--replicas=0"));
+    copy.settle();
+    String changed =
+        SHOP.replace("claimName: a", "claimName: b")
+            .replace("{strategy:", "{replicas: 1, strategy:");
+
+    Questions.assertSays(
+        "Harm: default/db starts without its data.",
+        Questions.plan(copy.reopen(copy.scenario()), changed));
+  }
 }

@@ -13,8 +13,11 @@ import dev.swarmsim.simulator.imported.SwarmCapture;
 import dev.swarmsim.simulator.plan.Forecast;
 import dev.swarmsim.simulator.plan.Plan;
 import dev.swarmsim.simulator.plan.PlanAdvice;
+import dev.swarmsim.simulator.plan.PlanRequest;
+import dev.swarmsim.simulator.swarm.plan.Planner;
 import dev.swarmsim.simulator.swarm.rehearsal.Rehearsal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +52,8 @@ class SwarmDataTest {
           --mount src=va,dst=/srv app | --mount-add src=vb,dst=/srv/cache | ''
           --mount src=va,dst=/data/db mongo:7 | MOVE | data-left s
           --mount src=va,dst=/data/db mongo:7 | --replicas 0 | ''
+          --replicas 0 --mount src=va,dst=/data/db mongo:7 | --replicas 1 --mount-add src=vb,dst=/data/db | data-lost s
+          --replicas 0 mongo:7 | --replicas 1 | ''
           --mode global --mount src=va,dst=/data/db mongo:7 | MOVE | data-left s
           --mount src=va,dst=/var/lib/postgresql postgres:16 | --force | data-lost s
           --mount src=va,dst=/var/lib/postgresql postgres:18 | --force | ''
@@ -149,5 +154,27 @@ class SwarmDataTest {
         copy(swarm("service create -d --name s --mount src=va,dst=/data/db mongo:7"), "");
     Remedy remedy = check(copy, "no-health-check").getFirst().fix().orElseThrow().remedy();
     assertTrue(remedy.commands().getFirst().contains("--constraint-add"), remedy.toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"w1, ''", "w2, data-left s_new"})
+  void renamedServiceMustFindTheOldData(String node, String harms) {
+    String stack =
+        "{version: '3.8', volumes: {db: {}}, services: {%s: {image: mongo, volumes:"
+            + " ['db:/data/db'], deploy: {placement: {constraints: [node.hostname==%s]}}}}}";
+    Rehearsal copy = copy(onW1("app"), "");
+    Planner.plan(
+        copy,
+        PlanRequest.of(
+            List.of("stack", "deploy", "-c", "a.yml", "s"),
+            Map.of("a.yml", stack.formatted("old", "w1")),
+            false));
+    var rename =
+        PlanRequest.of(
+            List.of("stack", "deploy", "--prune", "-c", "b.yml", "s"),
+            Map.of("b.yml", stack.formatted("new", node)),
+            false);
+
+    assertEquals(harms, brief(Planner.plan(copy, rename).harms()));
   }
 }
