@@ -84,8 +84,8 @@ class AdviceCommandsTest {
           2 | plan --on ~/s.yaml -- service logs -f shop_web | use one that exits
           9 | check ~/s.yaml --only single-place | shop_db can run on w1 alone
           0 | check ~/s.yaml --only single-place --fail-on critical | 1 high
-          0 | check ~/s.yaml --waive '* a test swarm' | No findings. Waived: 3.
-          0 | check ~/s.yaml -c ~/stack.yml shop | No new findings. As before: 3.
+          0 | check ~/s.yaml --waive '* a test swarm' | No findings. Waived: 4.
+          0 | check ~/s.yaml -c ~/stack.yml shop | No new findings. As before: 4.
           9 | check ~/s.yaml -c ~/stack.yml two --only single-* | Worst: single-place:two_db
           8 | check ~/s.yaml -c ~/bad.yml shop | imgae
           9 | check ~/broken.yaml | there is no leader

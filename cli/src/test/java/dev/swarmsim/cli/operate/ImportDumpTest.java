@@ -195,6 +195,24 @@ class ImportDumpTest {
   }
 
   @Test
+  void damagedDateInARevisionCostsANote() throws IOException {
+    saveAll();
+    files.put(
+        "/shop/revision.yaml",
+        """
+        apiVersion: apps/v1
+        kind: ControllerRevision
+        metadata: {name: agent-1, namespace: shop, uid: r1}
+        revision: 1
+        data: {spec: {template: {metadata: {creationTimestamp: "null"}, spec: {containers: [{name: a, image: a}]}}}}
+        """);
+
+    assertContains(
+        "ControllerRevision.data.spec.template.metadata.creationTimestamp",
+        imported(directory()).notes());
+  }
+
+  @Test
   void olderClusterKeepsItsBudgetsAndLacksNewKinds() throws IOException {
     cluster.add(ApiKind.BUDGET, "shop/web", "{spec: {minAvailable: 1, selector: {}}}");
     saveAll();

@@ -30,7 +30,7 @@ public record DataImage(Pattern image, String server, String path, DataRole role
           row("influxdb:2.*", "influxd", "/var/lib/influxdb2", DataRole.DATABASE),
           row("(zookeeper|neo4j):.*", "zkServer.sh|neo4j", "/data", DataRole.DATABASE),
           row("rabbitmq:.*", "rabbitmq-server", "/var/lib/rabbitmq", DataRole.FILES),
-          row("minio:.*", "minio|server", "/data", DataRole.FILES),
+          row("minio:.*", "minio|server", "/data", DataRole.DATABASE),
           row(
               "(wordpress|nextcloud):.*",
               "apache2-foreground|php-fpm",

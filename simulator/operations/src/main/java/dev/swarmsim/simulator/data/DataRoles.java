@@ -17,7 +17,7 @@ public record DataRoles(UserAssumptions assumptions) {
               + "|/data/db|/var/opt/mssql(/(data|log))?|/opt/couchdb/data|/usr/share/(elastic|open)search/data|.*/(pgdata|pg_wal|cockroach-data|kafka-logs)");
   private static final Pattern STATE = Pattern.compile("/var/lib/.*|.*/(db|database|sqlite)");
   private static final Pattern FILES =
-      Pattern.compile(".*/(uploads?|attachments)|/var/jenkins_home|/var/lib/registry");
+      Pattern.compile("(.*[/_-])?(uploads?|attachments)|/var/jenkins_home|/var/lib/registry");
   private static final Pattern DISPOSABLE =
       Pattern.compile(
           "(?i)/(run|var/run|dev/shm|proc|sys)(/.*)?|.*/(tmp|temp|scratch|logs?|sockets?|node_modules|([^/]*[._-])?caches?)(/.*)?|.*\\.(sock|socket|pid|log)");
@@ -83,7 +83,10 @@ public record DataRoles(UserAssumptions assumptions) {
     if (role.alwaysMatters()) {
       return role;
     }
-    if (FILES.matcher(mount.path()).matches() && !DISPOSABLE.matcher(mount.path()).matches()) {
+    boolean hasFiles =
+        FILES.matcher(mount.path()).matches()
+            || (mount.storage().lasts() && FILES.matcher(mount.name()).matches());
+    if (hasFiles && !DISPOSABLE.matcher(mount.path()).matches()) {
       return DataRole.FILES;
     }
     return isDisposable(mount) ? DataRole.DISPOSABLE : role;

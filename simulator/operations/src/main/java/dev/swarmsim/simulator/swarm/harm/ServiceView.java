@@ -28,6 +28,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A service that runs, as its clients see it.
@@ -77,6 +78,13 @@ record ServiceView(SwarmState state, Service service, Task task) {
   /** Returns whether Docker's DNS leads it from a name to a server. */
   boolean resolves(String host, ServiceView server) {
     return !Dns.resolve(List.of(server.task), task, host).isEmpty();
+  }
+
+  /** Returns whether its /etc/hosts has a name, which then needs no DNS. */
+  boolean hasHostsEntry(String host) {
+    return container().getHostsList().stream()
+        .flatMap(line -> Stream.of(line.split("\\s+", -1)))
+        .anyMatch(host::equalsIgnoreCase);
   }
 
   /** Returns the names of its networks, without the ingress network. */

@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Observation;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
 import dev.swarmsim.simulator.text.Prose;
+import dev.swarmsim.simulator.text.Suggestions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -144,6 +145,9 @@ final class SwarmRoutes {
 
   private void compareCall(ServiceLinks.Call call) {
     ServiceView client = call.client();
+    if (client.hasHostsEntry(call.target().host())) {
+      return;
+    }
     List<ServiceLinks.Call> oldCalls = earlier(client).map(before::calls).orElse(List.of());
     var old = new ArrayList<ServiceLink>();
     oldCalls.stream()
@@ -171,14 +175,22 @@ final class SwarmRoutes {
     } else if (meant.isPresent() && !meant.get().name().equals(client.name())) {
       report(call.to(meant.get()), unresolved);
     } else if (!host.contains(".")) {
-      // The value is private, so the report does not show the name.
       old.removeIf(link -> after.serversOf(client).contains(link.server().name()));
-      old.forEach(
-          link ->
-              doubt(
-                  link,
-                  call.origin() + " no longer names a service",
-                  "the new host in " + call.origin() + ", which may be outside the swarm"));
+      old.forEach(link -> unknownHost(link, host));
+    }
+  }
+
+  /**
+   * A name that resembles the old one is mistyped. It is part of a private value, so the report
+   * does not show it.
+   */
+  private void unknownHost(ServiceLink old, String host) {
+    String text = old.origin() + " no longer names a service";
+    Optional<String> near = Suggestions.nearest(host, old.server().hostNames());
+    if (near.isPresent()) {
+      report(old, Harm.Reason.of(text + ", but a host that resembles " + near.get()));
+    } else {
+      doubt(old, text, "the new host in " + old.origin() + ", which may be outside the swarm");
     }
   }
 

@@ -50,7 +50,9 @@ class SwarmRoutesTest {
           --network-rm back --network-add front db | route db
           --env-add DB=postgres://db:5432/x web | ''
           --env-add DB=postgres://db:5433/x web | route db
-          --env-add DB=postgres://sqll:5432/x web | route db?
+          --env-add DB=postgres://sqll:5432/x web | route db
+          --env-add DB=postgres://mainframe/x web | route db?
+          --network-rm back --host-add sql:192.0.2.1 web | ''
           --env-add DB=postgres://sql.example.org/x web | ''
           --env-add QUEUE_HOST=queue web | route queue
           --publish-rm 80 web | ''
