@@ -124,7 +124,7 @@ Af8EBTADAQH/MAoGCCqGSM49BAMCA0cAMEQCIAoXbGr8GC6AX+BrI5RZZNcta9/X
           no-room:s | + --replicas 6 --reserve-memory 5g app | --reserve-memory 3840M
           no-room:s | + --replicas 6 --reserve-memory 1g --reserve-cpu 3 app | --reserve-cpu 1.5
           no-room:s | node update --availability drain w1; + --replicas 4 --reserve-memory 5g app | --availability active w1
-          no-replacement:s | + --replicas 2 --restart-condition none app | --restart-condition on-failure
+          no-replacement:s | + --replicas 2 --restart-condition none app | --restart-condition any
           addresses:n | network create -d overlay --subnet 10.9.0.0/28 n; + --replicas 5 --network name=n,alias=q app | name=n-large,alias=q
           update-stuck:s | + --replicas 6 --replicas-max-per-node 1 --update-order start-first app | --update-order stop-first
           update-stuck:s | + --mode global -p mode=host,published=80,target=80 --update-order start-first app | --update-order stop-first
