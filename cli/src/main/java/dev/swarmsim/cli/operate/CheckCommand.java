@@ -224,7 +224,7 @@ public final class CheckCommand extends AssumingCommand {
           advisor,
           applied
               .before()
-              .map(before -> auditor.checkChange(before, applied.after()))
+              .map(before -> auditor.checkChange(before, applied.after(), applied.harms()))
               .orElseGet(() -> auditor.check(applied.after())),
           title);
     }
@@ -265,7 +265,8 @@ public final class CheckCommand extends AssumingCommand {
     }
     return report(
         advisor,
-        auditor.checkChange(before, advisor.audit(rehearsal.reopen(plan.run()), labels)),
+        auditor.checkChange(
+            before, advisor.audit(rehearsal.reopen(plan.run()), labels), plan.harms()),
         title);
   }
 

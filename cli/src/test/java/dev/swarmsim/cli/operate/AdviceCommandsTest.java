@@ -124,6 +124,22 @@ class AdviceCommandsTest {
     assertTrue((result.out() + result.err()).contains(message), result.toString());
   }
 
+  @Test
+  void checkReportsTheDataThatADeploymentLoses() throws IOException {
+    String mounted =
+        STACK.replace("image: postgres,", "image: postgres, volumes: ['old:/var/lib/postgresql'],")
+            + "volumes: {old: {}, new: {}}\n";
+    Files.writeString(directory.resolve("stack.yml"), mounted);
+    Files.writeString(directory.resolve("next.yml"), mounted.replace("'old:", "'new:"));
+
+    TestTerminal.CommandResult result = type("check ~/s.yaml -c ~/next.yml shop --only data-lost");
+
+    assertEquals(9, result.exitCode(), result.toString());
+    assertTrue(
+        result.out().contains("With this deployment, shop_db starts without its data"),
+        result.out());
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.audit;
 
 import dev.swarmsim.simulator.assumption.UserAssumptions;
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.rehearsal.Runs;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -45,19 +46,20 @@ public final class Auditor {
 
   /** Checks a cluster as it is. */
   public AuditReport check(AuditedCopy copy) {
-    return check(copy, Optional.empty());
+    return check(copy, Optional.empty(), List.of());
   }
 
   /**
    * Checks a cluster as a command has left it, and reports only what is new or worse.
    *
    * @param before the cluster without the command
+   * @param done the harms of the command itself
    */
-  public AuditReport checkChange(AuditedCopy before, AuditedCopy after) {
-    return check(after, Optional.of(before));
+  public AuditReport checkChange(AuditedCopy before, AuditedCopy after, List<Harm> done) {
+    return check(after, Optional.of(before), done);
   }
 
-  private AuditReport check(AuditedCopy copy, Optional<AuditedCopy> before) {
+  private AuditReport check(AuditedCopy copy, Optional<AuditedCopy> before, List<Harm> done) {
     boolean surveyed =
         copy.hasQuorum()
             && (request.only().isEmpty()
@@ -86,6 +88,15 @@ public final class Auditor {
     }
     Set<String> reported = ids(selection.open(weaknesses(others), earlier));
     others.stream().filter(one -> reported.contains(one.weakness().id())).forEach(findings::add);
+    List<Weakness> ofCommand = ofCommand(copy, done);
+    for (Weakness one : selection.open(ofCommand, List.of())) {
+      findings.removeIf(
+          other -> other.weakness().id().equals(one.id()) && !other.weakness().isDecided());
+      if (!ids(weaknesses(findings)).contains(one.id())) {
+        findings.add(new ExaminedWeakness(one, "", Optional.empty(), Optional.empty()));
+      }
+    }
+    suspects.addAll(ofCommand);
     var firstOfKind = new HashMap<List<Object>, Integer>();
     Function<ExaminedWeakness, List<Object>> kind =
         one -> List.of(one.weakness().severity(), one.weakness().rule());
@@ -107,6 +118,29 @@ public final class Auditor {
             : Optional.empty();
     SurveyReport events = survey.map(Survey::report).orElse(new SurveyReport(List.of(), Map.of()));
     return new AuditReport(request, copy, findings, events, selection.waived, unused, change);
+  }
+
+  /**
+   * Returns the data and routes that a command has lost. The cluster that it leaves no longer shows
+   * them.
+   */
+  private static List<Weakness> ofCommand(AuditedCopy after, List<Harm> done) {
+    List<Harm> lost =
+        done.stream().filter(harm -> harm.concernsFiles() || harm.is(Harm.Kind.ROUTE)).toList();
+    if (lost.isEmpty()) {
+      return List.of();
+    }
+    EverydayEvents events = after.events(false);
+    var found = new ArrayList<Weakness>();
+    for (Harm harm : lost) {
+      HarmRule rule = HarmRule.of(harm);
+      String text = "With this deployment, " + harm.text() + ".";
+      found.add(
+          new Weakness(rule, Severity.CRITICAL, events.subject(harm), text, events.show(harm))
+              .advising(rule.advice())
+              .dependingOn(harm.reason().doubt().stream().toList()));
+    }
+    return found;
   }
 
   private Survey survey(AuditedCopy copy, EventRuns runs) {

@@ -64,6 +64,28 @@ public final class DataComparison {
     return comparison.seen;
   }
 
+  /** Returns the data that ends with replicas that the user has removed. */
+  public static List<Observation> ofRemoved(
+      List<ReplicaMounts> removed, UserAssumptions assumptions) {
+    var comparison = new DataComparison(assumptions, List.of(), removed.size());
+    removed.forEach(
+        replica -> replica.containers().forEach(table -> comparison.discard(replica, table)));
+    return comparison.seen;
+  }
+
+  private void discard(ReplicaMounts replica, MountedPaths table) {
+    for (MountedPaths.Entry mount : table.entries()) {
+      var written = new Written(replica, table, mount, roles.of(replica.workload(), table, mount));
+      if (matters(written) && !mount.storage().lasts()) {
+        report(
+            Harm.Kind.DATA_DISCARDED,
+            written,
+            mount.path() + " is on " + mount.storage().label(),
+            Optional.empty());
+      }
+    }
+  }
+
   /** Returns whether a replica has any directory to compare. Most have none. */
   public static boolean mayHaveData(ReplicaMounts replica, UserAssumptions assumptions) {
     return replica.containers().stream().anyMatch(table -> !table.entries().isEmpty())

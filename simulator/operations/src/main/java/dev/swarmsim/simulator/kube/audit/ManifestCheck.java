@@ -5,8 +5,10 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.archive.FileContent;
 import dev.swarmsim.simulator.audit.AuditedCopy;
 import dev.swarmsim.simulator.cluster.CommandEnd;
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.imported.ImportException;
+import dev.swarmsim.simulator.kube.harm.KubeObservations;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kube.imported.DefaultCluster;
 import dev.swarmsim.simulator.kube.imported.ManifestSet;
@@ -35,9 +37,11 @@ import java.util.stream.Stream;
  *
  * @param before the copy without them; empty for the default cluster
  * @param after the copy once they have taken effect
+ * @param harms what they do to the data of the workloads that ran before
  * @param notes what was left out or assumed, in sentences
  */
-public record ManifestCheck(Optional<AuditedCopy> before, AuditedCopy after, List<String> notes) {
+public record ManifestCheck(
+    Optional<AuditedCopy> before, AuditedCopy after, List<Harm> harms, List<String> notes) {
   /** Manifests that kubectl or the API server rejects. Its lines quote no private value. */
   public static final class RejectedManifests extends Exception {
     private static final long serialVersionUID = 1;
@@ -104,6 +108,10 @@ public record ManifestCheck(Optional<AuditedCopy> before, AuditedCopy after, Lis
     return new ManifestCheck(
         before,
         new KubeCopy(run.reopen(run.scenario()), zones, Optional.of(manifests), doubts),
+        cluster.isEmpty()
+            ? List.of()
+            : new KubeObservations(run, watch)
+                .evidentHarms().stream().filter(Harm::concernsFiles).toList(),
         notes(cluster.isEmpty(), run, manifests, assumed));
   }
 

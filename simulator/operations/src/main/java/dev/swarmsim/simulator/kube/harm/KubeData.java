@@ -113,6 +113,11 @@ public record KubeData(KubeState state, UserAssumptions assumptions) {
         "spec", spec.put("volumes", List.copyOf(volumes)).put("nodeName", Pods.node(pod)));
   }
 
+  /** Returns the data that ends with a workload that is removed or scaled to zero. */
+  List<Observation> ofRemoved(KubeWorkload workload) {
+    return DataComparison.ofRemoved(replicas(workload, state.ready(workload)), assumptions);
+  }
+
   /** Returns the directories that have two writers now. */
   public List<Observation> present() {
     return Writers.present(runningExcept(Set.of()), assumptions);

@@ -116,9 +116,9 @@ public final class KubeObservations {
     touched.addAll(after.workloads());
     touched.removeIf(one -> !changed.contains(one.namespace()) || !isTouched(one));
     touched.forEach(one -> seen.add(replicas(one)));
-    seen.addAll(
-        new KubeData(before, run.assumptions())
-            .until(after, touched.stream().map(watch::impact).toList()));
+    var data = new KubeData(before, run.assumptions());
+    touched.stream().filter(deletions::isRemoved).forEach(one -> seen.addAll(data.ofRemoved(one)));
+    seen.addAll(data.until(after, touched.stream().map(watch::impact).toList()));
     if (after.hasQuorum()) {
       seen.addAll(
           new KubeRoutes(before, unknowns)

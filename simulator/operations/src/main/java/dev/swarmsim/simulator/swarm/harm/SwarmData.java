@@ -36,9 +36,6 @@ public record SwarmData(SwarmState state) {
   /** Compares the tasks of a service that have stopped with those that have started. */
   public List<Observation> replaced(Service service, List<Task> stopped, List<Task> started) {
     List<ReplicaMounts> old = replicas(stopped);
-    if (old.stream().noneMatch(one -> DataComparison.mayHaveData(one, state.assumptions()))) {
-      return List.of();
-    }
     List<ReplicaMounts> next = replicas(started);
     return DataComparison.of(
         paired(old, next), paired(next, old), state.running(service).size(), state.assumptions());
@@ -58,6 +55,12 @@ public record SwarmData(SwarmState state) {
                     ? one
                     : new ReplicaMounts(one.workload(), "", one.node(), one.containers()))
         .toList();
+  }
+
+  /** Returns whether any running task of a service has a directory to compare. */
+  public boolean mayHaveData(Service service) {
+    return state.running(service).stream()
+        .anyMatch(task -> DataComparison.mayHaveData(replica(task), state.assumptions()));
   }
 
   /** Returns the harm to data if a running task of a service is replaced on another node. */
@@ -142,6 +145,11 @@ public record SwarmData(SwarmState state) {
     return List.of(
         ImageName.of(container.getImage()).repository(),
         container.getMountsList().stream().map(Mount::getTarget).collect(Collectors.toSet()));
+  }
+
+  /** Returns the data that ends with a service that is removed or scaled to zero. */
+  List<Observation> ofRemoved(Impact impact) {
+    return DataComparison.ofRemoved(replicas(impact.stopped()), state.assumptions());
   }
 
   /** Returns the directories that have two writers now. */

@@ -61,7 +61,12 @@ public record SwarmObservations(SwarmState before, SwarmState after, List<String
     seen.add(
         new Observation.Control(CONTROL, before.hasQuorum(), withoutQuorum, after.hasQuorum()));
     for (Impact impact : impacts) {
-      if (after.store().get(ObjectKind.SERVICE, impact.service().getId()).isPresent()) {
+      boolean exists = after.store().get(ObjectKind.SERVICE, impact.service().getId()).isPresent();
+      if (!exists
+          || (impact.service().getSpec().hasReplicated() && after.desired(impact.service()) == 0)) {
+        seen.addAll(new SwarmData(before).ofRemoved(impact));
+      }
+      if (exists) {
         replicas(impact, whyShort).ifPresent(seen::add);
         seen.addAll(doubts(impact, rebootedIds));
       }

@@ -11,6 +11,7 @@ import dev.swarmsim.scheduler.placement.Scheduler;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.maintenance.Attempt;
 import dev.swarmsim.simulator.maintenance.NodeSafety;
 import dev.swarmsim.simulator.maintenance.Upkeep;
@@ -181,7 +182,9 @@ public final class SwarmUpkeep implements Upkeep<Rehearsal, Node> {
                     mount.getReadOnly()
                         || mount.getType() == Mount.Type.TMPFS
                         || mount.getSource().endsWith("/docker.sock"));
-    if (!stateless || !runsOnlyOn(state, service, node)) {
+    if (!stateless
+        || !runsOnlyOn(state, service, node)
+        || new SwarmData(state).ofMove(service, node).stream().anyMatch(Harm::concernsFiles)) {
       return false;
     }
     List<NodeUsage> elsewhere =

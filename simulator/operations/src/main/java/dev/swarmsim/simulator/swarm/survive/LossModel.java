@@ -48,6 +48,7 @@ import java.util.stream.Stream;
 public final class LossModel {
   private final SwarmState state;
   private final NodeContents contents;
+  private final Map<String, Boolean> hasDataByService = new HashMap<>();
   private final Set<String> lost = new LinkedHashSet<>();
   private final Map<String, NodeUsage> usages = new LinkedHashMap<>();
 
@@ -171,12 +172,11 @@ public final class LossModel {
                       ? reasonsByService.getOrDefault(serviceId, Shortfalls.NO_NODE)
                       : Shortfalls.NO_QUORUM));
       List<Task> started = startedByService.getOrDefault(serviceId, List.of());
-      seen.addAll(
-          new SwarmData(state)
-              .replaced(
-                  service,
-                  ran.stream().filter(task -> replaced.contains(task.getId())).toList(),
-                  started));
+      var data = new SwarmData(state);
+      if (hasDataByService.computeIfAbsent(serviceId, unused -> data.mayHaveData(service))) {
+        List<Task> stopped = ran.stream().filter(task -> replaced.contains(task.getId())).toList();
+        seen.addAll(data.replaced(service, stopped, started));
+      }
       var level = new Observation.Level(kept + moved, desired, true);
       seen.addAll(
           new DoubtfulTasks(state, state)

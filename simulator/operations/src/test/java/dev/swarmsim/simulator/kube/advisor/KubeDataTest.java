@@ -8,6 +8,7 @@ import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.kube.audit.ManifestCheck;
 import dev.swarmsim.simulator.kube.maintenance.KubeUpkeep;
 import dev.swarmsim.simulator.kube.plan.KubePlanner;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
@@ -22,6 +23,7 @@ import dev.swarmsim.simulator.survive.Loss;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -159,5 +161,25 @@ class KubeDataTest {
     Questions.assertSays(
         "Harm: default/db starts without its data.",
         Questions.plan(copy.reopen(copy.scenario()), changed));
+  }
+
+  @Test
+  void checkOfManifestsSeesAnotherClaim() throws ManifestCheck.RejectedManifests {
+    Map<String, String> files = Map.of("new.yaml", SHOP.replace("claimName: a", "claimName: b"));
+    ManifestCheck applied =
+        ManifestCheck.of(
+            Optional.of(CLUSTER), files, "default", TestClusters::open, state -> List.of());
+
+    assertEquals("data-lost db", brief(applied.harms()));
+  }
+
+  @Test
+  void dataThatEndsWithItsWorkloadIsNamed() {
+    Questions.assertSays(
+        "Harm: default/loose keeps no files",
+        Questions.plan(
+            TestClusters.open(CLUSTER),
+            List.of("scale", "deployment", "loose", "--replicas=0"),
+            Map.of()));
   }
 }

@@ -482,7 +482,7 @@ final class KubeAuditTest {
             .advice("", id -> "");
     Advice old =
         new Auditor(new Auditor.Request(List.of(), List.of(), false), Runnable::run)
-            .checkChange(copy, copy.fresh())
+            .checkChange(copy, copy.fresh(), List.of())
             .advice("", id -> "");
     assertEquals("No findings. Waived: 1.", waived.verdict());
     assertEquals("No new findings. As before: 1.", old.verdict());

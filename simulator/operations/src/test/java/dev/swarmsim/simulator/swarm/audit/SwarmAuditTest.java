@@ -330,7 +330,8 @@ single-replica:s | + -p 80:80 --mount source=pages,target=/v,readonly app | The 
             "none",
             "old"));
     after.settle();
-    AuditReport report = auditor().checkChange(copy(before), copy(before.reopen(after.scenario())));
+    AuditReport report =
+        auditor().checkChange(copy(before), copy(before.reopen(after.scenario())), List.of());
 
     assertEquals(List.of("no-replacement:old"), ids(report));
     assertTrue(

@@ -68,6 +68,7 @@ class SwarmDataTest {
           --mount type=tmpfs,dst=/work app | --force | ''
           --mount dst=/work app | --force | data-lost s?
           redis:7 | --force | ''
+          mysql:8 | --replicas 0 | data-discarded s
           wordpress | --force | data-discarded s
           --mount src=va,dst=/var/cache/app --mount src=vb,dst=/app/logs --mount src=vc,dst=/run/php app | MOVE | ''
           --mount src=cache_orders,dst=/catalog app | MOVE | data-left s
