@@ -276,7 +276,17 @@ public final class SwarmState implements NodeInventory<Node> {
 
   /** Returns whether a service's running tasks stay as they are while nothing else happens. */
   public boolean isSteady(Service service) {
-    return !service.hasJobStatus() && !isRestarting(service);
+    return !service.hasJobStatus() && (!isRestarting(service) || isOnlyRejectedElsewhere(service));
+  }
+
+  /**
+   * Nodes that lack an image or a path keep rejecting tasks, which does not disturb those that run.
+   */
+  private boolean isOnlyRejectedElsewhere(Service service) {
+    if (running(service).isEmpty() || !unknowns.contents().restricts(service.getSpec().getTask())) {
+      return false;
+    }
+    return !unknowns.keepsExiting(service);
   }
 
   /** Returns a new usage for the scheduler: this node object, with the tasks that its node has. */
