@@ -161,7 +161,8 @@ class Lab:
     def save(self) -> list[Json]:
         """Returns what docs/reference/swarm-file.md tells a user to save."""
         documents = [json.loads(self.docker("info", "--format", "{{json .}}").stdout)]
-        documents[0].pop("ClientInfo", None)
+        for of_this_machine in ("ClientInfo", "IndexServerAddress", "RegistryConfig", "KernelVersion"):
+            documents[0].pop(of_this_machine, None)
         for kind in ("node", "service", "network", "secret", "config"):
             if ids := [one.get("ID") or one["Id"] for one in self.get(f"/{kind}s")]:
                 documents += json.loads(self.docker(kind, "inspect", *ids).stdout)

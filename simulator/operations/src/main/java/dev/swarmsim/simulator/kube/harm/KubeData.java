@@ -146,7 +146,7 @@ public record KubeData(KubeState state, UserAssumptions assumptions) {
   }
 
   /**
-   * The pods of a deployment are interchangeable. Those of an operator are told apart by their
+   * The pods of a deployment are interchangeable. Those of an operator are identified by their
    * claims.
    */
   private static String slot(KubeWorkload workload, Tree pod) {
