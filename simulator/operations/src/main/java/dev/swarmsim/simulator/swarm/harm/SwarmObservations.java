@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.swarm.harm;
 
+import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.Service;
-import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.UpdateStatus;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.harm.Harm;
@@ -19,6 +19,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
@@ -153,37 +154,57 @@ public record SwarmObservations(SwarmState before, SwarmState after, List<String
   }
 
   /**
-   * Returns the services whose next task has no node. Only one on a paused node can lack that: any
-   * other gets the place of its predecessor, and Docker keeps the networks, secrets and configs
-   * that are in use.
+   * Returns the services whose next task has no node.
    *
    * @param lost further nodes that are down, by name
    */
   public List<Observation> failedStarts(Collection<String> lost) {
-    return after.nodes().stream()
-        .filter(node -> node.getSpec().getAvailability() == NodeSpec.Availability.PAUSE)
-        .flatMap(node -> after.store().tasksOfNode(node.getId()).stream())
-        .map(Task::getServiceId)
-        .distinct()
+    var seen = new ArrayList<Observation>();
+    for (Service service : onPausedNodes()) {
+      failedStart(service, lost, "its node is paused, and no active node suits it")
+          .ifPresent(seen::add);
+    }
+    for (String id : before.periodicServiceIds()) {
+      Optional<Service> service = after.store().get(ObjectKind.SERVICE, id);
+      boolean isStopped =
+          service.isEmpty()
+              || (service.get().getSpec().hasReplicated() && after.desired(service.get()) == 0);
+      if (!isStopped) {
+        failedStart(service.get(), lost, "no available node suits it").ifPresent(seen::add);
+      }
+    }
+    return seen;
+  }
+
+  /**
+   * Only on a paused node can a running task lack a successor: any other passes on its place, and
+   * Docker keeps the networks, secrets and configs that are in use.
+   */
+  private List<Service> onPausedNodes() {
+    var ids = new TreeSet<String>();
+    for (Node node : after.nodes()) {
+      if (node.getSpec().getAvailability() == NodeSpec.Availability.PAUSE) {
+        after.store().tasksOfNode(node.getId()).forEach(task -> ids.add(task.getServiceId()));
+      }
+    }
+    return ids.stream()
         .flatMap(id -> after.store().get(ObjectKind.SERVICE, id).stream())
-        .filter(
-            service ->
-                after.isSteady(service)
-                    && !after.running(service).isEmpty()
-                    && lost.containsAll(Shortfalls.eligibleNodes(after, service)))
-        .<Observation>map(
-            service ->
-                new Observation.FailedStart(
-                    SwarmState.subject(service),
-                    "task",
-                    before
-                        .store()
-                        .get(ObjectKind.SERVICE, service.getId())
-                        .filter(old -> Shortfalls.eligibleNodes(before, old).isEmpty())
-                        .isEmpty(),
-                    Harm.Reason.of(
-                        HarmCause.NO_PLACE, "its node is paused, and no active node suits it")))
+        .filter(service -> after.isSteady(service) && !after.running(service).isEmpty())
         .toList();
+  }
+
+  private Optional<Observation> failedStart(Service service, Collection<String> lost, String why) {
+    if (!lost.containsAll(Shortfalls.eligibleNodes(after, service))) {
+      return Optional.empty();
+    }
+    Optional<Service> old = before.store().get(ObjectKind.SERVICE, service.getId());
+    boolean workedBefore = old.isEmpty() || !Shortfalls.eligibleNodes(before, old.get()).isEmpty();
+    return Optional.of(
+        new Observation.FailedStart(
+            SwarmState.subject(service),
+            "task",
+            workedBefore,
+            Harm.Reason.of(HarmCause.NO_PLACE, why)));
   }
 
   /** Reads how a rollout has ended from the state in which the swarm has settled. */

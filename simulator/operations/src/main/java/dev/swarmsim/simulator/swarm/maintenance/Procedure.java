@@ -2,7 +2,9 @@ package dev.swarmsim.simulator.swarm.maintenance;
 
 import dev.swarmsim.scheduler.model.Cluster;
 import dev.swarmsim.scheduler.model.Node;
+import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.Service;
+import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.cluster.CommandEnd;
@@ -168,6 +170,7 @@ final class Procedure {
   /** Ends the procedure and judges it. */
   Attempt finish() {
     watch.close();
+    warnOfRestartLoops();
     if (state.hasQuorum() && state.spareManagers() < before.spareManagers()) {
       find(
           Tone.WARNING,
@@ -192,6 +195,33 @@ final class Procedure {
         List.of(),
         impact -> unknowns.startTime(impact.service()),
         () -> SwarmState.picture(before, state));
+  }
+
+  /**
+   * Names the services that had a task on a node that the steps took, and have no lasting one to
+   * compare.
+   */
+  private void warnOfRestartLoops() {
+    var names = new ArrayList<String>();
+    for (Service service : before.services()) {
+      boolean loops = before.isRestarting(service) && !before.isSteady(service);
+      if ((loops || before.periodicServiceIds().contains(service.getId()))
+          && before.store().tasksOfService(service.getId()).stream().anyMatch(this::losesItsNode)) {
+        names.add(ObjectKind.SERVICE.name(service));
+      }
+    }
+    if (!names.isEmpty()) {
+      find(
+          Tone.WARNING,
+          "gaps and data are not judged for what keeps restarting: " + Prose.list(names));
+    }
+  }
+
+  private boolean losesItsNode(Task task) {
+    Optional<Node> node = state.store().get(ObjectKind.NODE, task.getNodeId());
+    boolean isDrained =
+        node.isPresent() && node.get().getSpec().getAvailability() == NodeSpec.Availability.DRAIN;
+    return SwarmState.isDesired(task) && (isDrained || turnedOff.contains(task.getNodeId()));
   }
 
   /** Names the cause of harm on nodes that no step has touched. */

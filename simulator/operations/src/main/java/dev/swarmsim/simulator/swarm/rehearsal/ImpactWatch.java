@@ -17,25 +17,25 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Measures each service's running tasks, from its creation until it is closed. */
 public final class ImpactWatch {
-  private final SwarmProbe probe;
+  private final Predicate<Task> counts;
   private final long startNanos;
   private final Map<String, Gauge> gauges = new TreeMap<>();
   private final Map<String, Long> markedDown = new TreeMap<>();
   private boolean closed;
 
-  ImpactWatch(SwarmProbe probe, long startNanos) {
-    this.probe = probe;
+  ImpactWatch(SwarmProbe probe, Predicate<Task> ignored, long startNanos) {
+    this.counts = task -> probe.isRunning(task) && !ignored.test(task);
     this.startNanos = startNanos;
     StoreView store = probe.store();
     for (Service service : store.all(ObjectKind.SERVICE)) {
       gauges.put(
           service.getId(),
           new Gauge(
-              service,
-              store.tasksOfService(service.getId()).stream().filter(probe::isRunning).toList()));
+              service, store.tasksOfService(service.getId()).stream().filter(counts).toList()));
     }
   }
 
@@ -93,7 +93,7 @@ public final class ImpactWatch {
   /** Drops the tasks of stopped machines, which the managers notice only later. */
   void machinesChanged(long nowNanos) {
     for (Gauge gauge : gauges.values()) {
-      if (gauge.running.stopIf(task -> !probe.isRunning(task), nowNanos)) {
+      if (gauge.running.stopIf(counts.negate(), nowNanos)) {
         gauge.sample(nowNanos - startNanos);
       }
     }
@@ -114,8 +114,8 @@ public final class ImpactWatch {
 
     void apply(StoreEvent<Task> event, long nowNanos) {
       Task task = event.object();
-      running.update(task, event.after().isPresent() && probe.isRunning(task), nowNanos);
-      if (Quiescence.isExit(event) && task.getStatus().getState() != TaskState.COMPLETE) {
+      running.update(task, event.after().isPresent() && counts.test(task), nowNanos);
+      if (RestartLoops.isExit(event) && task.getStatus().getState() != TaskState.COMPLETE) {
         failed++;
       }
     }

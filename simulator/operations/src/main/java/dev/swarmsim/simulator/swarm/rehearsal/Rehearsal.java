@@ -28,6 +28,7 @@ import java.util.function.BooleanSupplier;
 public final class Rehearsal extends SteppedRun<Rehearsal> {
   private final SwarmProbe probe;
   private final UserAssumptions assumptions;
+  private final RestartLoops loops;
   private final Quiescence quiescence;
   private final Unknowns unknowns;
   private final List<ImpactWatch> watches = new ArrayList<>();
@@ -39,7 +40,8 @@ public final class Rehearsal extends SteppedRun<Rehearsal> {
     SwarmCluster cluster = SwarmCluster.of(stage().cluster());
     this.probe = new SwarmProbe(cluster.world());
     this.unknowns = Unknowns.of(swarm);
-    this.quiescence = new Quiescence(probe, unknowns.contents());
+    this.loops = new RestartLoops(probe, unknowns.contents());
+    this.quiescence = new Quiescence(probe, loops);
     var events = new Events();
     stage().watchedBy(events);
     cluster.watchedBy(events);
@@ -101,12 +103,12 @@ public final class Rehearsal extends SteppedRun<Rehearsal> {
 
   @Override
   public SwarmState state() {
-    return new SwarmState(probe, quiescence.restarting(), unknowns, assumptions);
+    return new SwarmState(probe, loops, unknowns, assumptions);
   }
 
   /** Starts measuring the impact of the following steps. */
   public ImpactWatch watch() {
-    watches.add(new ImpactWatch(probe, nowNanos()));
+    watches.add(new ImpactWatch(probe, loops.status().ignored(), nowNanos()));
     return watches.getLast();
   }
 

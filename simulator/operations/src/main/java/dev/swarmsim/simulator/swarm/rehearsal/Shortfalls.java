@@ -80,7 +80,7 @@ public final class Shortfalls {
   /** Returns the error of the latest task that failed or was rejected. */
   public static Optional<Harm.Reason> lastError(SwarmState state, Service service) {
     return state.store().tasksOfService(service.getId()).stream()
-        .filter(Quiescence::hasEnded)
+        .filter(RestartLoops::hasEnded)
         .map(Task::getStatus)
         .filter(status -> !status.getErr().isEmpty())
         .max(Comparator.comparingLong(TaskStatus::getTimestamp))

@@ -24,6 +24,8 @@ import dev.swarmsim.simulator.text.NaturalOrder;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.world.node.Machine;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -46,7 +49,8 @@ public final class SwarmState implements NodeInventory<Node> {
   private final Map<String, List<Task>> running = new HashMap<>();
   private final Map<String, String> healthAssumptions = new HashMap<>();
   private final Set<String> probed = new HashSet<>();
-  private final Set<String> restarting;
+  private final RestartLoops.Status loops;
+  private final Set<String> periodic = new TreeSet<>();
   private final List<Node> managers;
   private final Optional<String> leader;
   private final int quorum;
@@ -55,12 +59,12 @@ public final class SwarmState implements NodeInventory<Node> {
   private final UserAssumptions assumptions;
 
   SwarmState(
-      SwarmProbe probe, Set<String> restarting, Unknowns unknowns, UserAssumptions assumptions) {
+      SwarmProbe probe, RestartLoops restarts, Unknowns unknowns, UserAssumptions assumptions) {
     this.unknowns = unknowns;
     this.assumptions = assumptions;
     probe.refresh();
     this.store = Store.restore(((Store) probe.store()).save());
-    this.restarting = Set.copyOf(restarting);
+    this.loops = restarts.status();
     // A machine that joined again has two nodes; the live one gets the machine's name.
     for (Node node :
         store.all(ObjectKind.NODE).stream()
@@ -81,7 +85,12 @@ public final class SwarmState implements NodeInventory<Node> {
     for (Service service : store.all(ObjectKind.SERVICE)) {
       running.put(
           service.getId(),
-          store.tasksOfService(service.getId()).stream().filter(probe::isRunning).toList());
+          store.tasksOfService(service.getId()).stream()
+              .filter(task -> probe.isRunning(task) && !loops.ignored().test(task))
+              .toList());
+      if (isPeriodic(service)) {
+        periodic.add(service.getId());
+      }
       if (running(service).stream().anyMatch(probe::isProbed)) {
         probed.add(service.getId());
       }
@@ -269,24 +278,37 @@ public final class SwarmState implements NodeInventory<Node> {
             .count();
   }
 
-  /** Returns whether a service is in a restart loop. */
+  /** Returns whether any slot of a service is in a restart loop. */
   public boolean isRestarting(Service service) {
-    return restarting.contains(service.getId());
+    return loops.restarting().contains(service.getId());
   }
 
   /** Returns whether a service's running tasks stay as they are while nothing else happens. */
   public boolean isSteady(Service service) {
-    return !service.hasJobStatus() && (!isRestarting(service) || isOnlyRejectedElsewhere(service));
+    return !service.hasJobStatus() && !loops.unsteady().contains(service.getId());
+  }
+
+  /** Returns the ids of the services that do their work by exiting with 0 and being restarted. */
+  public Set<String> periodicServiceIds() {
+    return Collections.unmodifiableSet(periodic);
   }
 
   /**
-   * Nodes that lack an image or a path keep rejecting tasks, which does not disturb those that run.
+   * With a long restart delay, the copy sees no loop, but a task that waits after a completed one.
    */
-  private boolean isOnlyRejectedElsewhere(Service service) {
-    if (running(service).isEmpty() || !unknowns.contents().restricts(service.getSpec().getTask())) {
+  private boolean isPeriodic(Service service) {
+    if (service.hasJobStatus() || (isSteady(service) && !running(service).isEmpty())) {
       return false;
     }
-    return !unknowns.keepsExiting(service);
+    Collection<Task> tasks = store.tasksOfService(service.getId());
+    Optional<TaskStatus> last =
+        tasks.stream()
+            .filter(RestartLoops::hasEnded)
+            .map(Task::getStatus)
+            .max(Comparator.comparingLong(TaskStatus::getTimestamp));
+    return last.isPresent()
+        && last.get().getState() == TaskState.COMPLETE
+        && tasks.stream().anyMatch(SwarmState::isDesired);
   }
 
   /** Returns a new usage for the scheduler: this node object, with the tasks that its node has. */

@@ -69,9 +69,4 @@ public final class Unknowns {
   public String readable(String value) {
     return file.map(known -> known.withPublicParts(value)).orElse(value);
   }
-
-  /** Returns whether a service's containers kept failing before the import, on all nodes. */
-  boolean keepsExiting(Service service) {
-    return file.flatMap(known -> known.observedFailure(service)).isPresent();
-  }
 }
