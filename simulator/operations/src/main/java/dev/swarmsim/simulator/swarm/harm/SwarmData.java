@@ -98,24 +98,29 @@ public record SwarmData(SwarmState state) {
     if (old.isEmpty() || impact.started().isEmpty()) {
       return List.of();
     }
-    Optional<Task> last =
-        state.store().tasksOfService(old.get().getId()).stream()
-            .filter(task -> !task.getStatus().getContainerId().isEmpty())
-            .max(Comparator.comparingLong(task -> task.getMeta().getCreatedAt()));
+    Optional<Task> last = lastWriter(old.get());
     if (last.isEmpty() && state.desired(old.get()) > 0) {
       return List.of();
     }
     // Scaling to zero removes the tasks, and so only the mounts can be compared.
-    List<Task> predecessor =
-        List.of(
-            last.orElse(
-                impact.started().getFirst().toBuilder()
-                    .setSpec(old.get().getSpec().getTask())
-                    .build()));
-    var seen = new ArrayList<>(replaced(old.get(), predecessor, impact.started()));
+    Task inPlace =
+        impact.started().getFirst().toBuilder().setSpec(old.get().getSpec().getTask()).build();
+    return resumed(old.get(), last.orElse(inPlace), impact.started());
+  }
+
+  /** Compares tasks with a predecessor that had ended before the event. */
+  List<Observation> resumed(Service service, Task ended, List<Task> started) {
+    var seen = new ArrayList<>(replaced(service, List.of(ended), started));
     // Temporary storage was lost before the event.
-    seen.removeAll(replaced(old.get(), predecessor, predecessor));
+    seen.removeAll(replaced(service, List.of(ended), List.of(ended)));
     return seen;
+  }
+
+  /** Returns the latest task of a service that had a container. */
+  Optional<Task> lastWriter(Service service) {
+    return state.store().tasksOfService(service.getId()).stream()
+        .filter(task -> !task.getStatus().getContainerId().isEmpty())
+        .max(Comparator.comparingLong(task -> task.getMeta().getCreatedAt()));
   }
 
   /**

@@ -1,12 +1,9 @@
 package dev.swarmsim.simulator.swarm.harm;
 
-import dev.swarmsim.scheduler.model.Node;
-import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.UpdateStatus;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.harm.Harm;
-import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.harm.Judge;
 import dev.swarmsim.simulator.harm.Observation;
 import dev.swarmsim.simulator.plan.Rollout;
@@ -14,12 +11,10 @@ import dev.swarmsim.simulator.swarm.rehearsal.Impact;
 import dev.swarmsim.simulator.swarm.rehearsal.Shortfalls;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
@@ -75,7 +70,7 @@ public record SwarmObservations(SwarmState before, SwarmState after, List<String
     seen.addAll(new SwarmData(before).after(impacts));
     if (after.hasQuorum()) {
       seen.addAll(SwarmRoutes.between(before, after, command));
-      seen.addAll(failedStarts(List.of()));
+      seen.addAll(new NextTasks(before, after, List.of()).observations());
     }
     return Judge.harms(seen);
   }
@@ -151,60 +146,6 @@ public record SwarmObservations(SwarmState before, SwarmState after, List<String
         && Shortfalls.pending(before, old).isEmpty()
         && !EnumSet.of(UpdateStatus.State.UPDATING, UpdateStatus.State.ROLLBACK_STARTED)
             .contains(old.getUpdateStatus().getState());
-  }
-
-  /**
-   * Returns the services whose next task has no node.
-   *
-   * @param lost further nodes that are down, by name
-   */
-  public List<Observation> failedStarts(Collection<String> lost) {
-    var seen = new ArrayList<Observation>();
-    for (Service service : onPausedNodes()) {
-      failedStart(service, lost, "its node is paused, and no active node suits it")
-          .ifPresent(seen::add);
-    }
-    for (String id : before.periodicServiceIds()) {
-      Optional<Service> service = after.store().get(ObjectKind.SERVICE, id);
-      boolean isStopped =
-          service.isEmpty()
-              || (service.get().getSpec().hasReplicated() && after.desired(service.get()) == 0);
-      if (!isStopped) {
-        failedStart(service.get(), lost, "no available node suits it").ifPresent(seen::add);
-      }
-    }
-    return seen;
-  }
-
-  /**
-   * Only on a paused node can a running task lack a successor: any other passes on its place, and
-   * Docker keeps the networks, secrets and configs that are in use.
-   */
-  private List<Service> onPausedNodes() {
-    var ids = new TreeSet<String>();
-    for (Node node : after.nodes()) {
-      if (node.getSpec().getAvailability() == NodeSpec.Availability.PAUSE) {
-        after.store().tasksOfNode(node.getId()).forEach(task -> ids.add(task.getServiceId()));
-      }
-    }
-    return ids.stream()
-        .flatMap(id -> after.store().get(ObjectKind.SERVICE, id).stream())
-        .filter(service -> after.isSteady(service) && !after.running(service).isEmpty())
-        .toList();
-  }
-
-  private Optional<Observation> failedStart(Service service, Collection<String> lost, String why) {
-    if (!lost.containsAll(Shortfalls.eligibleNodes(after, service))) {
-      return Optional.empty();
-    }
-    Optional<Service> old = before.store().get(ObjectKind.SERVICE, service.getId());
-    boolean workedBefore = old.isEmpty() || !Shortfalls.eligibleNodes(before, old.get()).isEmpty();
-    return Optional.of(
-        new Observation.FailedStart(
-            SwarmState.subject(service),
-            "task",
-            workedBefore,
-            Harm.Reason.of(HarmCause.NO_PLACE, why)));
   }
 
   /** Reads how a rollout has ended from the state in which the swarm has settled. */

@@ -197,15 +197,11 @@ final class Procedure {
         () -> SwarmState.picture(before, state));
   }
 
-  /**
-   * Names the services that had a task on a node that the steps took, and have no lasting one to
-   * compare.
-   */
+  /** Names the failing services that the steps have stopped, since no harm shows them. */
   private void warnOfRestartLoops() {
     var names = new ArrayList<String>();
-    for (Service service : before.services()) {
-      boolean loops = before.isRestarting(service) && !before.isSteady(service);
-      if ((loops || before.periodicServiceIds().contains(service.getId()))
+    for (Service service : before.intermittent()) {
+      if (!before.isPeriodic(service)
           && before.store().tasksOfService(service.getId()).stream().anyMatch(this::losesItsNode)) {
         names.add(ObjectKind.SERVICE.name(service));
       }
@@ -213,7 +209,7 @@ final class Procedure {
     if (!names.isEmpty()) {
       find(
           Tone.WARNING,
-          "gaps and data are not judged for what keeps restarting: " + Prose.list(names));
+          "interruptions are not judged for what keeps failing: " + Prose.list(names));
     }
   }
 

@@ -36,7 +36,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -50,7 +49,7 @@ public final class SwarmState implements NodeInventory<Node> {
   private final Map<String, String> healthAssumptions = new HashMap<>();
   private final Set<String> probed = new HashSet<>();
   private final RestartLoops.Status loops;
-  private final Set<String> periodic = new TreeSet<>();
+  private final List<Service> intermittent = new ArrayList<>();
   private final List<Node> managers;
   private final Optional<String> leader;
   private final int quorum;
@@ -88,8 +87,8 @@ public final class SwarmState implements NodeInventory<Node> {
           store.tasksOfService(service.getId()).stream()
               .filter(task -> probe.isRunning(task) && !loops.ignored().test(task))
               .toList());
-      if (isPeriodic(service)) {
-        periodic.add(service.getId());
+      if (isPeriodic(service) || (!service.hasJobStatus() && !isSteady(service))) {
+        intermittent.add(service);
       }
       if (running(service).stream().anyMatch(probe::isProbed)) {
         probed.add(service.getId());
@@ -288,15 +287,16 @@ public final class SwarmState implements NodeInventory<Node> {
     return !service.hasJobStatus() && !loops.unsteady().contains(service.getId());
   }
 
-  /** Returns the ids of the services that do their work by exiting with 0 and being restarted. */
-  public Set<String> periodicServiceIds() {
-    return Collections.unmodifiableSet(periodic);
+  /** Returns the services without a lasting task, because they keep failing or are periodic. */
+  public List<Service> intermittent() {
+    return Collections.unmodifiableList(intermittent);
   }
 
   /**
-   * With a long restart delay, the copy sees no loop, but a task that waits after a completed one.
+   * Returns whether a service does its work by exiting with 0 and being restarted, perhaps after a
+   * long delay.
    */
-  private boolean isPeriodic(Service service) {
+  public boolean isPeriodic(Service service) {
     if (service.hasJobStatus() || (isSteady(service) && !running(service).isEmpty())) {
       return false;
     }

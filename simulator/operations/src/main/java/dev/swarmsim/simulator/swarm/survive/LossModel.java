@@ -19,6 +19,7 @@ import dev.swarmsim.simulator.harm.Observation;
 import dev.swarmsim.simulator.imported.NodeContents;
 import dev.swarmsim.simulator.survive.LossOutcome;
 import dev.swarmsim.simulator.swarm.harm.DoubtfulTasks;
+import dev.swarmsim.simulator.swarm.harm.NextTasks;
 import dev.swarmsim.simulator.swarm.harm.SwarmData;
 import dev.swarmsim.simulator.swarm.harm.SwarmObservations;
 import dev.swarmsim.simulator.swarm.rehearsal.Shortfalls;
@@ -184,8 +185,7 @@ public final class LossModel {
     }
     if (quorum) {
       seen.addAll(
-          new SwarmObservations(state, state)
-              .failedStarts(lost.stream().map(state::name).toList()));
+          new NextTasks(state, state, lost.stream().map(state::name).toList()).observations());
     }
     return outcomeOf(
         Judge.harms(seen),

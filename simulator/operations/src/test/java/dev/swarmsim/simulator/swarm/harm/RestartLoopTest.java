@@ -80,7 +80,7 @@ class RestartLoopTest {
 
     assertEquals(
         named,
-        attempt.findings().stream().anyMatch(one -> one.text().endsWith("keeps restarting: s")));
+        attempt.findings().stream().anyMatch(one -> one.text().endsWith("keeps failing: s")));
   }
 
   @ParameterizedTest
@@ -101,5 +101,28 @@ class RestartLoopTest {
             "");
 
     assertEquals(harms, brief(drain(copy, "w1").harms()));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "true | --mount-add src=other,dst=/backups | data-lost s",
+        "false | --mount-add src=other,dst=/backups | data-lost s, progress s",
+        "true | --constraint-rm node.hostname==w1 --constraint-add node.hostname==w2 | data-left s",
+        "true | --label-add a=b | ''"
+      })
+  void dataIsJudgedBetweenTwoTasks(String command, String change, String harms) {
+    String delay = command.equals("true") ? "24h" : "1m";
+    Rehearsal run =
+        TestSwarms.after(
+            "managers: 1, workers: 2",
+            "service create -d --name s --restart-delay "
+                + delay
+                + " --update-failure-action continue --mount src=kept,dst=/backups --constraint"
+                + " node.hostname==w1 busybox "
+                + command);
+
+    assertEquals(harms, brief(plan(run, "service update -d " + change + " s").harms()));
   }
 }
