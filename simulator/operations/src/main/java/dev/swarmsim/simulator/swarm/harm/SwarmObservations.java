@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.swarm.rehearsal.Shortfalls;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -106,7 +107,7 @@ public record SwarmObservations(SwarmState before, SwarmState after, List<String
     if (!steady && !updated && old.orElseThrow().getSpec().equals(service.getSpec())) {
       return Optional.empty();
     }
-    Rollout rollout = rollout(impact, after);
+    Rollout rollout = rollout(impact);
     boolean global = service.getSpec().hasGlobal();
     return Optional.of(
         new Observation.Replicas(
@@ -119,7 +120,9 @@ public record SwarmObservations(SwarmState before, SwarmState after, List<String
                 .orElse(Observation.Level.ABSENT),
             new Observation.Level(
                 impact.after(),
-                global ? impact.after() + rollout.pending() : rollout.desired(),
+                global
+                    ? impact.after() + rollout.pending() + failingNodes(impact)
+                    : rollout.desired(),
                 rollout.ending() == Rollout.Ending.CONVERGED),
             updated,
             impact.gap(),
@@ -127,6 +130,20 @@ public record SwarmObservations(SwarmState before, SwarmState after, List<String
                 rollout.pending() > 0 || rollout.reason().text().isEmpty()
                     ? whyShort.apply(service)
                     : rollout.reason()));
+  }
+
+  /** Counts the nodes that ran a global service and still suit it, but on which it now fails. */
+  private int failingNodes(Impact impact) {
+    if (impact.failed() == 0) {
+      return 0;
+    }
+    var ids = new HashSet<String>();
+    impact.stopped().forEach(task -> ids.add(task.getNodeId()));
+    impact.started().forEach(task -> ids.remove(task.getNodeId()));
+    Shortfalls.pending(after, impact.service()).forEach(task -> ids.remove(task.getNodeId()));
+    List<String> eligible = Shortfalls.eligibleNodes(after, impact.service());
+    ids.removeIf(id -> !eligible.contains(after.name(id)) || !after.isUp(after.node(id)));
+    return ids.size();
   }
 
   /**
@@ -149,13 +166,13 @@ public record SwarmObservations(SwarmState before, SwarmState after, List<String
   }
 
   /** Reads how a rollout has ended from the state in which the swarm has settled. */
-  public static Rollout rollout(Impact impact, SwarmState after) {
+  public Rollout rollout(Impact impact) {
     Service service = impact.service();
     if (after.store().get(ObjectKind.SERVICE, service.getId()).isEmpty()) {
       return new Rollout(impact, 0, 0, Rollout.Ending.CONVERGED, Harm.Reason.NONE);
     }
     int pending = Shortfalls.pending(after, service).size();
-    Rollout.Ending ending = pending > 0 ? Rollout.Ending.PENDING : ending(impact, after);
+    Rollout.Ending ending = pending > 0 ? Rollout.Ending.PENDING : ending(impact);
     Harm.Reason reason =
         switch (ending) {
           case CONVERGED -> Harm.Reason.NONE;
@@ -167,20 +184,22 @@ public record SwarmObservations(SwarmState before, SwarmState after, List<String
     return new Rollout(impact, after.desired(service), pending, ending, reason);
   }
 
-  private static Rollout.Ending ending(Impact impact, SwarmState after) {
+  private Rollout.Ending ending(Impact impact) {
     Service service = impact.service();
     boolean failing =
         impact.failed() > 0
             && (after.isRestarting(service) || impact.after() < after.desired(service));
-    return switch (service.getUpdateStatus().getState()) {
+    Rollout.Ending ofTasks = failing ? Rollout.Ending.FAILING : Rollout.Ending.CONVERGED;
+    UpdateStatus status = service.getUpdateStatus();
+    Optional<UpdateStatus> earlier =
+        before.store().get(ObjectKind.SERVICE, service.getId()).map(Service::getUpdateStatus);
+    // Otherwise the status was requested, or is left from an earlier update.
+    boolean failedNow = impact.failed() > 0 && !earlier.equals(Optional.of(status));
+    return switch (status.getState()) {
       case UPDATING, ROLLBACK_STARTED -> Rollout.Ending.UNFINISHED;
-      // Without new failures, such a status is left from an earlier update or was requested.
-      case PAUSED, ROLLBACK_PAUSED ->
-          impact.failed() > 0 ? Rollout.Ending.PAUSED : Rollout.Ending.CONVERGED;
-      case ROLLBACK_COMPLETED ->
-          impact.failed() > 0 ? Rollout.Ending.ROLLED_BACK : Rollout.Ending.CONVERGED;
-      case UNKNOWN, COMPLETED, UNRECOGNIZED ->
-          failing ? Rollout.Ending.FAILING : Rollout.Ending.CONVERGED;
+      case PAUSED, ROLLBACK_PAUSED -> failedNow ? Rollout.Ending.PAUSED : ofTasks;
+      case ROLLBACK_COMPLETED -> failedNow ? Rollout.Ending.ROLLED_BACK : ofTasks;
+      case UNKNOWN, COMPLETED, UNRECOGNIZED -> ofTasks;
     };
   }
 }

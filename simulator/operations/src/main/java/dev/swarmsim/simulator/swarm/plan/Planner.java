@@ -206,7 +206,7 @@ public final class Planner {
             name,
             operation,
             settings,
-            impact.map(found -> SwarmObservations.rollout(found, after)),
+            impact.map(new SwarmObservations(before, after)::rollout),
             impact.flatMap(found -> Assumptions.untriedImage(before, found.service())).stream()
                 .toList(),
             old.isEmpty() && object instanceof Service created && stack(created).isEmpty()));
