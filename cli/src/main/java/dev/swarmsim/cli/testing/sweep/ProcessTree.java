@@ -1,6 +1,7 @@
 package dev.swarmsim.cli.testing.sweep;
 
 import dev.swarmsim.server.sweep.Program;
+import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.Reader;
@@ -26,6 +27,9 @@ final class ProcessTree implements Program.Running {
 
   /** The processor time of each process that has been a descendant and still runs. */
   private Map<ProcessHandle, Optional<Duration>> known = Map.of();
+
+  /** The entries of /proc at the last call of {@link #wasBusy}. */
+  private List<String> processIds = List.of();
 
   /**
    * @param mark an entry that only these processes have in their environment
@@ -70,12 +74,31 @@ final class ProcessTree implements Program.Running {
   @Override
   public boolean wasBusy() {
     Map<ProcessHandle, Optional<Duration>> before = known;
+    Stream<ProcessHandle> current =
+        mayHaveNewProcesses()
+            ? processes()
+            : before.keySet().stream().filter(ProcessHandle::isAlive);
     known =
-        processes()
-            .collect(
-                Collectors.toMap(process -> process, process -> process.info().totalCpuDuration()));
-    // On macOS, the JDK does not know the processor time of another process.
-    return !known.equals(before) || known.containsValue(Optional.empty());
+        current.collect(
+            Collectors.toMap(process -> process, process -> process.info().totalCpuDuration()));
+    return isBusy(before, known);
+  }
+
+  /**
+   * Compares two readings of processor times. An unknown time counts as busy: on macOS, the JDK
+   * knows only its own (ProcessHandleImpl_macosx.c).
+   */
+  static boolean isBusy(
+      Map<ProcessHandle, Optional<Duration>> before, Map<ProcessHandle, Optional<Duration>> now) {
+    return !now.equals(before) || now.containsValue(Optional.empty());
+  }
+
+  /** Lists /proc, which is much cheaper than a search for descendants: that reads every process. */
+  private boolean mayHaveNewProcesses() {
+    List<String> before = processIds;
+    String[] entries = new File("/proc").list();
+    processIds = entries == null ? List.of() : List.of(entries);
+    return processIds.isEmpty() || !processIds.equals(before);
   }
 
   @Override
