@@ -1,6 +1,7 @@
 package dev.swarmsim.server.sweep;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
@@ -39,4 +40,9 @@ public interface Program {
    * @throws SweepException if it cannot be started
    */
   Running start(Address cluster, Consumer<String> output);
+
+  /** Returns notes for the report on how it was run. Called after the last run. */
+  default List<String> notes() {
+    return List.of();
+  }
 }

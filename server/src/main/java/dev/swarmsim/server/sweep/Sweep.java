@@ -94,6 +94,7 @@ public final class Sweep {
   public SweepResult run(Progress progress) throws InterruptedException {
     try {
       SweepResult result = sweep(progress);
+      notes.addAll(program.notes()); // The result holds this list.
       Stream.concat(result.failures().stream(), result.undecided().stream())
           .forEach(finding -> finding.journal().ifPresent(disposable::remove));
       return result;
