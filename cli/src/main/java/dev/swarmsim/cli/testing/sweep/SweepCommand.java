@@ -21,6 +21,7 @@ import dev.swarmsim.server.sweep.SweepSettings;
 import dev.swarmsim.simulator.campaign.Shard;
 import dev.swarmsim.simulator.campaign.StopRules;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.Prose;
 import java.io.IOException;
@@ -71,7 +72,9 @@ public final class SweepCommand extends CliCommand {
       index = "1..*",
       arity = "0..*",
       paramLabel = "PROGRAM",
-      description = "The program and its arguments, after --.")
+      description =
+          "The program and its arguments, after --. In an argument, '$(SWARMSIM_PORT)' stands for a"
+              + " free port and '$(KUBECONFIG)' for the trial's file.")
   private List<String> program = List.of();
 
   @Option(
@@ -139,6 +142,19 @@ public final class SweepCommand extends CliCommand {
       description = "Keep the journals of failures in DIR (default: the temporary directory).")
   private Path out = Path.of(System.getProperty("java.io.tmpdir"));
 
+  @Option(
+      names = "--in-place",
+      description = "Run all trials in the working directory itself, not each in a copy of it.")
+  private boolean inPlace;
+
+  @Option(
+      names = "--keep-env",
+      paramLabel = "NAME",
+      description =
+          "Keep a variable that is removed because it could lead to a real cluster, such as"
+              + " KUBE_NAMESPACE. Can be repeated.")
+  private List<String> keptVariables = new ArrayList<>();
+
   @Mixin private ReportOptions reporting;
 
   private final Simulator simulator;
@@ -160,23 +176,12 @@ public final class SweepCommand extends CliCommand {
   @Override
   public Integer call() throws ScenarioException {
     SweepSettings settings = settings();
-    Sweep sweep;
-    try {
-      sweep =
-          new Sweep(
-              new ScenarioLoader(simulator.reader(), this::printError).read(file),
-              new ExternalProgram(program, context.environment()),
-              settings);
-    } catch (SweepException unfit) {
-      throw new UserErrorException(ExitCode.INVALID_SCENARIO, file + ": " + unfit.getMessage());
-    }
+    ScenarioSpec scenario = new ScenarioLoader(simulator.reader(), this::printError).read(file);
     long beganNanos = System.nanoTime();
     try (var sink = reporting.open(this)) {
       Files.createDirectories(out);
-      if (context.errorsAreTerminal()) {
-        printError("running the program three times without faults");
-      }
-      SweepResult result = sweep.run(this::printProgress);
+      // The report's file and --out exist by now, so they do not count as changed files.
+      SweepResult result = sweep(scenario, externalProgram(), settings);
       var report =
           new SweepReport(result, file.toString(), System.nanoTime() - beganNanos, this::repeat);
       switch (reporting.format()) {
@@ -195,6 +200,36 @@ public final class SweepCommand extends CliCommand {
       throw unwritable(failed);
     } catch (UncheckedIOException failed) {
       throw unwritable(failed.getCause());
+    }
+  }
+
+  private ExternalProgram externalProgram() {
+    return new ExternalProgram(
+        program,
+        new ProgramEnvironment(context.environment(), keptVariables),
+        new WorkingDirectory(WorkingDirectory.current(context.environment()), program, inPlace));
+  }
+
+  private SweepResult sweep(ScenarioSpec scenario, ExternalProgram external, SweepSettings settings)
+      throws InterruptedException {
+    Sweep sweep;
+    try {
+      sweep = new Sweep(scenario, external, settings);
+    } catch (SweepException unfit) {
+      throw new UserErrorException(ExitCode.INVALID_SCENARIO, file + ": " + unfit.getMessage());
+    }
+    if (context.errorsAreTerminal()) {
+      printError("running the program three times without faults");
+    }
+    try {
+      return sweep.run(this::printProgress);
+    } catch (SweepException broken) {
+      var lines = new ArrayList<>(List.of(broken.getMessage()));
+      lines.addAll(external.notes());
+      if (broken.getMessage().startsWith("cannot sweep this program")) {
+        external.directory().linkHint().ifPresent(lines::add);
+      }
+      throw new SweepException(String.join("\n", lines));
     }
   }
 
@@ -236,6 +271,8 @@ public final class SweepCommand extends CliCommand {
     var words =
         new ArrayList<>(List.of(context.command(), "sweep", file.toString(), "--trial", name));
     ignored.forEach(pattern -> words.addAll(List.of("--ignore", pattern)));
+    keptVariables.forEach(variable -> words.addAll(List.of("--keep-env", variable)));
+    words.addAll(inPlace ? List.of("--in-place") : List.of());
     patienceNanos.ifPresent(nanos -> words.addAll(List.of("--patience", Durations.format(nanos))));
     timeoutNanos.ifPresent(nanos -> words.addAll(List.of("--timeout", Durations.format(nanos))));
     words.addAll(jobs == 1 ? List.of("--jobs", "1") : List.of());

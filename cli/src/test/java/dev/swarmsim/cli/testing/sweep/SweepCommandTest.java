@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.swarmsim.cli.TestTerminal;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.WorldSimulator;
-import dev.swarmsim.server.sweep.Program;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonView;
 import java.io.IOException;
@@ -16,9 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -98,23 +95,9 @@ class SweepCommandTest {
   }
 
   @Test
-  void noVariableLeadsToARealCluster() {
-    var real = new TreeMap<>(Map.of("TAG", "2"));
-    List.of(
-            "KUBECONFIG",
-            "KUBERNETES_SERVICE_HOST",
-            "HELM_KUBEAPISERVER",
-            "DOCKER_HOST",
-            "DOCKER_CONTEXT",
-            "DOCKER_CONFIG",
-            "DOCKER_TLS_VERIFY")
-        .forEach(name -> real.put(name, "production"));
-    Map<String, String> given =
-        new ExternalProgram(List.of("true"), real)
-            .variables(
-                new Program.Address(Optional.of("tcp://127.0.0.1:1"), Optional.empty(), directory));
-    assertFalse(given.containsValue("production"), given.toString());
-    assertTrue(given.keySet().containsAll(List.of("TAG", "KUBECONFIG", "DOCKER_HOST")));
+  void errorNamesTheRemovedVariables() {
+    shell.with("KUBE_NAMESPACE", "review");
+    assertRejects("keeps one): KUBE_NAMESPACE", "--", "false");
   }
 
   @Test
@@ -150,13 +133,15 @@ class SweepCommandTest {
         scenario,
         "steps: [{at: 0s, on: m1, docker: config create b b.txt}]\n",
         StandardOpenOption.APPEND);
-    var result = sweep("--format", "json", "--", "sh", "-c", CREATE);
+    var result =
+        sweep("--keep-env", "PATH", "--in-place", "--format", "json", "--", "sh", "-c", CREATE);
     Files.delete(file);
 
     assertEquals(ExitCode.CHECK_FAILED, result.exitCode(), result.toString());
     JsonView failure = JsonView.of(Json.parse(result.out())).objects("failures").getFirst();
     assertEquals(
         List.of("kill create config/a", "lose-response create config/a"), failure.texts("trials"));
+    assertTrue(failure.text("repeat").contains("--keep-env PATH --in-place"), result.out());
     assertTrue(shell.type("replay", failure.text("journal")).out().contains("all identical"));
   }
 
