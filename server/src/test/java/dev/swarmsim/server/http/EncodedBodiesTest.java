@@ -15,7 +15,7 @@ class EncodedBodiesTest {
     try (var bodies = new EncodedBodies()) {
       ByteBuf fast = bodies.encode(body);
       ByteBuf slow = bodies.encode(body);
-      assertSame(fast.unwrap(), slow.unwrap());
+      assertSame(root(fast), root(slow));
 
       fast.skipBytes(fast.readableBytes()).release();
       for (int i = 0; i < EncodedBodies.MAX_ENTRIES; i++) {
@@ -25,5 +25,10 @@ class EncodedBodiesTest {
       assertEquals(body, slow.toString(StandardCharsets.UTF_8));
       assertTrue(slow.release());
     }
+  }
+
+  /** Netty's leak detector puts a further wrapper around a random sample of the buffers. */
+  private static ByteBuf root(ByteBuf buffer) {
+    return buffer.unwrap() == null ? buffer : root(buffer.unwrap());
   }
 }
