@@ -153,7 +153,7 @@ public final class SimulationControlApi implements HttpHandler {
             var step = reader.step(cluster, body, "live-" + steps, stage.nowNanos());
             long logged = world.log().count();
             Optional<String> wrong = stage.actStrictly(step);
-            world.recorder().poll();
+            world.redraw();
             String done = step.action().toString();
             if (wrong.isEmpty()) {
               world.lesson().ifPresent(LessonPlay::noticeStep);

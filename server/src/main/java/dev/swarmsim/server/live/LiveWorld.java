@@ -43,7 +43,7 @@ public final class LiveWorld implements AutoCloseable {
   private final WorldLoop loop;
   private final ViolationLog violations = new ViolationLog();
   private final LiveLog log;
-  private final DiagramRecorder recorder;
+  private final Optional<DiagramRecorder> recorder;
   private Optional<LessonPlay> lesson = Optional.empty();
   private volatile Optional<LiveTwin> twin = Optional.empty();
   private long latestRequest;
@@ -55,14 +55,24 @@ public final class LiveWorld implements AutoCloseable {
    * @param speed virtual seconds per real second after the start, 0 to 10,000
    */
   public LiveWorld(SimStage stage, double speed) {
+    this(stage, speed, true);
+  }
+
+  /**
+   * Creates a world that is not started yet.
+   *
+   * @param drawn whether it has a {@link #recorder}, which a page, a typed command and the metrics
+   *     need
+   */
+  public LiveWorld(SimStage stage, double speed, boolean drawn) {
     this.stage = stage;
     this.pacer = new Pacer(stage::nowNanos, speed);
     this.loop = new WorldLoop(stage, pacer);
     this.log = new LiveLog(stage.beganNanos());
     stage.watchedBy(log);
 
-    this.recorder = new DiagramRecorder(stage.beganNanos());
-    stage.watchedBy(recorder);
+    this.recorder = drawn ? Optional.of(new DiagramRecorder(stage.beganNanos())) : Optional.empty();
+    recorder.ifPresent(stage::watchedBy);
 
     stage.violations().listen(violations::add);
   }
@@ -138,8 +148,8 @@ public final class LiveWorld implements AutoCloseable {
 
   /** Lets a swarm of this scenario have a twin. Call it before its first input. */
   public void allowTwin(ScenarioSpec scenario) {
-    if (orchestrator().has(Capability.TWIN)) {
-      twin = Optional.of(new LiveTwin(this, SwarmInput.attach(scenario, stage, recorder)));
+    if (recorder.isPresent() && orchestrator().has(Capability.TWIN)) {
+      twin = Optional.of(new LiveTwin(this, SwarmInput.attach(scenario, stage, recorder())));
     }
   }
 
@@ -150,7 +160,12 @@ public final class LiveWorld implements AutoCloseable {
 
   /** Returns the recording that the page draws. Use it on the world's thread. */
   public DiagramRecorder recorder() {
-    return recorder;
+    return recorder.orElseThrow();
+  }
+
+  /** Brings the recording up to date, if there is one. Call it on the world's thread. */
+  public void redraw() {
+    recorder.ifPresent(DiagramRecorder::poll);
   }
 
   /** Returns what runs on its machines. */
@@ -181,7 +196,7 @@ public final class LiveWorld implements AutoCloseable {
   /** Sets the lesson that is played on this world. */
   public void attach(LessonPlay play) {
     lesson = Optional.of(play);
-    play.drawnBy(recorder);
+    play.drawnBy(recorder());
     play.stages().swarm().ifPresent(swarm -> swarm.violations().listen(violations::add));
   }
 
@@ -257,13 +272,13 @@ public final class LiveWorld implements AutoCloseable {
   public CompletableFuture<Boolean> skipToChange() {
     return enter(
         world -> {
-          long lines = recorder.lines();
+          long lines = recorder().lines();
           long limit = world.nowNanos() + MAX_QUIET_NANOS;
-          while (recorder.lines() == lines && world.nowNanos() < limit && loop.isRunning()) {
+          while (recorder().lines() == lines && world.nowNanos() < limit && loop.isRunning()) {
             loop.runEvents(Math.min(limit, world.nextNanos()));
           }
           loop.jumpTo(world.nowNanos());
-          return recorder.lines() > lines;
+          return recorder().lines() > lines;
         });
   }
 

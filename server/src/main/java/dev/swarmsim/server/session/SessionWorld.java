@@ -68,6 +68,21 @@ public final class SessionWorld {
       RunSettings options,
       BiFunction<LiveWorld, String, HttpHandler> handlerFactory,
       Journal journal) {
+    return open(header, scenario, options, handlerFactory, journal, true);
+  }
+
+  /**
+   * Creates the world in its initial state, not yet started.
+   *
+   * @param drawn whether it records what a page draws
+   */
+  public static SessionWorld open(
+      SessionHeader header,
+      ScenarioSpec scenario,
+      RunSettings options,
+      BiFunction<LiveWorld, String, HttpHandler> handlerFactory,
+      Journal journal,
+      boolean drawn) {
     RunSettings seeded = options.withSeed(header.seed());
     SimStage stage =
         Orchestrators.open(
@@ -76,7 +91,7 @@ public final class SessionWorld {
                 ? seeded.with(ClusterOption.NO_CLOUD)
                 : seeded,
             header.beginsNanos());
-    var live = new LiveWorld(stage, header.speed());
+    var live = new LiveWorld(stage, header.speed(), drawn);
     live.allowTwin(scenario.but().seed(header.seed()).build());
     if (header.steps()) {
       stage.schedule(scenario.steps());
