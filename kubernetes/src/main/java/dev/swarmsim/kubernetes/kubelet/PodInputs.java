@@ -2,14 +2,12 @@ package dev.swarmsim.kubernetes.kubelet;
 
 import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.object.AttachableDisk;
-import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.rules.PodAdmission;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,46 +27,19 @@ final class PodInputs {
     }
   }
 
-  private record Reference(ApiKind kind, String name) {}
-
   private final KubeletContext context;
   private final String namespace;
-  private final Set<Reference> references = new LinkedHashSet<>();
-  private final Map<Reference, Tree> fetched = new LinkedHashMap<>();
+  private final Set<PodReference> references;
+  private final Map<PodReference, Tree> fetched = new LinkedHashMap<>();
   private int open;
 
   PodInputs(KubeletContext context, Tree pod) {
     this.context = context;
     this.namespace = pod.namespace();
-    for (Tree volume : pod.trees("spec.volumes")) {
-      refer(volume, "configMap.name", "secret.secretName");
-      volume
-          .trees("projected.sources")
-          .forEach(source -> refer(source, "configMap.name", "secret.name"));
-    }
-    Pods.claims(pod).forEach(name -> references.add(new Reference(ApiKind.CLAIM, name)));
-    pod.trees("spec.imagePullSecrets").forEach(secret -> refer(secret, "none", "name"));
-    for (Tree container : Pods.allContainers(pod)) {
-      container
-          .trees("envFrom")
-          .forEach(source -> refer(source, "configMapRef.name", "secretRef.name"));
-      container
-          .trees("env")
-          .forEach(
-              variable ->
-                  refer(variable, "valueFrom.configMapKeyRef.name", "valueFrom.secretKeyRef.name"));
-    }
+    this.references = PodReference.allOf(pod);
   }
 
-  private void refer(Tree holder, String configMap, String secret) {
-    if (holder.has(configMap)) {
-      references.add(new Reference(ApiKind.CONFIG_MAP, holder.text(configMap)));
-    } else if (holder.has(secret)) {
-      references.add(new Reference(ApiKind.SECRET, holder.text(secret)));
-    }
-  }
-
-  private static boolean isRootCertificate(Reference reference) {
+  private static boolean isRootCertificate(PodReference reference) {
     return reference.kind() == ApiKind.CONFIG_MAP && reference.name().equals(PodAdmission.ROOT_CA);
   }
 
@@ -88,7 +59,7 @@ final class PodInputs {
     }
   }
 
-  private void fetch(Reference reference, Runnable done) {
+  private void fetch(PodReference reference, Runnable done) {
     if (isRootCertificate(reference) && context.rootCertificates().containsKey(namespace)) {
       fetched.put(reference, context.rootCertificates().get(namespace));
       return;
@@ -108,11 +79,13 @@ final class PodInputs {
                 if (isRootCertificate(reference)) {
                   context.rootCertificates().put(namespace, result.body());
                 } else if (result.body().has("spec.volumeName")) {
-                  fetch(new Reference(ApiKind.VOLUME, result.body().text("spec.volumeName")), done);
+                  fetch(
+                      new PodReference(ApiKind.VOLUME, result.body().text("spec.volumeName")),
+                      done);
                 } else if (reference.kind() == ApiKind.VOLUME) {
                   AttachableDisk.of(result.body())
                       .ifPresent(
-                          disk -> fetch(new Reference(ApiKind.CSI_DRIVER, disk.driver()), done));
+                          disk -> fetch(new PodReference(ApiKind.CSI_DRIVER, disk.driver()), done));
                 }
               } else if (result.code() == 404) {
                 fetched.remove(reference);
@@ -144,7 +117,7 @@ final class PodInputs {
 
   /** Returns an object; empty if it is optional and does not exist. */
   Tree get(ApiKind kind, String name, boolean optional) {
-    Tree object = fetched.getOrDefault(new Reference(kind, name), Tree.EMPTY);
+    Tree object = fetched.getOrDefault(new PodReference(kind, name), Tree.EMPTY);
     if (object.isEmpty() && !optional) {
       throw new Missing(
           "%s \"%s\" not found".formatted(kind.kind().toLowerCase(Locale.ROOT), name));
