@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * {@code sweep} for tests: tries each fault at each request of a lambda. The methods that set an
@@ -65,6 +66,7 @@ public final class ClientSweep {
   private long patienceNanos = SweepSettings.DEFAULT_PATIENCE_NANOS;
   private long timeoutNanos = SweepSettings.DEFAULT_TIMEOUT_NANOS;
   private boolean script;
+  private Optional<String> account = Optional.empty();
   private String trials = "*";
   private int jobs = SweepSettings.defaultJobs();
 
@@ -97,11 +99,20 @@ public final class ClientSweep {
   }
 
   /**
-   * Leaves an object or a field out of the comparison, such as {@code
-   * website/shop:status.attempts}.
+   * Leaves an object, a field or a kind of difference out of the comparison, such as {@code
+   * website/shop:status.attempts} or {@code job/check:rerun}.
    */
   public ClientSweep ignore(String pattern) {
     ignored.add(pattern);
+    return this;
+  }
+
+  /**
+   * Runs the client as a service account, given as {@code NAMESPACE/NAME}. The steps at 0s must
+   * create it.
+   */
+  public ClientSweep as(String serviceAccount) {
+    account = Optional.of(serviceAccount);
     return this;
   }
 
@@ -152,6 +163,7 @@ public final class ClientSweep {
               timeoutNanos,
               script,
               List.copyOf(ignored),
+              account,
               trials,
               jobs,
               Shard.WHOLE,

@@ -9,6 +9,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -133,5 +134,49 @@ class ClientSweepTest {
                             }))
             .getMessage();
     assertTrue(report.contains("never comes to rest"), report);
+  }
+
+  /** Follows the events until the connection ends. */
+  private void watch(ClientSweep.Target cluster) throws IOException, InterruptedException {
+    URI events = URI.create(cluster.dockerHost().replace("tcp:", "http:") + "/events");
+    http.send(HttpRequest.newBuilder(events).build(), HttpResponse.BodyHandlers.discarding());
+  }
+
+  @Test
+  void controllerThatCrashesFailsUnlessThatIsIgnored() {
+    ClientSweep sweep =
+        ClientSweep.of(SWARM.formatted("")).patience(Duration.ofSeconds(1)).trial("lose-request *");
+    ClientSweep.Client controller =
+        cluster -> {
+          createConfig(cluster, "a");
+          watch(cluster);
+        };
+
+    String report =
+        assertThrows(AssertionError.class, () -> sweep.assertHolds(controller)).getMessage();
+
+    assertTrue(report.contains("[crashed] exit code 1: java.io.IOException"), report);
+    sweep.ignore("crashed").assertHolds(controller);
+  }
+
+  @Test
+  void controllerThatStaysIdleAfterARestartIsUndecided() {
+    ClientSweep sweep =
+        ClientSweep.of(SWARM.formatted(""))
+            .patience(Duration.ofSeconds(1))
+            .timeout(Duration.ofSeconds(8))
+            .trial("restart at 0s");
+    ClientSweep.Client controller =
+        cluster -> {
+          if (createConfig(cluster, "lock") == 201) {
+            watch(cluster);
+          }
+          new CountDownLatch(1).await();
+        };
+
+    String report =
+        assertThrows(AssertionError.class, () -> sweep.assertHolds(controller)).getMessage();
+
+    assertTrue(report.contains("UNDECIDED") && report.contains("it did not watch events"), report);
   }
 }

@@ -29,6 +29,23 @@ public final class DefaultRoles {
         .toList();
   }
 
+  /** Returns whether an object is one of them, and no client has changed what it grants. */
+  public static boolean isUnchanged(ApiKind kind, Tree object) {
+    for (Tree original : ALL) {
+      if (original.key().equals(object.key()) && original.text("kind").equals(kind.kind())) {
+        return original.labels().equals(object.labels())
+            && subjects(original).equals(subjects(object))
+            && (object.has("aggregationRule")
+                || original.trees("rules").equals(object.trees("rules")));
+      }
+    }
+    return false;
+  }
+
+  private static List<String> subjects(Tree binding) {
+    return binding.trees("subjects").stream().map(subject -> subject.text("name")).toList();
+  }
+
   private static List<Tree> create() {
     var all = new ArrayList<Tree>();
     all.add(

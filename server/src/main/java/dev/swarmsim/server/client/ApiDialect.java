@@ -36,4 +36,20 @@ public interface ApiDialect {
   default Optional<HttpResponse> expired(HttpRequest read) {
     return Optional.empty();
   }
+
+  /** Returns whether the response to a read has at least one object. */
+  boolean hasFound(HttpResponse response);
+
+  /** Returns the error of a server that cannot complete a read in time. */
+  HttpResponse failure(HttpRequest read);
+
+  /** Returns whether a cache of any age may serve a list. */
+  default boolean canBeStale(HttpRequest list) {
+    return false;
+  }
+
+  /** Returns the request for what a cache at an earlier revision gives a list that can be stale. */
+  default HttpRequest asOf(HttpRequest list, long revision) {
+    return list;
+  }
 }

@@ -1,5 +1,6 @@
 package dev.swarmsim.server.kube;
 
+import dev.swarmsim.kubernetes.access.DefaultRoles;
 import dev.swarmsim.kubernetes.api.ApiError;
 import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.object.Conditions;
@@ -8,9 +9,11 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.observed.ApiCall;
 import dev.swarmsim.server.observed.ApiObserver;
+import dev.swarmsim.server.observed.EffectLog;
 import dev.swarmsim.server.observed.ObjectName;
 import dev.swarmsim.server.observed.ObservedObject;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
 import dev.swarmsim.simulator.text.json.Json;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +22,7 @@ import java.util.Base64;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,7 +32,6 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the committed objects of Kubernetes, and names the requests of its API. */
@@ -60,31 +63,42 @@ public final class KubeApiObserver implements ApiObserver {
           "(deployment|pv|volume|volume\\.beta)\\.kubernetes\\.io/.*|deprecated\\.daemonset\\..*|kubectl\\.kubernetes\\.io/last-applied-configuration");
   private static final Pattern TOKEN_VOLUME = Pattern.compile("kube-api-access-\\w{5}");
 
-  /** What counts of the status of a built-in kind. The rest is history. */
+  /** What counts of the status that the cluster writes. The rest is history. */
   private static final Set<String> RESULTS =
       Set.of("phase", "readyReplicas", "updatedReplicas", "numberReady", "succeeded");
 
   private final ObjectCache cache;
+  private final EffectLog effects = new EffectLog();
+  private final KubeEffects listener;
   private List<Tree> lastStored = List.of();
   private List<ObservedObject> lastObserved = List.of();
 
   public KubeApiObserver(SimStage stage) {
-    this.cache = KubeCluster.of(stage.cluster()).software().objects();
+    KubeSoftware cluster = KubeCluster.of(stage.cluster()).software();
+    this.cache = cluster.objects();
+    this.listener = new KubeEffects(cache, effects);
+    cluster.events().listen(listener);
   }
 
   @Override
   public Optional<ApiCall> describe(HttpRequest request) {
     boolean reads = request.method().matches("GET|HEAD");
-    if (reads ? !request.flag("watch") : request.flag("dryRun")) {
+    if (!reads && request.flag("dryRun")) {
       return Optional.empty();
     }
     try {
       ResourcePath path = ResourcePath.of(request.path(), new Discovery(cache));
-      if (path.kind().filter(kind -> reads || !ROUTINE.contains(kind)).isEmpty()) {
+      if (path.kind().isEmpty()
+          || (reads && path.subresource().matches("log|exec|attach|portforward"))) {
         return Optional.empty();
-      } else if (reads) {
+      } else if (reads && request.flag("watch")) {
+        return Optional.of(ApiCall.watch(path.resource().plural()));
+      } else if (path.kind().get() == ApiKind.EVENT) {
+        return Optional.empty();
+      } else if (reads && path.name().isEmpty()) {
+        String namespace = path.namespace().equals("default") ? "" : path.namespace();
         return Optional.of(
-            new ApiCall(ApiCall.WATCH, new ObjectName(path.resource().plural(), "")));
+            new ApiCall("list", new ObjectName(path.resource().plural(), namespace)));
       }
       String verb =
           path.verb(request.method())
@@ -102,7 +116,7 @@ public final class KubeApiObserver implements ApiObserver {
     }
   }
 
-  private static ObjectName name(String kind, String namespace, String name) {
+  static ObjectName name(String kind, String namespace, String name) {
     return new ObjectName(
         kind.toLowerCase(Locale.ROOT),
         namespace.isEmpty() || namespace.equals("default") ? name : namespace + "/" + name);
@@ -120,7 +134,7 @@ public final class KubeApiObserver implements ApiObserver {
             .flatMap(
                 kind ->
                     cache.all(kind).stream()
-                        .filter(object -> !isDerived(kind, object))
+                        .filter(object -> !isDerived(kind, object, cache))
                         .map(object -> kind == ApiKind.CUSTOM ? object : kind.typed(object)))
             .toList();
     if (!stored.equals(lastStored)) {
@@ -138,8 +152,7 @@ public final class KubeApiObserver implements ApiObserver {
     // newest are history.
     var releases = new TreeMap<ObjectName, Tree>();
     for (Tree object : stored) {
-      if (object.text("type").equals("helm.sh/release.v1")
-          && object.labels().value("version").matches("[0-9]{1,9}")) {
+      if (isHelmRelease(object)) {
         releases.merge(
             name("helm-release", object.namespace(), object.labels().value("name")),
             object.labels(),
@@ -157,7 +170,13 @@ public final class KubeApiObserver implements ApiObserver {
     return all;
   }
 
-  private boolean isDerived(ApiKind kind, Tree object) {
+  static boolean isHelmRelease(Tree object) {
+    return object.text("type").equals("helm.sh/release.v1")
+        && object.labels().value("version").matches("[0-9]{1,9}");
+  }
+
+  /** Returns whether the cluster has created an object, and no client. */
+  static boolean isDerived(ApiKind kind, Tree object, ObjectCache cache) {
     return switch (kind) {
       case POD ->
           Stream.of(
@@ -183,6 +202,7 @@ public final class KubeApiObserver implements ApiObserver {
                   .value("endpointslice.kubernetes.io/managed-by")
                   .endsWith("controller.k8s.io");
       case VOLUME -> !object.annotations().value("pv.kubernetes.io/provisioned-by").isEmpty();
+      case ROLE, CLUSTER_ROLE, CLUSTER_ROLE_BINDING -> DefaultRoles.isUnchanged(kind, object);
       case CONTROLLER_REVISION, IP_ADDRESS, VOLUME_ATTACHMENT -> true;
       default -> false;
     };
@@ -228,7 +248,7 @@ public final class KubeApiObserver implements ApiObserver {
   }
 
   private static Tree withoutChoices(ApiKind kind, Tree object) {
-    Tree rest = object.put("status", only(object.tree("status"), RESULTS::contains));
+    Tree rest = object.put("status", results(object));
     for (String path : ASSIGNED) {
       rest = rest.without(path);
     }
@@ -254,6 +274,27 @@ public final class KubeApiObserver implements ApiObserver {
     };
   }
 
+  /** Returns the results in the status of a built-in kind, and what clients have written there. */
+  private static Tree results(Tree object) {
+    var keys = new HashSet<>(RESULTS);
+    var conditions = new HashSet<String>();
+    for (Tree entry : object.trees("metadata.managedFields")) {
+      Tree written = entry.tree("fieldsV1.f:status");
+      written.keys().forEach(key -> keys.add(key.replaceFirst("^f:", "")));
+      conditions.addAll(written.tree("f:conditions").keys());
+    }
+    Tree status = only(object.tree("status"), keys::contains);
+    var ofClients = new ArrayList<Tree>();
+    for (Tree condition : status.trees("conditions")) {
+      // A list that is owned as a whole names no items.
+      if (conditions.isEmpty()
+          || conditions.contains("k:" + Tree.of("type", condition.text("type")))) {
+        ofClients.add(withLag(condition, object));
+      }
+    }
+    return withLag(status, object).put("conditions", ofClients);
+  }
+
   private static Tree only(Tree tree, Predicate<String> keys) {
     Tree kept = tree;
     for (String key : tree.keys()) {
@@ -273,9 +314,31 @@ public final class KubeApiObserver implements ApiObserver {
   }
 
   @Override
-  public Map<String, ObjectName> volumes() {
-    return cache.all(ApiKind.CLAIM).stream()
-        .filter(claim -> !ApiKind.POD.controls(claim))
-        .collect(Collectors.toMap(Tree::uid, claim -> name(ApiKind.CLAIM.typed(claim))));
+  public EffectLog effects() {
+    return effects;
+  }
+
+  @Override
+  public long revision() {
+    return listener.revision();
+  }
+
+  /** The holder stays, so the program still has to take the lease over. It only waits less. */
+  @Override
+  public Optional<HttpRequest> expiryOf(ObjectName lease) {
+    String key = lease.name().contains("/") ? lease.name() : "default/" + lease.name();
+    Tree stored = cache.find(ApiKind.LEASE, key).orElse(Tree.EMPTY);
+    if (stored.text("spec.holderIdentity").isEmpty()) {
+      return Optional.empty();
+    }
+    String path =
+        "/apis/coordination.k8s.io/v1/namespaces/%s/leases/%s"
+            .formatted(stored.namespace(), stored.name());
+    // A server-side apply would conflict with the patch, so such a lease keeps its duration.
+    boolean applied =
+        stored.trees("metadata.managedFields").stream()
+            .anyMatch(entry -> entry.text("operation").equals("Apply"));
+    return Optional.of(
+        KubeDialect.mergePatch(path, applied ? "{}" : "{\"spec\":{\"leaseDurationSeconds\":1}}"));
   }
 }

@@ -6,9 +6,12 @@ import dev.swarmsim.kubernetes.access.Tokens;
 import dev.swarmsim.kubernetes.api.ApiError;
 import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.kube.plugin.KubeCluster;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonException;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -63,6 +67,31 @@ public record KubeCredentials(HttpHandler next) implements HttpHandler {
       body = review.isEmpty() ? "" : review.without("spec.token").without("metadata").toString();
     }
     return next.handle(new HttpRequest(http.method(), http.path(), http.query(), headers, body));
+  }
+
+  /**
+   * Returns a function that makes a service account the user of each request without a token of its
+   * own; empty if the account does not exist.
+   *
+   * @param account {@code NAME}, {@code NAMESPACE/NAME} or {@code
+   *     system:serviceaccount:NAMESPACE:NAME}
+   */
+  public static Optional<UnaryOperator<HttpRequest>> ofAccount(SimStage stage, String account) {
+    String name = account.replaceFirst("^system:serviceaccount:", "").replace(':', '/');
+    ObjectCache objects = KubeCluster.of(stage.cluster()).software().objects();
+    return objects
+        .find(ApiKind.SERVICE_ACCOUNT, name.contains("/") ? name : "default/" + name)
+        .flatMap(
+            found ->
+                claims(
+                    Tokens.boundTo(ApiKind.SERVICE_ACCOUNT.typed(found), found.name(), List.of())))
+        .map(claims -> http -> withClaims(http, claims));
+  }
+
+  private static HttpRequest withClaims(HttpRequest http, String claims) {
+    var headers = new TreeMap<>(http.headers());
+    headers.put(CLAIMS, claims);
+    return new HttpRequest(http.method(), http.path(), http.query(), headers, http.body());
   }
 
   private static Tree review(HttpRequest http) {

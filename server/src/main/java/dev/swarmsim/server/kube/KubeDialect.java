@@ -1,6 +1,7 @@
 package dev.swarmsim.server.kube;
 
 import dev.swarmsim.kubernetes.api.ApiError;
+import dev.swarmsim.kubernetes.apiserver.ApiServer;
 import dev.swarmsim.kubernetes.apiserver.WatchCache;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.server.client.ApiDialect;
@@ -11,9 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** Conflicts and expired watches of the Kubernetes API. */
+/** Conflicts, expired watches, and failed and stale reads of the Kubernetes API. */
 public final class KubeDialect implements ApiDialect {
   @Override
   public boolean canConflict(HttpRequest write) {
@@ -55,12 +57,18 @@ public final class KubeDialect implements ApiDialect {
   }
 
   private static HttpRequest label(String path, String json) {
+    return mergePatch(
+        path, "{\"metadata\":{\"labels\":{\"swarmsim-conflict\":%s}}}".formatted(json));
+  }
+
+  /** Returns another client's patch. */
+  static HttpRequest mergePatch(String path, String json) {
     return new HttpRequest(
         "PATCH",
         path,
         Map.of(),
         Map.of("content-type", "application/merge-patch+json", "user-agent", "another-client"),
-        "{\"metadata\":{\"labels\":{\"swarmsim-conflict\":%s}}}".formatted(json));
+        json);
   }
 
   /** A JSON patch that tests the version fails with 422. */
@@ -92,5 +100,36 @@ public final class KubeDialect implements ApiDialect {
                       "ERROR", WatchCache.tooOld(after, after + 1).result().body().toString()));
               writer.end();
             }));
+  }
+
+  @Override
+  public boolean hasFound(HttpResponse response) {
+    return response.status() == 200
+        && !(response instanceof HttpResponse.Complete whole && whole.body().endsWith("[]}\n"));
+  }
+
+  /** A read from the cache does not reach etcd, but can time out in an overloaded server. */
+  @Override
+  public HttpResponse failure(HttpRequest read) {
+    return ResponseFormat.json(
+        read.parameter("resourceVersion").isPresent()
+            ? ApiServer.timeout()
+            : new ApiError(500, "", ApiServer.STORE_TIMEOUT).result());
+  }
+
+  /** Version 0 means "any". Without a version, a read is consistent. */
+  @Override
+  public boolean canBeStale(HttpRequest list) {
+    return list.parameter("resourceVersion").orElse("").equals("0") && !list.flag("continue");
+  }
+
+  @Override
+  public HttpRequest asOf(HttpRequest list, long revision) {
+    var query = new TreeMap<>(list.query());
+    query.put("resourceVersion", List.of(Long.toString(revision)));
+    query.put("resourceVersionMatch", List.of("Exact"));
+    // A list of any version has no pages.
+    query.remove("limit");
+    return new HttpRequest(list.method(), list.path(), query, list.headers(), list.body());
   }
 }

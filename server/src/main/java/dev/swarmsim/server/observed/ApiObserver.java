@@ -2,14 +2,13 @@ package dev.swarmsim.server.observed;
 
 import dev.swarmsim.server.http.HttpRequest;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Reads one cluster without changing it. Call it on the world's thread. */
 public interface ApiObserver {
   /**
-   * Describes a write or a watch; empty for a read, and for routine writes such as events and
-   * leases.
+   * Describes a request; empty if it is about no object or about an event, or opens a stream of a
+   * container.
    */
   Optional<ApiCall> describe(HttpRequest request);
 
@@ -24,9 +23,16 @@ public interface ApiObserver {
    */
   boolean isWorking();
 
-  /**
-   * Returns the identities of all volumes, with their names. A volume that is created again has a
-   * new identity.
-   */
-  Map<String, ObjectName> volumes();
+  /** Brings the log of effects up to date, and returns it. */
+  EffectLog effects();
+
+  /** Returns the revision of the store; 0 if its API cannot read an earlier one. */
+  default long revision() {
+    return 0;
+  }
+
+  /** Returns the request that lets a lease expire; empty if the lease has no holder. */
+  default Optional<HttpRequest> expiryOf(ObjectName lease) {
+    return Optional.empty();
+  }
 }

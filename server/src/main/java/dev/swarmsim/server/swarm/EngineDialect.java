@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Conflicts of the Engine API. Its streams have no versions. */
+/** Conflicts and failed reads of the Engine API. Its streams have no versions. */
 public final class EngineDialect implements ApiDialect {
   private static final String UPDATE = "/update";
 
@@ -50,5 +50,16 @@ public final class EngineDialect implements ApiDialect {
   public boolean isConflict(HttpResponse response) {
     return response instanceof HttpResponse.Complete whole
         && whole.body().contains("update out of sequence");
+  }
+
+  @Override
+  public boolean hasFound(HttpResponse response) {
+    return response.status() == 200
+        && !(response instanceof HttpResponse.Complete whole && whole.body().startsWith("[]"));
+  }
+
+  @Override
+  public HttpResponse failure(HttpRequest read) {
+    return HttpResponse.json(500, Json.compact(Map.of("message", "context deadline exceeded")));
   }
 }

@@ -12,6 +12,7 @@ import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.observed.ApiCall;
 import dev.swarmsim.server.observed.ApiObserver;
+import dev.swarmsim.server.observed.EffectLog;
 import dev.swarmsim.server.observed.ObjectName;
 import dev.swarmsim.server.observed.ObservedObject;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
@@ -26,6 +27,7 @@ import dev.swarmsim.simulator.json.NetworkJson;
 import dev.swarmsim.simulator.json.NodeJson;
 import dev.swarmsim.simulator.json.SecretJson;
 import dev.swarmsim.simulator.json.ServiceJson;
+import dev.swarmsim.simulator.swarm.SwarmCluster;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonException;
 import dev.swarmsim.simulator.text.json.JsonView;
@@ -47,6 +49,14 @@ public final class SwarmApiObserver implements ApiObserver {
   private static final Pattern ACTION = Pattern.compile("/([a-z]+?)s?(?:/(.+))?/([a-z]+)");
 
   private static final Pattern OBJECT = Pattern.compile("/([a-z]+?)s/(.+)");
+
+  /** The kind, and the object unless it is a list. */
+  private static final Pattern READ =
+      Pattern.compile(
+          "/(config|container|image|network|node|secret|service|task|volume)s(?:/(?!json$)(.+?))?(?:/json)?/?");
+
+  private static final Pattern STREAM =
+      Pattern.compile("/[a-z]+/.+/(logs|stats|export|archive|get|ws)");
   private static final Pattern NO_WRITE =
       Pattern.compile("/(auth|session|grpc)|/(containers|exec)/.+/(wait|attach|resize)");
   private static final List<ObjectKind<?>> KINDS =
@@ -58,12 +68,15 @@ public final class SwarmApiObserver implements ApiObserver {
           ObjectKind.CONFIG);
 
   private final SimStage stage;
+  private final EffectLog effects = new EffectLog();
+  private final SwarmEffects listener = new SwarmEffects(effects);
 
   /** The volumes that each node had when its Engine last ran. */
   private final Map<String, List<VolumeInfo>> volumes = new TreeMap<>();
 
   public SwarmApiObserver(SimStage stage) {
     this.stage = stage;
+    SwarmCluster.of(stage.cluster()).watchedBy(listener);
   }
 
   @Override
@@ -72,7 +85,9 @@ public final class SwarmApiObserver implements ApiObserver {
     Matcher object = OBJECT.matcher(path);
     Matcher action = ACTION.matcher(path);
     if (path.equals("/events")) {
-      return call(ApiCall.WATCH, "events", "");
+      return Optional.of(ApiCall.watch("events"));
+    } else if (request.method().equals("GET")) {
+      return read(path);
     } else if (!request.method().matches("POST|PUT|DELETE") || NO_WRITE.matcher(path).matches()) {
       return Optional.empty();
     } else if (request.method().equals("DELETE") && object.matches()) {
@@ -85,6 +100,18 @@ public final class SwarmApiObserver implements ApiObserver {
     }
     // "/build" and "/commit" remain.
     return call(path.substring(1), "image", "");
+  }
+
+  private Optional<ApiCall> read(String path) {
+    Matcher read = READ.matcher(path);
+    if (path.equals("/info") || path.equals("/swarm")) {
+      return call("get", path.substring(1), "");
+    } else if (!read.matches() || STREAM.matcher(path).matches()) {
+      return Optional.empty();
+    } else if (read.group(2) == null) {
+      return call("list", read.group(1) + "s", "");
+    }
+    return call("get", read.group(1), named(read.group(1), read.group(2)));
   }
 
   private static Optional<ApiCall> call(String verb, String kind, String name) {
@@ -270,7 +297,14 @@ public final class SwarmApiObserver implements ApiObserver {
   }
 
   @Override
-  public Map<String, ObjectName> volumes() {
+  public EffectLog effects() {
+    listener.pollVolumes(volumes());
+    engines().forEach(listener::pollContainers);
+    return effects;
+  }
+
+  /** Returns all named volumes by an id. A volume that is created again has another. */
+  private Map<String, ObjectName> volumes() {
     engines().forEach(engine -> volumes.put(engine.hostname(), engine.volumes().list()));
     var all = new TreeMap<String, ObjectName>();
     volumes.forEach(

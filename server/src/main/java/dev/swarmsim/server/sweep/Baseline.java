@@ -1,5 +1,6 @@
 package dev.swarmsim.server.sweep;
 
+import dev.swarmsim.server.observed.ApiCall;
 import dev.swarmsim.server.observed.ObjectName;
 import dev.swarmsim.server.observed.ObservedObject;
 import dev.swarmsim.simulator.text.Prose;
@@ -7,12 +8,12 @@ import dev.swarmsim.simulator.text.json.Json;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -56,6 +57,7 @@ final class Baseline {
 
   private final List<List<Rest>> runs;
   private final ChanceNames names;
+  private final List<EffectComparison> effects = new ArrayList<>();
 
   /** The fields that differ by chance, and whether they may also be absent. */
   private final Map<Field, Boolean> chance = new LinkedHashMap<>();
@@ -87,16 +89,19 @@ final class Baseline {
       }
     }
     learnCopies();
+    for (int phase = 0; phase < phases(); phase++) {
+      effects.add(new EffectComparison(rests(phase), names));
+    }
   }
 
   private static Set<ObjectName> namesIn(List<Rest> run) {
-    return run.stream()
-        .flatMap(
-            rest ->
-                Stream.concat(
-                    rest.objects().stream().map(ObservedObject::name),
-                    rest.requests().stream().map(request -> request.call().object())))
-        .collect(Collectors.toSet());
+    var all = new HashSet<ObjectName>();
+    for (Rest rest : run) {
+      rest.objects().forEach(object -> all.add(object.name()));
+      rest.requests().forEach(request -> all.add(request.call().object()));
+      rest.effects().keySet().forEach(effect -> all.add(effect.object()));
+    }
+    return all;
   }
 
   /**
@@ -164,8 +169,25 @@ final class Baseline {
     return pairs;
   }
 
-  List<List<Rest>> runs() {
-    return runs;
+  int phases() {
+    return runs.getFirst().size();
+  }
+
+  /** Returns the end of a phase in each run. */
+  List<Rest> rests(int phase) {
+    return runs.stream().map(run -> run.get(phase)).toList();
+  }
+
+  /** Returns the watches or reads with which every run waits for work after a phase. */
+  Set<ApiCall> routine(int phase) {
+    var common = new HashSet<>(rest(phase).routine());
+    rests(phase).forEach(rest -> common.retainAll(rest.routine()));
+    return common;
+  }
+
+  /** Returns the effects whose number is not compared. */
+  List<String> varyingEffects() {
+    return effects.stream().flatMap(EffectComparison::varying).distinct().sorted().toList();
   }
 
   ChanceNames names() {
@@ -199,21 +221,6 @@ final class Baseline {
     var clean = names.group(rest(phase).objects());
     var found = names.group(run.getLast().objects());
     var all = new ArrayList<Deviation>();
-    run.getLast().deletedVolumes().stream()
-        .map(names::of)
-        .sorted()
-        .filter(
-            volume ->
-                clean.containsKey(volume)
-                    && runs.stream()
-                        .flatMap(other -> other.get(phase).deletedVolumes().stream())
-                        .map(names::of)
-                        .noneMatch(volume::equals))
-        .forEach(
-            volume ->
-                all.add(
-                    new Deviation(
-                        Deviation.Kind.DELETED, volume.toString(), volume + " was deleted")));
     Stream.concat(clean.keySet().stream(), found.keySet().stream())
         .distinct()
         .forEach(
@@ -236,6 +243,7 @@ final class Baseline {
                     source.phase < phase ? "has changed" : "differs from " + source.field));
           }
         });
+    all.addAll(effects.get(phase).compare(run.getLast()));
     return all;
   }
 

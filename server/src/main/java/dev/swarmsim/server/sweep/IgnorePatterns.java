@@ -7,7 +7,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Removes the objects and fields that the user does not want compared. Thread-safe. */
+/**
+ * Removes the objects, fields and kinds of differences that the user does not want compared.
+ * Thread-safe.
+ */
 final class IgnorePatterns {
   private final List<String> patterns;
   private final Set<String> used = ConcurrentHashMap.newKeySet();
@@ -44,6 +47,25 @@ final class IgnorePatterns {
             .toList();
     used.addAll(matching);
     return !matching.isEmpty();
+  }
+
+  /** A kind is ignored for all objects by its name, and for some as {@code OBJECT:KIND}. */
+  boolean covers(Deviation deviation) {
+    String kind = deviation.kind().word();
+    for (String pattern : patterns) {
+      boolean matches =
+          pattern.equalsIgnoreCase(kind)
+              || (pattern.endsWith(":" + kind) && Wildcards.match(pattern, deviation.name()));
+      if (matches && deviation.kind().canBeIgnored()) {
+        used.add(pattern);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  List<String> used() {
+    return patterns.stream().filter(used::contains).toList();
   }
 
   List<String> unused() {

@@ -45,4 +45,9 @@ public interface Program {
   default List<String> notes() {
     return List.of();
   }
+
+  /** Returns a sentence on how it was run, which may explain why it fails without a fault. */
+  default Optional<String> hint() {
+    return Optional.empty();
+  }
 }

@@ -1,11 +1,18 @@
 package dev.swarmsim.server.sweep;
 
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
 /** The end of what a program has printed in one run, with the sweep's own notes. Thread-safe. */
 final class ProgramOutput {
   /** A program that prints more is stopped. */
   static final long MAX_CHARS = 64_000_000;
 
   private static final int KEPT_CHARS = 64 << 10;
+
+  private static final String NOTE = "[swarmsim: ";
+  private static final Pattern ERROR = Pattern.compile("(?i)error|exception|fatal|panic:|failed");
 
   private final StringBuilder tail = new StringBuilder();
   private long printed;
@@ -18,7 +25,7 @@ final class ProgramOutput {
   synchronized void note(String text) {
     print(
         (tail.isEmpty() || tail.charAt(tail.length() - 1) == '\n' ? "" : "\n")
-            + "[swarmsim: "
+            + NOTE
             + text
             + "]\n");
   }
@@ -29,5 +36,30 @@ final class ProgramOutput {
 
   synchronized String text() {
     return tail.toString();
+  }
+
+  /** Returns the last line of the latest start that names an error, or else its last line. */
+  synchronized String lastError() {
+    List<String> lines =
+        plainLines().reversed().stream().takeWhile(line -> !line.startsWith(NOTE)).toList();
+    return Stream.concat(lines.stream().filter(ERROR.asPredicate()), lines.stream())
+        .findFirst()
+        .orElse("")
+        .strip();
+  }
+
+  /** Returns the last lines. */
+  List<String> lastLines(int count) {
+    List<String> lines = plainLines();
+    return lines.subList(Math.max(0, lines.size() - count), lines.size());
+  }
+
+  /** Returns the lines without colours. Those of stack traces would push out the errors. */
+  private List<String> plainLines() {
+    return text()
+        .replaceAll("\\e\\[[0-9;]*m", "")
+        .lines()
+        .filter(line -> !line.isBlank() && !line.matches("\\s+at .*"))
+        .toList();
   }
 }

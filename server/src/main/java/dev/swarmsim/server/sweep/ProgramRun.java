@@ -1,6 +1,6 @@
 package dev.swarmsim.server.sweep;
 
-import dev.swarmsim.server.observed.ObservedObject;
+import dev.swarmsim.server.observed.ApiCall;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.steps.ExpectationWatch;
 import dev.swarmsim.simulator.cluster.steps.Ledger;
@@ -11,14 +11,17 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
 import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.time.EventQueue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
@@ -59,7 +62,7 @@ final class ProgramRun {
   private Optional<String> doubt = Optional.empty();
   private boolean fired;
   private boolean lastPhase;
-  private Rest now = new Rest(0, List.of(), Set.of(), List.of(), Set.of(), 0);
+  private Rest now = Rest.EMPTY;
 
   ProgramRun(
       Setup setup,
@@ -73,7 +76,9 @@ final class ProgramRun {
     this.cluster = cluster;
     this.traffic =
         new ProgramTraffic(
-            cluster, setup.trial(), call -> setup.baseline().orElseThrow().names().of(call));
+            cluster,
+            setup.trial(),
+            call -> setup.baseline().map(clean -> clean.names().of(call)).orElse(call));
     this.waiting =
         new Waiting(
             setup.mode(),
@@ -84,6 +89,7 @@ final class ProgramRun {
         new Supervisor(
             program,
             setup.mode(),
+            setup.trial().map(SweepTrial::fault),
             cluster,
             traffic,
             output,
@@ -136,8 +142,23 @@ final class ProgramRun {
         doubt,
         waiting.wasSlow(),
         supervisor.isDone(),
-        RunOutcome.lastLines(output.text()),
+        supervisor.hasExited(),
+        obstacles(),
+        RunOutcome.lastLines(output),
         directory);
+  }
+
+  private List<String> obstacles() {
+    var clauses = new ArrayList<String>();
+    List<String> forbidden = cluster.ask(stage -> traffic.forbidden());
+    if (!forbidden.isEmpty()) {
+      clauses.add("it was forbidden to " + Prose.list(forbidden));
+    }
+    List<String> leases = supervisor.resumption().awaitedLeases();
+    if (!leases.isEmpty()) {
+      clauses.add("it asked for " + Prose.list(leases) + ", but never became the holder");
+    }
+    return clauses;
   }
 
   private void play(long fromNanos, long toNanos) throws IOException, InterruptedException {
@@ -151,15 +172,41 @@ final class ProgramRun {
     }
     long endNanos = cluster.ask(SimStage::nowNanos) + toNanos - fromNanos;
     cluster.run(stage -> traffic.beginPhase(fromNanos));
+    supervisor.expect(routine());
     if (fromNanos > 0) {
       runSteps(fromNanos);
     } else if (deviations.isEmpty()) {
       testExpectations(0);
       // The prepared objects are no change by the program.
       now = read();
+      settings.account().ifPresent(cluster::actAs);
       supervisor.start();
     }
     waiting.stepsEnded();
+    boolean rested = awaitRest(endNanos);
+    boolean restarts =
+        setup
+            .trial()
+            .filter(trial -> trial.restartNanos().equals(OptionalLong.of(fromNanos)))
+            .isPresent();
+    if (restarts && deviations.isEmpty()) {
+      supervisor.close();
+      cluster.run(stage -> traffic.restartAtRest());
+      supervisor.restart("killed at rest");
+      rested = awaitRest(endNanos);
+    }
+    if (rested) {
+      rests.add(now);
+      testExpectations(toNanos);
+    }
+  }
+
+  /**
+   * Waits for a rest, and adds its differences. Returns false if the run has failed before.
+   *
+   * @param endNanos the virtual time of the next steps
+   */
+  private boolean awaitRest(long endNanos) throws IOException, InterruptedException {
     while (deviations.isEmpty()) {
       tick();
       if (deviations.isEmpty() && isQuiet()) {
@@ -169,13 +216,12 @@ final class ProgramRun {
         long skipNanos = waiting.nextSkipNanos(gapNanos, matches, clusterState());
         if (skipNanos == 0) {
           deviations.addAll(differences);
-          rests.add(now);
-          testExpectations(toNanos);
-          return;
+          return true;
         }
         skip(skipNanos);
       }
     }
+    return false;
   }
 
   private void runSteps(long atNanos) throws IOException, InterruptedException {
@@ -252,7 +298,7 @@ final class ProgramRun {
     Rest before = now;
     now = read();
     Waiting.ClusterState state = clusterState();
-    boolean changed = !now.objects().equals(before.objects());
+    boolean changed = now.differsFrom(before);
     Optional<Waiting.Timeout> timeout =
         waiting.endTick(nowNanos, writeSince(before), changed, state);
     limitWrites();
@@ -261,25 +307,19 @@ final class ProgramRun {
     }
     if (state.watchBehind() && isTimeToRelease()) {
       cluster.run(stage -> traffic.release());
+      waiting.faultFired(System.nanoTime());
     }
     if (traffic.hasFired() && !fired) {
       fired = true;
       waiting.faultFired(System.nanoTime());
     }
-    if (!deviations.isEmpty()) {
+    if (!deviations.isEmpty() || timeout.isPresent()) {
       deviations.addAll(differences());
     }
   }
 
   private Rest read() {
-    return cluster.ask(
-        stage -> {
-          List<ObservedObject> objects = ignored.without(cluster.observer().objects());
-          if (!objects.equals(now.objects())) {
-            traffic.objectsChanged();
-          }
-          return traffic.rest(objects);
-        });
+    return cluster.ask(stage -> traffic.rest(now, ignored));
   }
 
   private Waiting.ClusterState clusterState() {
@@ -300,7 +340,7 @@ final class ProgramRun {
   private void limitWrites() {
     int maxWrites =
         Math.min(
-            ProgramTraffic.MAX_WRITES,
+            RequestLog.MAX_REQUESTS,
             setup
                 .baseline()
                 .map(clean -> 100 + 10 * clean.rest(rests.size()).writes())
@@ -313,7 +353,7 @@ final class ProgramRun {
                   maxWrites,
                   now.requests().stream()
                       .map(Rest.Request::call)
-                      .filter(call -> !call.isWatch())
+                      .filter(ApiCall::isWrite)
                       .toList()
                       .getLast()));
     }
@@ -327,6 +367,7 @@ final class ProgramRun {
               "never connects",
               "it sent no request within %s; it must take its server from KUBECONFIG or DOCKER_HOST"
                   .formatted(limit));
+      case RESUMPTION -> notResumed(limit);
       case END_OF_SCRIPT -> stuck("hangs", "it did not end within " + limit);
       case REST_OF_PROGRAM ->
           restless(RESTLESS, "after " + limit + " it still changes the cluster", before);
@@ -335,6 +376,22 @@ final class ProgramRun {
               "runs on a cluster that keeps changing",
               "after " + limit + " objects still change without a write; ignore them",
               before);
+    }
+  }
+
+  /**
+   * A program that leaves wrong objects for that long has failed, unless it waits for its lease.
+   */
+  private void notResumed(String limit) {
+    if (supervisor.resumption().awaitsLease() || differences().isEmpty()) {
+      doubt =
+          Optional.of(
+              "the restarted program has not resumed its work, so the trial has tested nothing");
+      deviations.add(
+          new Deviation(
+              Deviation.Kind.NOT_RESUMED,
+              "",
+              "within " + limit + ", " + supervisor.resumption().shortfall()));
     }
   }
 
@@ -350,9 +407,13 @@ final class ProgramRun {
   }
 
   private boolean isTimeToRelease() {
+    boolean manyWrites = now.writes() > 10 + 2 * cleanRest().writes();
+    if (traffic.isStale()) {
+      return waiting.hasLaggedEnough(manyWrites);
+    }
     return setup.trial().orElseThrow().fault() == SweepFault.BREAK_WATCH
         || waiting.releasesWatch(
-            now.writes() > 10 + 2 * cleanRest().writes(),
+            manyWrites,
             () ->
                 !lastPhase
                     && cluster.ask(stage -> traffic.due().isPresent())
@@ -361,12 +422,17 @@ final class ProgramRun {
 
   private boolean isQuiet() {
     if (setup.baseline().isEmpty()) {
-      return waiting.isQuietInCleanRun(!now.watches().isEmpty());
+      return waiting.isQuietInCleanRun(now.routine().stream().anyMatch(ApiCall::isWatch));
+    } else if (traffic.isStale()) {
+      return false;
     }
     boolean watchesAsUsual =
-        !cluster.ask(stage -> traffic.isBehind())
-            && now.watches().containsAll(cleanRest().watches());
-    return waiting.isQuietInTrial(() -> !differences().isEmpty(), watchesAsUsual, lastPhase);
+        !cluster.ask(stage -> traffic.isBehind()) && now.routine().containsAll(routine());
+    return waiting.isQuietInTrial(this::awaitsRepair, watchesAsUsual, lastPhase);
+  }
+
+  private boolean awaitsRepair() {
+    return differences().stream().anyMatch(one -> !one.kind().isIrreparable());
   }
 
   /** Returns how the present phase ends without a fault. */
@@ -374,11 +440,21 @@ final class ProgramRun {
     return setup.baseline().orElseThrow().rest(rests.size());
   }
 
+  /** Returns the watches or reads with which the program waits for work after the present phase. */
+  private Set<ApiCall> routine() {
+    var calls = new HashSet<ApiCall>();
+    setup.baseline().ifPresent(clean -> calls.addAll(clean.routine(rests.size())));
+    calls.removeIf(call -> ignored.includes(call.toString()));
+    return calls;
+  }
+
   private List<Deviation> differences() {
-    return setup
-        .baseline()
-        .map(clean -> clean.compare(Stream.concat(rests.stream(), Stream.of(now)).toList()))
-        .orElse(List.of());
+    var all = new ArrayList<Deviation>();
+    List<Rest> run = Stream.concat(rests.stream(), Stream.of(now)).toList();
+    setup.baseline().ifPresent(clean -> all.addAll(clean.compare(run)));
+    supervisor.crash().ifPresent(all::add);
+    all.removeIf(ignored::covers);
+    return all;
   }
 
   private void skip(long nanos) {

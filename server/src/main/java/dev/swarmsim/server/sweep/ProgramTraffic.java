@@ -1,24 +1,26 @@
 package dev.swarmsim.server.sweep;
 
+import dev.swarmsim.server.client.ApiDialect;
 import dev.swarmsim.server.client.ClientFault;
 import dev.swarmsim.server.client.ClientNetwork;
 import dev.swarmsim.server.client.OpenStream;
 import dev.swarmsim.server.client.QuorumOutage;
-import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.observed.ApiCall;
-import dev.swarmsim.server.observed.ObjectName;
+import dev.swarmsim.server.observed.EffectLog;
+import dev.swarmsim.server.observed.ObjectEffect;
 import dev.swarmsim.server.observed.ObservedObject;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -28,78 +30,35 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Records the program's requests in one run, and injects the trial's fault. Call it on the world's
- * thread, unless a method says otherwise.
+ * Passes the program's requests to the cluster of one run, and injects the trial's fault. Call it
+ * on the world's thread, unless a method says otherwise.
  */
 final class ProgramTraffic {
-  /** The most writes in one phase that are recorded. */
-  static final int MAX_WRITES = 10_000;
-
-  /**
-   * A write with the hash of its content. A loop that sends the same write again and again has one.
-   */
-  private record Content(ApiCall call, int hash) {}
+  private static final int MAX_FORBIDDEN = 100;
 
   private record Watch(Rest.Request request, OpenStream stream, long writesBefore) {}
 
   private final SweptCluster cluster;
   private final Optional<SweepTrial> trial;
   private final UnaryOperator<ApiCall> names;
-  private final List<Rest.Request> writes = new ArrayList<>();
-  private final Set<Content> contents = new HashSet<>();
   private final List<Watch> watches = new ArrayList<>();
-  private final Set<Rest.Request> delivering = new LinkedHashSet<>();
-  private final Set<ObjectName> deletedVolumes = new HashSet<>();
+  private final SortedSet<String> forbidden = new TreeSet<>();
   private final AtomicInteger accepted = new AtomicInteger();
   private final AtomicBoolean sentWrite = new AtomicBoolean();
-  private Map<String, ObjectName> volumes = Map.of();
+
+  /** The watches whose events are held back. */
+  private final Set<ApiCall> held = new HashSet<>();
+
+  private RequestLog requests = new RequestLog();
   private long phaseNanos;
-  private int usefulWrites;
   private int occurrences;
-  private boolean holding;
   private long outageEndsNanos;
+
+  /** The revision at which the cache of {@link SweepFault#RESTART_STALE} has stopped. */
+  private OptionalLong staleRevision = OptionalLong.empty();
+
+  private volatile boolean stale;
   private volatile boolean fired;
-
-  /** The requests of one start of the program. Thread-safe. */
-  final class Connection implements HttpHandler {
-    private volatile boolean used;
-    private volatile boolean dead;
-    private final CompletableFuture<HttpResponse> hungUp = new CompletableFuture<>();
-
-    boolean isUsed() {
-      return used;
-    }
-
-    /**
-     * Returns whether the program counts as killed. None of its requests arrives or fails any more.
-     */
-    boolean isDead() {
-      return dead;
-    }
-
-    void close() {
-      dead = true;
-    }
-
-    /** Fails the requests that wait, and all later ones. */
-    void hangUp() {
-      hungUp.complete(HttpResponse.hangUp());
-      cluster.network().streams().forEach(OpenStream::abort);
-    }
-
-    @Override
-    public CompletableFuture<HttpResponse> handle(HttpRequest request) {
-      used = true;
-      return cluster
-          .live()
-          .enterAsync(
-              stage -> dead ? new CompletableFuture<HttpResponse>() : forward(stage, request, this))
-          .thenCompose(
-              response ->
-                  dead ? new CompletableFuture<>() : CompletableFuture.completedFuture(response))
-          .applyToEither(hungUp, response -> response);
-    }
-  }
 
   /**
    * @param names replaces the generated names in a call
@@ -112,35 +71,125 @@ final class ProgramTraffic {
 
   void beginPhase(long nanos) {
     phaseNanos = nanos;
-    writes.clear();
-    contents.clear();
-    delivering.clear();
-    deletedVolumes.clear();
+    requests = new RequestLog();
     accepted.set(0);
-    usefulWrites = 0;
-    holding |= due().filter(one -> one.call().isWatch()).isPresent();
+    cluster.observer().effects().rested();
+    cluster.observer().effects().clearCounts();
+    if (due()
+        .filter(one -> one.fault() == SweepFault.RESTART_STALE && one.call().isEmpty())
+        .isPresent()) {
+      stopCache();
+    }
+    due().flatMap(SweepTrial::call).filter(ApiCall::isWatch).ifPresent(held::add);
     watches.replaceAll(watch -> new Watch(watch.request, watch.stream, watch.stream.writes()));
     hold();
   }
 
-  /** Returns the trial if its fault belongs to this phase. */
+  /** Returns the trial if its request belongs to this phase. */
   Optional<SweepTrial> due() {
     return trial.filter(one -> one.phaseNanos() == phaseNanos);
   }
 
-  private CompletableFuture<HttpResponse> forward(
-      SimStage stage, HttpRequest request, Connection connection) {
-    Optional<ApiCall> call = cluster.observer().describe(request);
-    boolean newWrite = call.filter(one -> !one.isWatch() && recordWrite(one, request)).isPresent();
-    Optional<SweepFault> fault =
-        due()
-            .filter(
-                one ->
-                    newWrite
-                        && one.call().equals(names.apply(call.get()))
-                        && ++occurrences == one.occurrence())
-            .map(SweepTrial::fault);
-    if (fault.filter(one -> one.onNetwork().takesQuorum()).isPresent()) {
+  /** Counts a new request, and returns the trial's fault if it is the trial's request. */
+  private Optional<SweepFault> faultOf(ApiCall call) {
+    if (due().flatMap(SweepTrial::call).equals(Optional.of(names.apply(call)))) {
+      occurrences++;
+      return due().filter(one -> one.occurrence() == occurrences).map(SweepTrial::fault);
+    }
+    return Optional.empty();
+  }
+
+  CompletableFuture<HttpResponse> forward(
+      SimStage stage, HttpRequest request, ProgramConnection from) {
+    Optional<ApiCall> described = cluster.observer().describe(request);
+    if (described.isEmpty()) {
+      return cluster.send(stage, request);
+    }
+    ApiCall call = described.get();
+    CompletableFuture<HttpResponse> pending;
+    if (call.isLease()) {
+      pending = cluster.send(stage, request);
+    } else if (call.isWatch()) {
+      pending = watch(stage, call, request);
+    } else if (call.isRead()) {
+      pending = read(stage, call, request);
+    } else {
+      pending = write(stage, call, request, from);
+    }
+    return pending.thenApply(
+        response -> {
+          from.resumption().responded(names.apply(call), response.status());
+          if (response.status() == 403 && forbidden.size() < MAX_FORBIDDEN) {
+            forbidden.add(names.apply(call).toString());
+          }
+          return response;
+        });
+  }
+
+  private CompletableFuture<HttpResponse> watch(SimStage stage, ApiCall call, HttpRequest request) {
+    if (fails(new Rest.Request(call.opening(), false), request, false)) {
+      return CompletableFuture.completedFuture(cluster.dialect().failure(request));
+    }
+    var listener =
+        new ClientNetwork.Listener() {
+          @Override
+          public void opened(OpenStream stream) {
+            watches.add(
+                new Watch(new Rest.Request(call, cluster.dialect().canExpire(request)), stream, 0));
+            hold();
+          }
+        };
+    return cluster.send(stage, request, Optional.empty(), listener);
+  }
+
+  private CompletableFuture<HttpResponse> read(SimStage stage, ApiCall call, HttpRequest request) {
+    ApiDialect api = cluster.dialect();
+    var read = new Rest.Request(call, call.isList() && api.canBeStale(request));
+    if (stale && read.versioned()) {
+      held.add(ApiCall.watch(call.object().kind()));
+      return cluster
+          .send(stage, api.asOf(request, staleRevision.orElseThrow()))
+          .thenApply(
+              response -> {
+                if (response.status() == 200) {
+                  fired = true;
+                }
+                return response;
+              });
+    }
+    return cluster
+        .send(stage, request)
+        .thenApply(
+            response ->
+                fails(read, request, api.hasFound(response)) ? api.failure(request) : response);
+  }
+
+  /** Records a read, and returns whether the trial lets it fail. */
+  private boolean fails(Rest.Request read, HttpRequest request, boolean found) {
+    if (requests.addRead(read, request, found) && faultOf(read.call()).isPresent()) {
+      fired = true;
+      return true;
+    }
+    return false;
+  }
+
+  private CompletableFuture<HttpResponse> write(
+      SimStage stage, ApiCall call, HttpRequest request, ProgramConnection from) {
+    sentWrite.set(true);
+    // The Engines' objects are polled, and this write may remove one.
+    EffectLog effects = cluster.observer().effects();
+    if (!requests.addWrite(
+        new Rest.Request(call, cluster.dialect().canConflict(request)), request)) {
+      return cluster.send(stage, request);
+    }
+    Optional<SweepFault> fault = faultOf(call);
+    Optional<ClientFault> onNetwork = fault.flatMap(SweepFault::onNetwork);
+    boolean conflicts = fault.equals(Optional.of(SweepFault.CONFLICT));
+    if (conflicts) {
+      effects.suspend(call.object());
+    } else if (fault.equals(Optional.of(SweepFault.RESTART_STALE))) {
+      stopCache();
+    } else if (onNetwork.filter(ClientFault::takesQuorum).isPresent()) {
       // Afterwards the managers need time to reconnect and to elect a leader.
       outageEndsNanos = stage.nowNanos() + QuorumOutage.NANOS + TimeUnit.SECONDS.toNanos(15);
     }
@@ -149,83 +198,61 @@ final class ProgramTraffic {
           @Override
           public void fired() {
             if (fault.orElseThrow().kills()) {
-              connection.close();
+              from.close();
             }
             fired = true;
           }
-
-          @Override
-          public void opened(OpenStream stream) {
-            call.filter(ApiCall::isWatch)
-                .ifPresent(
-                    watch -> {
-                      watches.add(
-                          new Watch(
-                              new Rest.Request(watch, cluster.dialect().canExpire(request)),
-                              stream,
-                              0));
-                      hold();
-                    });
-          }
         };
     return cluster
-        .network()
-        .send(
-            request,
-            cluster.manager(stage, fault.equals(Optional.of(SweepFault.LOSE_QUORUM))),
-            cluster.dialect(),
-            fault.map(SweepFault::onNetwork),
-            listener)
+        .send(stage, request, onNetwork, listener)
         .thenApply(
             response -> {
-              accepted.addAndGet(newWrite && response.status() < 300 ? 1 : 0);
+              accepted.addAndGet(response.status() < 300 ? 1 : 0);
+              if (conflicts) {
+                effects.resume();
+              }
               return response;
             });
   }
 
-  private boolean recordWrite(ApiCall call, HttpRequest request) {
-    sentWrite.set(true);
-    noteVolumes();
-    // Equal requests for an object without a name each create another one.
-    boolean unnamed =
-        call.verb().equals("create")
-            && (call.object().name().isEmpty() || call.object().name().endsWith("*"));
-    return writes.size() < MAX_WRITES
-        && (unnamed
-            || contents.add(new Content(call, Objects.hash(request.body(), request.query()))))
-        && writes.add(new Rest.Request(call, cluster.dialect().canConflict(request)));
+  private void stopCache() {
+    staleRevision = OptionalLong.of(cluster.observer().revision());
   }
 
-  private void noteVolumes() {
-    Map<String, ObjectName> now = cluster.observer().volumes();
-    volumes.entrySet().stream()
-        .filter(old -> !now.containsKey(old.getKey()))
-        .forEach(old -> deletedVolumes.add(old.getValue()));
-    volumes = now;
+  /** Notes that the trial restarts the program now, while it is at rest. */
+  void restartAtRest() {
+    cluster.observer().effects().rested();
+    stale = staleRevision.isPresent();
+    fired = trial.orElseThrow().fault() == SweepFault.RESTART;
   }
 
-  private Stream<OpenStream> held() {
-    return watches.stream()
-        .filter(watch -> holding && watch.request.call().equals(trial.orElseThrow().call()))
-        .map(Watch::stream);
+  private Stream<OpenStream> heldStreams() {
+    return watches.stream().filter(watch -> held.contains(watch.request.call())).map(Watch::stream);
   }
 
   private void hold() {
-    held().forEach(stream -> cluster.network().inject(ClientFault.LAG_WATCH, stream));
+    heldStreams().forEach(stream -> cluster.network().inject(ClientFault.LAG_WATCH, stream));
   }
 
-  /** Returns whether the trial's watch has events that the program has not received. */
+  /** Returns whether the program lists from an old cache. Any thread may ask. */
+  boolean isStale() {
+    return stale;
+  }
+
+  /** Returns whether the trial keeps changes from the program. */
   boolean isBehind() {
-    return held().anyMatch(OpenStream::isBehind);
+    return stale || heldStreams().anyMatch(OpenStream::isBehind);
   }
 
-  /** Breaks, expires or resumes the watch that is behind. */
+  /** Breaks, expires or resumes the watches that are behind. An old cache catches up. */
   void release() {
-    held()
-        .forEach(
-            stream -> cluster.network().inject(trial.orElseThrow().fault().onNetwork(), stream));
-    holding = false;
-    fired = true;
+    ClientFault ending = trial.orElseThrow().fault().onNetwork().orElse(ClientFault.RESUME_WATCH);
+    heldStreams().forEach(stream -> cluster.network().inject(ending, stream));
+    held.clear();
+    if (!stale) {
+      fired = true;
+    }
+    stale = false;
   }
 
   /** Returns whether the program has sent any write since the last call. Any thread may ask. */
@@ -244,32 +271,38 @@ final class ProgramTraffic {
         < outageEndsNanos + (stage.facts().writable() ? 0 : 2 * QuorumOutage.NANOS);
   }
 
-  /**
-   * Notes that the objects have changed. Of the writes after the last change, such as heartbeats,
-   * only the first of each kind is tried.
-   */
-  void objectsChanged() {
-    usefulWrites = writes.size();
+  /** Returns the requests that the cluster has rejected as forbidden. */
+  List<String> forbidden() {
+    return List.copyOf(forbidden);
   }
 
-  /** Returns the phase as it would end now. */
-  Rest rest(List<ObservedObject> objects) {
-    noteVolumes();
-    watches.stream()
-        .filter(watch -> watch.stream.writes() > watch.writesBefore)
-        .forEach(watch -> delivering.add(watch.request));
+  /**
+   * Returns the phase as it would end now.
+   *
+   * @param previous the last result
+   */
+  Rest rest(Rest previous, IgnorePatterns ignored) {
+    List<ObservedObject> objects = ignored.without(cluster.observer().objects());
+    Map<ObjectEffect, ObjectEffect.Count> effects = cluster.observer().effects().counts();
+    effects.keySet().removeIf(effect -> ignored.includes(effect.object().toString()));
+    if (!objects.equals(previous.objects())) {
+      requests.objectsChanged();
+    }
+    for (Watch watch : watches) {
+      if (watch.stream.writes() > watch.writesBefore) {
+        requests.addWatch(watch.request);
+      }
+    }
     Set<OpenStream> open = Set.copyOf(cluster.network().streams());
     watches.removeIf(watch -> !open.contains(watch.stream));
-    var requests = new ArrayList<>(writes.subList(0, usefulWrites));
-    var seen = new HashSet<>(requests);
-    writes.stream().skip(usefulWrites).filter(seen::add).forEach(requests::add);
-    requests.addAll(delivering);
+    Set<ApiCall> watched =
+        watches.stream().map(watch -> watch.request.call()).collect(Collectors.toSet());
     return new Rest(
         phaseNanos,
         objects,
-        Set.copyOf(deletedVolumes),
-        requests,
-        watches.stream().map(watch -> watch.request.call()).collect(Collectors.toSet()),
+        effects,
+        requests.requests(),
+        watched.isEmpty() ? requests.polls() : watched,
         accepted.get());
   }
 }

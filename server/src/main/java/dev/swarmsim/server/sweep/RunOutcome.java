@@ -2,9 +2,11 @@ package dev.swarmsim.server.sweep;
 
 import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +18,8 @@ import java.util.stream.Stream;
  * @param doubt why the deviations say nothing about the program
  * @param slow whether the program paused for longer than the patience before it changed something
  * @param ended whether the program ended with success
+ * @param exited whether a controller ended by itself for a good reason, and was restarted
+ * @param obstacles clauses about what has hindered the program, such as a missing permission
  * @param directory has its journal and its output
  */
 record RunOutcome(
@@ -25,6 +29,8 @@ record RunOutcome(
     Optional<String> doubt,
     boolean slow,
     boolean ended,
+    boolean exited,
+    List<String> obstacles,
     List<String> lastOutput,
     Path directory) {
   private static final int MAX_DETAILS = 12;
@@ -33,11 +39,26 @@ record RunOutcome(
     return !deviations.isEmpty();
   }
 
+  boolean has(Predicate<Deviation.Kind> kind) {
+    return deviations.stream().map(Deviation::kind).anyMatch(kind);
+  }
+
+  /** Returns the lines about its deviations, and about the obstacles that may explain them. */
+  List<String> explanation() {
+    var lines = new ArrayList<>(details(deviations));
+    lines.addAll(obstacles);
+    return lines;
+  }
+
   static List<String> details(List<Deviation> deviations) {
     List<String> all =
-        deviations.stream()
+        Deviation.withoutImplied(deviations).stream()
             .sorted(Comparator.comparing(Deviation::kind))
-            .map(Deviation::detail)
+            .map(
+                one ->
+                    one.kind().isHistory()
+                        ? "[" + one.kind().word() + "] " + one.detail()
+                        : one.detail())
             .filter(line -> !line.isEmpty())
             .map(RunOutcome::shortened)
             .toList();
@@ -49,22 +70,8 @@ record RunOutcome(
             .toList();
   }
 
-  /**
-   * Returns the last lines of an output, without colours. Those of stack traces would push out the
-   * errors.
-   */
-  static List<String> lastLines(String output) {
-    return output
-        .replaceAll("\\e\\[[0-9;]*m", "")
-        .lines()
-        .filter(line -> !line.isBlank() && !line.matches("\\s+at .*"))
-        .toList()
-        .reversed()
-        .stream()
-        .limit(MAX_DETAILS)
-        .map(RunOutcome::shortened)
-        .toList()
-        .reversed();
+  static List<String> lastLines(ProgramOutput output) {
+    return output.lastLines(MAX_DETAILS).stream().map(RunOutcome::shortened).toList();
   }
 
   private static String shortened(String line) {

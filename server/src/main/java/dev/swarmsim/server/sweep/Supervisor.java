@@ -1,8 +1,13 @@
 package dev.swarmsim.server.sweep;
 
+import dev.swarmsim.server.client.ClientFault;
+import dev.swarmsim.server.observed.ApiCall;
+import dev.swarmsim.server.observed.ObjectName;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -28,8 +33,15 @@ final class Supervisor implements AutoCloseable {
   enum State {
     /** It runs, but has not yet sent a request. */
     STARTING,
+    /** A restarted controller has connected, but has not taken up its work. */
+    RESUMING,
     CONNECTED,
     STOPPED;
+
+    /** Returns whether it cannot be at rest, however long it changes nothing. */
+    boolean isOnItsWay() {
+      return this == STARTING || this == RESUMING;
+    }
 
     boolean isRunning() {
       return this != STOPPED;
@@ -38,32 +50,46 @@ final class Supervisor implements AutoCloseable {
 
   private final Program program;
   private final Mode mode;
+  private final Optional<SweepFault> fault;
   private final SweptCluster cluster;
   private final ProgramTraffic traffic;
   private final ProgramOutput output;
   private final Runnable onStart;
+  private final Set<ObjectName> formerLeases = new HashSet<>();
+  private Set<ApiCall> routine = Set.of();
+  private Optional<Deviation> crash = Optional.empty();
+  private boolean exited;
   private Optional<Program.Running> running = Optional.empty();
-  private ProgramTraffic.Connection connection;
+  private ProgramConnection connection;
+  private Resumption resumption = new Resumption(Set.of(), Set.of());
   private int starts;
   private boolean done;
 
   Supervisor(
       Program program,
       Mode mode,
+      Optional<SweepFault> fault,
       SweptCluster cluster,
       ProgramTraffic traffic,
       ProgramOutput output,
       Runnable onStart) {
     this.program = program;
     this.mode = mode;
+    this.fault = fault;
     this.cluster = cluster;
     this.traffic = traffic;
     this.output = output;
     this.onStart = onStart;
   }
 
+  /** Sets the watches or reads by which each further start shows that it has resumed its work. */
+  void expect(Set<ApiCall> calls) {
+    routine = calls;
+  }
+
   void start() throws IOException {
-    connection = traffic.new Connection();
+    resumption = new Resumption(routine, formerLeases);
+    connection = new ProgramConnection(cluster, traffic, resumption);
     starts++;
     running = Optional.of(program.start(cluster.listen(connection), output::print));
     onStart.run();
@@ -101,23 +127,52 @@ final class Supervisor implements AutoCloseable {
     } else if (!traffic.hasFired() && !cluster.ask(stage -> traffic.isBehind())) {
       return stuck("ends with exit code " + code, "");
     } else if (starts == MAX_STARTS) {
-      // The last line tells different causes apart.
-      String error = output.text().strip().lines().reduce("", (earlier, later) -> later);
       return stuck(
           "fails each time that it is started again",
-          "exit code %d at start %d: %s".formatted(code, starts, error));
+          "exit code %d at start %d: %s".formatted(code, starts, output.lastError()));
     } else {
+      if (mode == Mode.CONTROLLER) {
+        judgeExit(code);
+      }
       restart("exit code " + code);
     }
     return Optional.empty();
   }
 
-  private void restart(String why) throws IOException {
+  /**
+   * A controller that ends has crashed, with two exceptions that client-go and controller-runtime
+   * prescribe: it exits if it cannot renew its lease, and if it cannot read what it needs to start.
+   */
+  private void judgeExit(int code) {
+    boolean lostQuorum =
+        fault.flatMap(SweepFault::onNetwork).filter(ClientFault::takesQuorum).isPresent();
+    boolean lostLease = lostQuorum && !resumption.writtenLeases().isEmpty();
+    boolean couldNotStart =
+        fault.equals(Optional.of(SweepFault.FAIL_READ)) && !resumption.hasRoutine();
+    if (starts == 1 && (lostLease || couldNotStart)) {
+      exited = true;
+    } else if (crash.isEmpty()) {
+      String error = output.lastError();
+      crash =
+          Optional.of(
+              new Deviation(
+                  Deviation.Kind.CRASHED,
+                  "",
+                  "exit code " + code + (error.isEmpty() ? "" : ": " + error)));
+    }
+  }
+
+  void restart(String why) throws IOException {
     close();
     output.note(why + "; started again");
     cluster.live().skip(mode == Mode.SCRIPT ? RERUN_NANOS : 0).join();
     while (cluster.ask(traffic::isInOutage)) {
       cluster.live().skip(TimeUnit.SECONDS.toNanos(1)).join();
+    }
+    for (ObjectName lease : resumption.writtenLeases()) {
+      if (mode == Mode.CONTROLLER && cluster.expire(lease)) {
+        formerLeases.add(lease);
+      }
     }
     start();
   }
@@ -130,7 +185,29 @@ final class Supervisor implements AutoCloseable {
     if (running.isEmpty()) {
       return State.STOPPED;
     }
-    return connection.isUsed() ? State.CONNECTED : State.STARTING;
+    if (!connection.isUsed()) {
+      return State.STARTING;
+    }
+    if (mode != Mode.CONTROLLER || starts == 1) {
+      return State.CONNECTED;
+    }
+    // In an old cache, the objects that lead to a part of its routine may not exist.
+    boolean works = resumption.hasRoutine() || (traffic.isStale() && traffic.hasFired());
+    return works && !resumption.awaitsLease() ? State.CONNECTED : State.RESUMING;
+  }
+
+  Resumption resumption() {
+    return resumption;
+  }
+
+  /** Returns the first crash of a controller. */
+  Optional<Deviation> crash() {
+    return crash;
+  }
+
+  /** Returns whether a controller has ended by itself for a good reason. */
+  boolean hasExited() {
+    return exited;
   }
 
   /** Returns whether it has ended with success. */

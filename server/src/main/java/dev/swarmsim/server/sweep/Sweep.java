@@ -5,7 +5,6 @@ import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.Wildcards;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,6 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,7 +41,7 @@ public final class Sweep {
   private final Program program;
   private final SweepSettings settings;
   private final IgnorePatterns ignored;
-  private final List<String> notes = new ArrayList<>();
+  private final SweepNotes notes = new SweepNotes();
   private final Map<String, String> files = new ConcurrentHashMap<>();
 
   /** The directories of runs that the result does not name. */
@@ -70,6 +70,11 @@ public final class Sweep {
     reject(scenario.steps().stream().anyMatch(step -> step.when().isPresent()), "when");
     reject(
         scenario.steps().stream().anyMatch(step -> step.action() instanceof Action.Skip), "skip");
+    if (settings.account().isPresent() && !scenario.orchestrator().has(Capability.KUBERNETES_API)) {
+      throw new SweepException(
+          "only Kubernetes has service accounts, and this cluster is a swarm; sweep it without an"
+              + " account");
+    }
     this.scenario = scenario;
     this.program = program;
     this.settings = settings;
@@ -94,7 +99,7 @@ public final class Sweep {
   public SweepResult run(Progress progress) throws InterruptedException {
     try {
       SweepResult result = sweep(progress);
-      notes.addAll(program.notes()); // The result holds this list.
+
       Stream.concat(result.failures().stream(), result.undecided().stream())
           .forEach(finding -> finding.journal().ifPresent(disposable::remove));
       return result;
@@ -105,6 +110,7 @@ public final class Sweep {
 
   private SweepResult sweep(Progress progress) throws InterruptedException {
     RunOutcome first = firstRun();
+    first.obstacles().forEach(clause -> notes.add("Even without a fault, " + clause));
     List<RunOutcome> clean = withOtherSeeds(first);
     if (!disagreements(clean).isEmpty() && jobs > 1) {
       jobs = 1;
@@ -125,8 +131,7 @@ public final class Sweep {
           clean.stream().filter(RunOutcome::failed).findFirst().orElse(clean.getLast()));
     }
     Baseline baseline = baseline(clean);
-    boolean canLoseQuorum = scenario.cluster().managers().count() > 1;
-    TrialPlan plan = TrialPlan.of(baseline, canLoseQuorum);
+    var plan = new TrialPlan(baseline, scenario.cluster().managers().count() > 1, mode);
     if (plan.writes() == 0) {
       return undecided(
           "The program has made no write that could get a fault. Give it work with the scenario's"
@@ -135,29 +140,28 @@ public final class Sweep {
           clean.getLast());
     }
     List<SweepTrial> trials = selected(plan.trials());
-    List<TrialVerdict> verdicts = confirmed(runTrials(trials, baseline, progress), baseline);
-    note("Differs by chance, so its value is not compared", baseline.chanceFields());
-    note("Not tried, because only some runs send it", plan.occasional());
-    note(
-        "Not tried with a single manager",
-        canLoseQuorum ? List.of() : List.of("the loss of the quorum"));
-    note("Nothing to ignore matches", ignored.unused());
+    var verdicts = new ArrayList<>(confirmed(runTrials(trials, baseline, progress), baseline));
+    // Such a read is one that only some runs send. Without any other trial, nothing was tested.
+    List<String> unsent =
+        verdicts.stream().allMatch(TrialVerdict::missedItsRead)
+            ? List.of()
+            : names(verdicts, TrialVerdict::missedItsRead);
+    verdicts.removeIf(verdict -> unsent.contains(verdict.trial().toString()));
+
+    notes.add(
+        "It exited during its start or while it could not renew its lease, and recovered, in",
+        names(verdicts, verdict -> verdict.passed() && verdict.run().exited()));
+    program.notes().forEach(notes::add);
+    notes.addUncompared(baseline, ignored);
+    notes.add("Not tried, because the read did not occur again", unsent);
+    notes.addUntried(plan, trials.size(), scenario, mode, settings);
     return new SweepResult(
-        subject()
-            + " It makes %s%s."
-                .formatted(
-                    Prose.count(plan.writes(), "write"),
-                    plan.watches() == 0
-                        ? ""
-                        : ", and watches changes to " + Prose.count(plan.watches(), "kind")),
-        trials.size(),
-        verdicts.stream()
-            .filter(TrialVerdict::passed)
-            .map(verdict -> verdict.trial().toString())
-            .toList(),
+        subject() + " " + plan.summary(),
+        trials.size() - unsent.size(),
+        names(verdicts, TrialVerdict::passed),
         TrialVerdict.group(verdicts.stream().filter(TrialVerdict::failed)),
         TrialVerdict.group(verdicts.stream().filter(verdict -> verdict.doubt().isPresent())),
-        notes);
+        notes.lines());
   }
 
   private String subject() {
@@ -166,13 +170,12 @@ public final class Sweep {
         : "The program counts as a controller: it keeps running.";
   }
 
-  private void note(String what, List<String> items) {
-    if (!items.isEmpty()) {
-      notes.add(what + ": " + String.join(", ", items));
-    }
+  private static List<String> names(List<TrialVerdict> verdicts, Predicate<TrialVerdict> selected) {
+    return verdicts.stream().filter(selected).map(verdict -> verdict.trial().toString()).toList();
   }
 
   private SweepResult undecided(String sentence, List<Deviation> deviations, RunOutcome run) {
+    program.notes().forEach(notes::add);
     return new SweepResult(
         subject(),
         0,
@@ -185,7 +188,7 @@ public final class Sweep {
                 RunOutcome.details(deviations),
                 run.lastOutput(),
                 Optional.of(run.directory()))),
-        notes);
+        notes.lines());
   }
 
   /** Runs the program alone, and learns whether it is a script. */
@@ -201,18 +204,13 @@ public final class Sweep {
     if (run.failed()) {
       var finding =
           new SweepResult.Finding(
-              "",
-              List.of(),
-              RunOutcome.details(run.deviations()),
-              run.lastOutput(),
-              Optional.empty());
-      throw new SweepException(
-          Stream.concat(
-                  Stream.of(
-                      "cannot sweep this program: even without a fault, "
-                          + Deviation.summary(run.deviations())),
-                  finding.details(name -> name).stream())
-              .collect(Collectors.joining("\n")));
+              "", List.of(), run.explanation(), run.lastOutput(), Optional.empty());
+      var lines = new ArrayList<>(finding.details(name -> name));
+      lines.addFirst(
+          "cannot sweep this program: even without a fault, "
+              + Deviation.summary(run.deviations()));
+      program.hint().ifPresent(lines::add);
+      throw new SweepException(String.join("\n", lines));
     }
     mode = run.ended() ? Supervisor.Mode.SCRIPT : Supervisor.Mode.CONTROLLER;
     // With its files inside, a journal can be replayed anywhere.

@@ -79,13 +79,14 @@ public record SweepResult(
   /** Returns the report for people. */
   public List<String> text(UnaryOperator<String> repeat) {
     var lines = new ArrayList<>(List.of(subject));
-    lines.addAll(notes);
+
     for (Finding finding : Stream.concat(failures.stream(), undecided.stream()).toList()) {
       lines.add("");
       lines.add((failures.contains(finding) ? "FAILED: " : "UNDECIDED: ") + finding.sentence);
       lines.addAll(finding.details(repeat));
     }
     lines.add("");
+    lines.addAll(notes);
     lines.add(
         "%s: %d passed, %d failed%s, %d undecided%s"
             .formatted(

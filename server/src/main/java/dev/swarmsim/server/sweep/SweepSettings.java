@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.campaign.StopRules;
 import dev.swarmsim.simulator.stored.Build;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -13,8 +14,8 @@ import java.util.concurrent.TimeUnit;
  * @param patienceNanos the real time for which a program must change nothing to be at rest
  * @param timeoutNanos the real time in which it must connect, end or come to rest
  * @param script whether it is known to end by itself
- * @param ignored patterns of objects and fields that are not compared, as {@code OBJECT} or {@code
- *     OBJECT:FIELD}
+ * @param ignored patterns of what is not compared; see {@link IgnorePatterns}
+ * @param account the service account as which it runs; empty for the administrator
  * @param trials pattern of the names of the trials to run
  * @param directory receives the journal and the output of each failed trial
  */
@@ -23,6 +24,7 @@ public record SweepSettings(
     long timeoutNanos,
     boolean script,
     List<String> ignored,
+    Optional<String> account,
     String trials,
     int jobs,
     Shard shard,

@@ -5,10 +5,12 @@ import dev.swarmsim.server.EngineServer;
 import dev.swarmsim.server.api.ArchiveUploads;
 import dev.swarmsim.server.api.BrowserGuard;
 import dev.swarmsim.server.client.ApiDialect;
+import dev.swarmsim.server.client.ClientFault;
 import dev.swarmsim.server.client.ClientNetwork;
 import dev.swarmsim.server.client.QuorumOutage;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.http.HttpServer;
 import dev.swarmsim.server.http.Limits;
 import dev.swarmsim.server.kube.KubeApiObserver;
@@ -17,6 +19,7 @@ import dev.swarmsim.server.kube.KubeDialect;
 import dev.swarmsim.server.kube.Kubeconfig;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.observed.ApiObserver;
+import dev.swarmsim.server.observed.ObjectName;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionJournal;
 import dev.swarmsim.server.session.SessionWorld;
@@ -31,11 +34,12 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.time.VirtualClock;
-import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,9 +47,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
 
 /**
  * The fresh cluster of one run, with its journal. It runs in lockstep: time passes for requests,
@@ -62,6 +67,7 @@ final class SweptCluster implements AutoCloseable {
   private final ApiObserver observer;
   private final ClientNetwork network;
   private final HttpServer server;
+  private volatile UnaryOperator<HttpRequest> credentials = UnaryOperator.identity();
 
   /**
    * @param directory receives the journal, and in {@code tmp} what is deleted at the end
@@ -89,7 +95,8 @@ final class SweptCluster implements AutoCloseable {
               scenario,
               RunSettings.DEFAULT.watchedBy(journal),
               EngineServer.handlers(scenario.cluster(), Orchestrators.parser()),
-              journal);
+              journal,
+              /* drawn= */ false);
     } catch (RuntimeException invalid) {
       journal.close();
       throw invalid;
@@ -166,6 +173,41 @@ final class SweptCluster implements AutoCloseable {
     return new Program.Address(Optional.empty(), Optional.of(file), temporary);
   }
 
+  /** Makes a service account the user of the program's requests. */
+  void actAs(String account) {
+    Optional<UnaryOperator<HttpRequest>> found =
+        ask(stage -> KubeCredentials.ofAccount(stage, account));
+    if (found.isEmpty()) {
+      throw new SweepException(
+          "there is no service account \"%s\"; create it and its roles with steps at 0s, and name it as NAMESPACE/NAME"
+              .formatted(account));
+    }
+    credentials = found.get();
+  }
+
+  /** Sends a request of the program without a fault. */
+  CompletableFuture<HttpResponse> send(SimStage stage, HttpRequest request) {
+    return send(stage, request, Optional.empty(), ClientNetwork.Listener.NONE);
+  }
+
+  CompletableFuture<HttpResponse> send(
+      SimStage stage,
+      HttpRequest request,
+      Optional<ClientFault> fault,
+      ClientNetwork.Listener listener) {
+    HttpHandler node = manager(stage, fault.equals(Optional.of(ClientFault.LOSE_QUORUM)));
+    return network.send(credentials.apply(request), node, dialect, fault, listener);
+  }
+
+  /** Lets the lease of a stopped program expire early. Returns whether it has a holder. */
+  boolean expire(ObjectName lease) {
+    Optional<HttpRequest> expiry = ask(stage -> observer.expiryOf(lease));
+    // If this write fails, the program waits for the whole duration.
+    expiry.ifPresent(
+        request -> live().enterAsync(stage -> manager(stage, false).handle(request)).join());
+    return expiry.isPresent();
+  }
+
   /**
    * Chooses a manager as a load balancer would: the first that runs, if possible one that reaches
    * the leader.
@@ -173,7 +215,7 @@ final class SweptCluster implements AutoCloseable {
    * @param leading whether it should be the leader. A swarm's client is not moved for that, since
    *     each Engine has its own volumes and containers
    */
-  HttpHandler manager(SimStage stage, boolean leading) {
+  private HttpHandler manager(SimStage stage, boolean leading) {
     Optional<String> leader = stage.facts().leader();
     List<String> running =
         stage.names().stream()
@@ -232,9 +274,16 @@ final class SweptCluster implements AutoCloseable {
   }
 
   /** Deletes a directory as far as possible: the program may have made its files read-only. */
-  static void delete(Path directory) {
-    File[] entries = Files.isSymbolicLink(directory) ? null : directory.toFile().listFiles();
-    Stream.ofNullable(entries).flatMap(Stream::of).forEach(entry -> delete(entry.toPath()));
-    boolean unused = directory.toFile().delete();
+  static void delete(Path path) {
+    try {
+      if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+        try (var entries = Files.newDirectoryStream(path)) {
+          entries.forEach(SweptCluster::delete);
+        }
+      }
+      Files.delete(path);
+    } catch (IOException | DirectoryIteratorException undeletable) {
+      // It stays in the directory for journals.
+    }
   }
 }

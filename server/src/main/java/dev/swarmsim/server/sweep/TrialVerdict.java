@@ -26,36 +26,52 @@ record TrialVerdict(SweepTrial trial, RunOutcome run, Optional<String> doubt) {
     for (int runs = 1; ; runs++) {
       RunOutcome run = runner.run(runs > 1);
       if (run.fired() && run.doubt().isEmpty()) {
-        // A slow program explains the failure of a first run, which is not patient.
         if (run.failed()
-            ? failed.stream()
-                .anyMatch(earlier -> Deviation.alike(earlier.deviations(), run.deviations()))
-            : failed.isEmpty() || (runs == 2 && run.slow())) {
+            ? occursAgain(run, failed)
+            : failed.isEmpty() || (runs == 2 && isSlowRepair(run, failed.getFirst()))) {
           return new TrialVerdict(trial, run, Optional.empty());
         } else if (run.failed()) {
           failed.add(run);
         }
       }
-      if (runs == MAX_RUNS) {
-        return !failed.isEmpty()
-            ? new TrialVerdict(
-                trial,
-                failed.getLast(),
-                Optional.of("a failure did not occur again when its trial was repeated"))
-            : new TrialVerdict(
-                trial,
-                run,
-                run.doubt()
-                    .or(
-                        () ->
-                            Optional.of(
-                                run.failed()
-                                    ? "the program deviated before the fault, so it is not"
-                                        + " repeatable"
-                                    : "the fault never fired, because the program did not repeat"
-                                        + " that request")));
+      // A program that does not resume has already had the whole timeout.
+      if (runs == MAX_RUNS || run.has(Deviation.Kind.NOT_RESUMED::equals)) {
+        return undecided(trial, run, failed);
       }
     }
+  }
+
+  private static boolean occursAgain(RunOutcome run, List<RunOutcome> failed) {
+    return failed.stream()
+        .anyMatch(earlier -> Deviation.alike(earlier.deviations(), run.deviations()));
+  }
+
+  /** A slow program explains the failure of a first run, which is not patient. */
+  private static boolean isSlowRepair(RunOutcome second, RunOutcome first) {
+    return second.slow() && !first.has(Deviation.Kind::isIrreparable);
+  }
+
+  private static TrialVerdict undecided(
+      SweepTrial trial, RunOutcome last, List<RunOutcome> failed) {
+    if (!failed.isEmpty()) {
+      return new TrialVerdict(
+          trial,
+          failed.getLast(),
+          Optional.of("a failure did not occur again when its trial was repeated"));
+    }
+    String unfired =
+        last.failed()
+            ? "the program deviated before the fault, so it is not repeatable"
+            : "the fault never fired, because the program did not repeat that request";
+    return new TrialVerdict(trial, last, Optional.of(last.doubt().orElse(unfired)));
+  }
+
+  /**
+   * Returns whether the program never sent the trial's read. Reads often depend on how events are
+   * batched.
+   */
+  boolean missedItsRead() {
+    return trial.fault() == SweepFault.FAIL_READ && !run.fired() && !run.failed();
   }
 
   boolean passed() {
@@ -100,8 +116,7 @@ record TrialVerdict(SweepTrial trial, RunOutcome run, Optional<String> doubt) {
     Deviation first = Deviation.chief(run.deviations()).getFirst();
     return List.of(
         trial.fault(),
-        trial.call().verb(),
-        trial.call().object().kind(),
+        trial.call().map(call -> call.verb() + " " + call.object().kind()),
         first.kind(),
         first.subject().split("/", 2)[0]);
   }
@@ -116,12 +131,11 @@ record TrialVerdict(SweepTrial trial, RunOutcome run, Optional<String> doubt) {
 
   private SweepResult.Finding finding(List<String> trials) {
     String sentence =
-        doubt.orElseGet(
-            () -> trial.fault().clause(trial.call()) + ", " + Deviation.summary(run.deviations()));
+        doubt.orElseGet(() -> trial.clause() + ", " + Deviation.summary(run.deviations()));
     return new SweepResult.Finding(
         Prose.capitalized(sentence) + ".",
         trials,
-        RunOutcome.details(run.deviations()),
+        run.explanation(),
         run.lastOutput(),
         Optional.of(run.directory()));
   }

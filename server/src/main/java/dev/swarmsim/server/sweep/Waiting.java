@@ -44,6 +44,7 @@ final class Waiting {
   /** What has not happened within the timeout. */
   enum Timeout {
     CONNECTION,
+    RESUMPTION,
     END_OF_SCRIPT,
     REST_OF_PROGRAM,
     REST_OF_CLUSTER
@@ -121,6 +122,7 @@ final class Waiting {
   void programStarted(long nowNanos) {
     program = Supervisor.State.STARTING;
     startedNanos = nowNanos;
+    quietNanos = 0;
     renewDeadline(nowNanos);
   }
 
@@ -138,13 +140,13 @@ final class Waiting {
   long beginTick(long nowNanos, Supervisor.State state, boolean busy, ClusterState cluster) {
     // Connecting, ending and coming to rest each get the whole timeout.
     boolean ended = program.isRunning() && !state.isRunning();
-    if (program == Supervisor.State.STARTING || isScriptRunning() || ended) {
+    if (program.isOnItsWay() || isScriptRunning() || ended) {
       renewDeadline(nowNanos);
     }
     program = state;
     boolean starting = state == Supervisor.State.STARTING;
     tickNanos = busy ? TICK_NANOS / BUSY_DIVISOR : TICK_NANOS;
-    quietNanos = starting || ended || cluster.inOutage() ? 0 : quietNanos + tickNanos;
+    quietNanos = state.isOnItsWay() || ended || cluster.inOutage() ? 0 : quietNanos + tickNanos;
     if (cluster.inOutage()) {
       workedNanos = 0;
     }
@@ -159,7 +161,7 @@ final class Waiting {
    * @param changed whether the cluster's objects have changed during the tick
    */
   Optional<Timeout> endTick(long nowNanos, Write write, boolean changed, ClusterState cluster) {
-    behindNanos = cluster.watchBehind() ? behindNanos + tickNanos : 0;
+    behindNanos = cluster.watchBehind() && !program.isOnItsWay() ? behindNanos + tickNanos : 0;
     if (write == Write.ACCEPTED && (changed || mode == Supervisor.Mode.SCRIPT)) {
       workedNanos = 0;
     }
@@ -175,6 +177,8 @@ final class Waiting {
     boolean late = nowNanos - startedNanos > timeoutNanos;
     if (late && program == Supervisor.State.STARTING) {
       return Optional.of(Timeout.CONNECTION);
+    } else if (late && program == Supervisor.State.RESUMING) {
+      return Optional.of(Timeout.RESUMPTION);
     } else if (late && isScriptRunning()) {
       return Optional.of(Timeout.END_OF_SCRIPT);
     } else if (restless && wroteAfterDeadline) {
@@ -209,9 +213,17 @@ final class Waiting {
     if (quietNanos < patienceNanos / 3) {
       // An old view can keep a correct program busy: it recreates what the garbage collector
       // deletes.
-      return behindNanos >= patienceNanos || manyWrites;
+      return hasLaggedEnough(manyWrites);
     }
     return mode == Supervisor.Mode.SCRIPT || !mayLast.getAsBoolean();
+  }
+
+  /**
+   * Returns whether the program has had its whole patience to act on an old view, or has done
+   * plenty.
+   */
+  boolean hasLaggedEnough(boolean manyWrites) {
+    return behindNanos >= patienceNanos || manyWrites;
   }
 
   /** Returns whether the program has had enough time to act, while there is no baseline. */
@@ -224,7 +236,8 @@ final class Waiting {
   /**
    * Returns whether the program has had enough time to act.
    *
-   * @param differs whether the objects differ from the baseline; costly, so asked only if needed
+   * @param differs whether a difference is left that the program could repair; costly, so asked
+   *     only if needed
    * @param watchesAsUsual whether all watches of the baseline are open, and none is behind
    */
   boolean isQuietInTrial(BooleanSupplier differs, boolean watchesAsUsual, boolean lastPhase) {

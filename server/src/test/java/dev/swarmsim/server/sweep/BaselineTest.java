@@ -2,7 +2,6 @@ package dev.swarmsim.server.sweep;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.server.observed.ApiCall;
 import dev.swarmsim.server.observed.ObjectName;
 import dev.swarmsim.server.observed.ObservedObject;
 import java.util.List;
@@ -13,7 +12,6 @@ import org.junit.jupiter.api.Test;
 
 class BaselineTest {
   private static final List<String> RANDOM = List.of("x7k2pq", "x9zzab", "b44mnc");
-  private static final ObjectName DISK = new ObjectName("volume", "db");
 
   private static ObservedObject object(String name, Map<String, ?> json) {
     return ObservedObject.of(
@@ -21,7 +19,7 @@ class BaselineTest {
   }
 
   private static Rest rest(ObservedObject... objects) {
-    return new Rest(0, List.of(objects), Set.of(), List.of(), Set.of(), 0);
+    return new Rest(0, List.of(objects), Map.of(), List.of(), Set.of(), 0);
   }
 
   private static Baseline learn(Function<String, List<Rest>> run) {
@@ -91,15 +89,6 @@ class BaselineTest {
   }
 
   @Test
-  void recreatedVolumeIsLostData() {
-    Rest kept = rest(object("volume/db", Map.of()));
-    var recreated = new Rest(0, kept.objects(), Set.of(DISK), List.of(), Set.of(), 0);
-    assertEquals(
-        List.of("volume/db was deleted"), differences(learn(random -> List.of(kept)), recreated));
-    assertEquals(List.of(), differences(learn(random -> List.of(recreated)), recreated));
-  }
-
-  @Test
   void objectOfOnlySomeRunsIsADisagreement() {
     Baseline baseline =
         learn(random -> List.of(random.startsWith("x") ? rest(object("job/a", Map.of())) : rest()));
@@ -116,31 +105,5 @@ class BaselineTest {
                 object("site/a", Map.of("status", Map.of("n", 1), "statusPage", 1)),
                 object("job/b", Map.of()))));
     assertEquals(List.of("typo"), ignored.unused());
-  }
-
-  @Test
-  void planHasOnlyPossibleFaultsAtCommonRequests() {
-    var write = new Rest.Request(new ApiCall("create", DISK), false);
-    var watch = new Rest.Request(new ApiCall(ApiCall.WATCH, new ObjectName("events", "")), false);
-    TrialPlan plan =
-        TrialPlan.of(
-            learn(
-                random ->
-                    List.of(
-                        new Rest(
-                            0,
-                            List.of(),
-                            Set.of(),
-                            random.startsWith("x")
-                                ? List.of(write, watch)
-                                : List.of(watch, write, write),
-                            Set.of(),
-                            1))),
-            false);
-    assertEquals(
-        "[kill create volume/db, lose-response create volume/db, lose-request create volume/db,"
-            + " break-watch events, lag-watch events]",
-        plan.trials().toString());
-    assertEquals(List.of("create volume/db #2"), plan.occasional());
   }
 }

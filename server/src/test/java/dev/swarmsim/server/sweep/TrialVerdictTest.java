@@ -1,6 +1,7 @@
 package dev.swarmsim.server.sweep;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.server.observed.ApiCall;
@@ -18,13 +19,22 @@ class TrialVerdictTest {
   private static final RunOutcome FAILED = run(true, false, "job/b");
 
   private static RunOutcome run(boolean fired, boolean slow, String... missing) {
+    return run(
+        fired,
+        slow,
+        Stream.of(missing).map(name -> new Deviation(Deviation.Kind.MISSING, name, "")).toList());
+  }
+
+  private static RunOutcome run(boolean fired, boolean slow, List<Deviation> deviations) {
     return new RunOutcome(
         List.of(),
-        Stream.of(missing).map(name -> new Deviation(Deviation.Kind.MISSING, name, "")).toList(),
+        deviations,
         fired,
         Optional.empty(),
         slow,
         true,
+        false,
+        List.of(),
         List.of(),
         Path.of("journal"));
   }
@@ -72,5 +82,11 @@ class TrialVerdictTest {
     assertEquals(
         "Killed after its request to create secret/a, it ends without job/a, job/b.",
         findings.getFirst().sentence());
+  }
+
+  @Test
+  void slownessDoesNotExcuseAJobThatRanTwice() throws InterruptedException {
+    RunOutcome twice = run(true, false, List.of(new Deviation(Deviation.Kind.RERUN, "job/a", "")));
+    assertFalse(decide(twice, run(true, true)).passed());
   }
 }

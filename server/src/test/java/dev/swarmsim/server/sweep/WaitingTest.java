@@ -174,4 +174,17 @@ class WaitingTest {
     waiting.clusterAdvanced(SECOND);
     assertEquals(0, waiting.nextSkipNanos(-SECOND, true, WORKING));
   }
+
+  @Test
+  void programThatHasNotResumedIsNeverQuiet() {
+    start(Mode.CONTROLLER);
+    cluster = new ClusterState(false, false, true);
+    for (int i = 0; i < 200; i++) {
+      assertEquals(Optional.empty(), tick(60, State.RESUMING, Write.NONE, false));
+    }
+
+    assertFalse(waiting.isQuietInTrial(() -> false, true, true));
+    assertFalse(waiting.hasLaggedEnough(false));
+    assertEquals(Optional.of(Timeout.RESUMPTION), tick(61, State.RESUMING, Write.NONE, false));
+  }
 }

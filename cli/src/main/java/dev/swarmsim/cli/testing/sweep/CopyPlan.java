@@ -8,8 +8,8 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -27,6 +27,12 @@ final class CopyPlan {
   static final int MAX_ENTRIES = 1_000;
 
   static final int MAX_MEBIBYTES = 16;
+
+  /**
+   * The share of the rest of the project, which a program rarely uses. A full budget costs a tenth
+   * of a trial's time.
+   */
+  private static final int MAX_UNNAMED_ENTRIES = 100;
 
   private final Path project;
   private final FileSnapshot snapshot;
@@ -48,6 +54,7 @@ final class CopyPlan {
     openStateDirectories(directory);
     copyDirectories(entriesIn(named));
     copyDirectories(entriesIn(Set.of(directory)));
+    entriesLeft = Math.min(entriesLeft, MAX_UNNAMED_ENTRIES);
     copyDirectories(entriesIn(Set.of(project)));
     var roots = new HashSet<>(named);
     roots.add(project);
@@ -162,7 +169,7 @@ final class CopyPlan {
     }
   }
 
-  private static List<Path> smallestFirst(SortedMap<Path, Long> sizes) {
+  private static List<Path> smallestFirst(NavigableMap<Path, Long> sizes) {
     return sizes.keySet().stream().sorted(Comparator.comparing(sizes::get)).toList();
   }
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A program from the command line, which runs as a tree of processes. */
@@ -60,5 +61,10 @@ record ExternalProgram(
     var notes = new ArrayList<>(environment.notes());
     notes.addAll(directory.notes());
     return notes;
+  }
+
+  @Override
+  public Optional<String> hint() {
+    return directory.linkHint();
   }
 }

@@ -45,11 +45,12 @@ import picocli.CommandLine.Parameters;
     description = {
       "The program is a controller or a deployment script in any language. It gets KUBECONFIG or"
           + " DOCKER_HOST for a fresh simulated cluster in each trial, and must reach the same"
-          + " objects as without a fault. It runs many times with your permissions: this is no"
-          + " sandbox.",
+          + " objects as without a fault, with no damage on the way. It runs many times with your"
+          + " permissions: this is no sandbox.",
       "",
       "Exit code: 0 passed, 1 a trial failed, 2 the program does not work without faults, 6"
-          + " undecided (a fault never fired, the program is not repeatable, or trials were left)."
+          + " undecided (a fault never fired, the program is not repeatable or did not resume its"
+          + " work, or trials were left)."
     },
     footer = {
       "  swarmsim sweep website.yaml -- node controller.js  test a controller",
@@ -85,9 +86,18 @@ public final class SweepCommand extends CliCommand {
 
   @Option(
       names = "--ignore",
-      paramLabel = "OBJECT[:FIELD]",
-      description = "Do not compare this, such as 'website/*:status.attempts'. Can be repeated.")
+      paramLabel = "WHAT",
+      description =
+          "Do not compare this object, field or kind of difference, such as"
+              + " 'website/*:status.attempts', 'job/check:rerun' or 'crashed'. Can be repeated.")
   private List<String> ignored = new ArrayList<>();
+
+  @Option(
+      names = "--as",
+      paramLabel = "NAMESPACE/NAME",
+      description =
+          "Run as this service account, which the steps at 0s create (default: as administrator).")
+  private Optional<String> account = Optional.empty();
 
   @Option(
       names = "--patience",
@@ -226,9 +236,6 @@ public final class SweepCommand extends CliCommand {
     } catch (SweepException broken) {
       var lines = new ArrayList<>(List.of(broken.getMessage()));
       lines.addAll(external.notes());
-      if (broken.getMessage().startsWith("cannot sweep this program")) {
-        external.directory().linkHint().ifPresent(lines::add);
-      }
       throw new SweepException(String.join("\n", lines));
     }
   }
@@ -252,6 +259,7 @@ public final class SweepCommand extends CliCommand {
         timeoutNanos.orElse(SweepSettings.DEFAULT_TIMEOUT_NANOS),
         script,
         ignored,
+        account,
         trial,
         jobs == 0 ? SweepSettings.defaultJobs() : jobs,
         shard,
@@ -270,6 +278,7 @@ public final class SweepCommand extends CliCommand {
   private String repeat(String name) {
     var words =
         new ArrayList<>(List.of(context.command(), "sweep", file.toString(), "--trial", name));
+    account.ifPresent(user -> words.addAll(List.of("--as", user)));
     ignored.forEach(pattern -> words.addAll(List.of("--ignore", pattern)));
     keptVariables.forEach(variable -> words.addAll(List.of("--keep-env", variable)));
     words.addAll(inPlace ? List.of("--in-place") : List.of());
