@@ -24,6 +24,9 @@ public final class EffectLog {
   /** The hashes of each secret's values. They outlast a deletion until the next rest. */
   private final Map<ObjectName, Map<String, Integer>> secrets = new HashMap<>();
 
+  /** The secrets that still have their values from the last rest. */
+  private final Set<ObjectName> oldSecrets = new HashSet<>();
+
   private final Set<ObjectName> deletedSecrets = new HashSet<>();
   private final Set<ObjectName> usedSecrets = new HashSet<>();
   private Optional<ObjectName> suspended = Optional.empty();
@@ -74,7 +77,7 @@ public final class EffectLog {
     secrets.put(secret, hashes);
     deletedSecrets.remove(secret);
     if (!kept && usedSecrets.remove(secret)) {
-      add(ObjectEffect.Type.SECRET_CHANGED, secret, false);
+      add(ObjectEffect.Type.SECRET_CHANGED, secret, oldSecrets.remove(secret));
     }
   }
 
@@ -90,6 +93,8 @@ public final class EffectLog {
     usedSecrets.removeAll(deletedSecrets);
     deletedSecrets.clear();
     usedSecrets.addAll(secrets.keySet());
+    oldSecrets.clear();
+    oldSecrets.addAll(secrets.keySet());
   }
 
   /** Counts nothing for an object until {@link #resume}, because the sweep itself writes it. */

@@ -20,7 +20,7 @@ public record ObjectEffect(Type type, ObjectName object) {
    * How often an effect has occurred.
    *
    * @param needed those that a correct program cannot save by merging two changes: each run, and
-   *     the first deletion or restart of what existed at the last rest
+   *     the first deletion, restart or change of what existed at the last rest
    */
   public record Count(int total, int needed) {
     public static final Count NONE = new Count(0, 0);

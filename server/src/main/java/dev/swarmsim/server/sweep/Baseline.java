@@ -185,6 +185,10 @@ final class Baseline {
     return common;
   }
 
+  EffectComparison effects(int phase) {
+    return effects.get(phase);
+  }
+
   /** Returns the effects whose number is not compared. */
   List<String> varyingEffects() {
     return effects.stream().flatMap(EffectComparison::varying).distinct().sorted().toList();

@@ -33,6 +33,7 @@ record Deviation(Kind kind, String subject, String detail) {
     NOT_RUN("it leaves out a run of %s"),
     NOT_DELETED("it does not replace %s"),
     NOT_RESTARTED("it leaves out a restart of %s"),
+    SECRET_KEPT("it leaves out a change of %s"),
     CRASHED("it crashes%s");
 
     private final String phrase;
@@ -72,7 +73,10 @@ record Deviation(Kind kind, String subject, String detail) {
 
     /** Returns whether it is about what has happened, and not about the objects at a rest. */
     boolean isHistory() {
-      return isIrreparable() || this == NOT_RUN || this == NOT_DELETED || this == NOT_RESTARTED;
+      return switch (this) {
+        case NOT_RUN, NOT_DELETED, NOT_RESTARTED, SECRET_KEPT -> true;
+        default -> isIrreparable();
+      };
     }
   }
 

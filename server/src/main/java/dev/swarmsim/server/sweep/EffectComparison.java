@@ -58,6 +58,18 @@ final class EffectComparison {
     return all;
   }
 
+  /** Returns whether effects may still come, which must then not count for the next phase. */
+  boolean areMissingIn(Rest rest) {
+    Map<ObjectEffect, ObjectEffect.Count> found = counts(rest);
+    for (ObjectEffect effect : clean.getFirst().keySet()) {
+      int expected = agreed(effect, ObjectEffect.Count::total).orElse(0);
+      if (found.getOrDefault(effect, ObjectEffect.Count.NONE).total() < expected) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Returns the names of the effects whose number varies without a fault. */
   Stream<String> varying() {
     return clean.stream()
@@ -111,7 +123,7 @@ final class EffectComparison {
       case RUN -> more ? Deviation.Kind.RERUN : Deviation.Kind.NOT_RUN;
       case RESTARTED -> more ? Deviation.Kind.RESTARTED : Deviation.Kind.NOT_RESTARTED;
       case SCALED_DOWN -> Deviation.Kind.SCALED_DOWN;
-      case SECRET_CHANGED -> Deviation.Kind.SECRET_CHANGED;
+      case SECRET_CHANGED -> more ? Deviation.Kind.SECRET_CHANGED : Deviation.Kind.SECRET_KEPT;
     };
   }
 }

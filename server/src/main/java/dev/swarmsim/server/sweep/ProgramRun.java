@@ -211,11 +211,11 @@ final class ProgramRun {
       tick();
       if (deviations.isEmpty() && isQuiet()) {
         long gapNanos = endNanos - cluster.ask(SimStage::nowNanos);
-        List<Deviation> differences = differences();
-        boolean matches = setup.baseline().isPresent() && differences.isEmpty();
+
+        boolean matches = setup.baseline().isPresent() && !isUnfinished();
         long skipNanos = waiting.nextSkipNanos(gapNanos, matches, clusterState());
         if (skipNanos == 0) {
-          deviations.addAll(differences);
+          deviations.addAll(differences());
           return true;
         }
         skip(skipNanos);
@@ -417,6 +417,7 @@ final class ProgramRun {
             () ->
                 !lastPhase
                     && cluster.ask(stage -> traffic.due().isPresent())
+                    && !isUnfinished()
                     && differences().isEmpty());
   }
 
@@ -428,11 +429,18 @@ final class ProgramRun {
     }
     boolean watchesAsUsual =
         !cluster.ask(stage -> traffic.isBehind()) && now.routine().containsAll(routine());
-    return waiting.isQuietInTrial(this::awaitsRepair, watchesAsUsual, lastPhase);
+    return waiting.isQuietInTrial(this::isUnfinished, watchesAsUsual, lastPhase);
   }
 
-  private boolean awaitsRepair() {
-    return differences().stream().anyMatch(one -> !one.kind().isIrreparable());
+  /** Returns whether the program may have work left. Ignored differences show that too. */
+  private boolean isUnfinished() {
+    return setup.baseline().orElseThrow().effects(rests.size()).areMissingIn(now)
+        || comparison().stream().anyMatch(one -> !one.kind().isIrreparable());
+  }
+
+  private List<Deviation> comparison() {
+    List<Rest> run = Stream.concat(rests.stream(), Stream.of(now)).toList();
+    return setup.baseline().map(clean -> clean.compare(run)).orElse(List.of());
   }
 
   /** Returns how the present phase ends without a fault. */
@@ -449,9 +457,7 @@ final class ProgramRun {
   }
 
   private List<Deviation> differences() {
-    var all = new ArrayList<Deviation>();
-    List<Rest> run = Stream.concat(rests.stream(), Stream.of(now)).toList();
-    setup.baseline().ifPresent(clean -> all.addAll(clean.compare(run)));
+    var all = new ArrayList<>(comparison());
     supervisor.crash().ifPresent(all::add);
     all.removeIf(ignored::covers);
     return all;

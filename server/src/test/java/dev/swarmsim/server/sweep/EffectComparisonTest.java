@@ -89,4 +89,30 @@ class EffectComparisonTest {
     assertFalse(ignored.covers(new Deviation(Deviation.Kind.NOT_RUN, "job/check-1", "")));
     assertFalse(ignored.covers(new Deviation(Deviation.Kind.STUCK, "hangs", "")));
   }
+
+  @Test
+  void rotationOfAGeneratedSecretMayNotBeLeftOut() {
+    var key = new ObjectName("secret", "key");
+    Rest rotated =
+        rest(
+            log -> {
+              log.secretWritten(key, Map.of("a", "1"));
+              log.rested();
+              log.secretWritten(key, Map.of("a", "2"));
+            });
+
+    assertEquals(
+        List.of("[secret-kept] secret/key got another value 0 times instead of 1"),
+        differences(rotated, UNTOUCHED));
+  }
+
+  @Test
+  void trialWaitsForAnEffectThatItMayLeaveOut() {
+    Rest scaled = rest(log -> log.scaledDown(WEB));
+    EffectComparison effects = new Baseline(List.of(List.of(scaled))).effects(0);
+
+    assertEquals(List.of(), effects.compare(UNTOUCHED));
+    assertTrue(effects.areMissingIn(UNTOUCHED));
+    assertFalse(effects.areMissingIn(scaled));
+  }
 }
