@@ -16,13 +16,16 @@ public final class Passwords {
   /** Stands for a password. */
   public static final String HIDDEN = "***";
 
-  private static final Pattern WORD =
+  /** Regular expression for the end of a name that suggests a password. */
+  public static final String NAME_ENDING =
+      "(?i:pass(?:word|wd|phrase)?|_pwd|(?<!-)secret|token|_key)";
+
+  /** One word of a command line, with its quotes. */
+  public static final Pattern WORD =
       Pattern.compile("(?s)(?:'[^']*+'|\"(?:[^\"\\\\]|\\\\.)*+\"|\\\\.|\\S)++");
 
   /** The rest of a word after the name of a variable, label or option that suggests a password. */
-  private static final Pattern NAMED =
-      Pattern.compile(
-          "(?is)(?:pass(?:word|wd|phrase)?|_pwd|(?<!-)secret|token|_key)=(?!['\"]?$)(.+)");
+  private static final Pattern NAMED = Pattern.compile("(?s)" + NAME_ENDING + "=(?!['\"]?$)(.+)");
 
   private static final Pattern IN_URL = Pattern.compile("(://[^\\s/:@]*+:)[^\\s/@'\"]++@");
 

@@ -1,0 +1,242 @@
+package dev.swarmsim.server.observed;
+
+import dev.swarmsim.simulator.scenario.commandline.Passwords;
+import dev.swarmsim.simulator.text.json.Json;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+
+/** Replaces the secret values in one text of YAML or JSON, and keeps its layout. */
+final class SecretDocument {
+  /** Text that is hidden as a whole if it does not parse. */
+  static final Pattern SUSPECT =
+      Pattern.compile("(?i)secret|login|://\\S*@|PRIVATE KEY|" + Passwords.NAME_ENDING);
+
+  private static final Pattern SECRET_KIND = Pattern.compile("kind\\W{1,8}Secret\\b");
+  private static final Pattern MAPPING_START =
+      Pattern.compile("(?:\\s|#.*|---|- )*+(?:[{\\[]|[\\w\"'./-]++:\\s)");
+  private static final LoadSettings SETTINGS =
+      LoadSettings.builder()
+          .setMaxAliasesForCollections(Integer.MAX_VALUE)
+          .setCodePointLimit(Integer.MAX_VALUE)
+          .build();
+
+  /** What a node is a part of. */
+  enum SecretScope {
+    PUBLIC,
+    SECRET,
+    DATA,
+    STRING_DATA,
+    BINARY_DATA,
+    STACK_SECRETS
+  }
+
+  private final SecretPlaceholders placeholders;
+  private final String text;
+  private final List<String> secretFiles = new ArrayList<>();
+  private final Map<Integer, ScalarNode> scalarsByStart = new TreeMap<>();
+  private final IdentityHashMap<Node, String> replacements = new IdentityHashMap<>();
+
+  /** Aliases can lead to a node many times, and in a cycle. */
+  private final Set<List<Object>> visited = new HashSet<>();
+
+  SecretDocument(SecretPlaceholders placeholders, String text) {
+    this.placeholders = placeholders;
+    this.text = text;
+  }
+
+  /** Hides the secrets in a text that may or may not be YAML. */
+  static String hideAny(SecretPlaceholders placeholders, String text) {
+    boolean hasSecret = SECRET_KIND.matcher(text).find();
+    var document = new SecretDocument(placeholders, text);
+    if (MAPPING_START.matcher(text).lookingAt() && document.read(SecretScope.PUBLIC)) {
+      return document.rewritten();
+    }
+    return hasSecret ? placeholders.of(text) : placeholders.inText(text);
+  }
+
+  /** Hides the secrets in a manifest, a patch or a stack file. */
+  String hide(SecretScope scope) {
+    if (read(scope)) {
+      return rewritten();
+    }
+    return scope == SecretScope.SECRET || SUSPECT.matcher(text).find()
+        ? placeholders.of(text)
+        : text;
+  }
+
+  /** Returns the paths that a stack file gives for its secrets, after {@link #hide}. */
+  List<String> secretFiles() {
+    return secretFiles;
+  }
+
+  /** Finds the replacements, and returns whether all documents are mappings, lists or empty. */
+  private boolean read(SecretScope scope) {
+    // JSON may be indented with tabs, and YAML may not.
+    String yaml = text.stripLeading().startsWith("{") ? text.replace('\t', ' ') : text;
+    try {
+      for (Node root : new Compose(SETTINGS).composeAllFromString(yaml)) {
+        if (root instanceof ScalarNode && !value(root).isEmpty()) {
+          return false;
+        }
+        visit(root, "", scope);
+      }
+      return true;
+    } catch (YamlEngineException | StackOverflowError malformed) {
+      return false;
+    }
+  }
+
+  /** Visits a node. Its name is its key, or in a list the flag before it. */
+  private void visit(Node node, String name, SecretScope scope) {
+    if (!visited.add(List.of(node, name, scope))) {
+      return;
+    }
+    if (node instanceof MappingNode mapping) {
+      visitMapping(mapping, scope);
+    } else if (node instanceof SequenceNode list) {
+      String previous = "";
+      for (Node item : list.getValue()) {
+        visit(item, previous.matches("-[\\w-]+|CMD-SHELL") ? previous : "", scope);
+        previous = value(item);
+      }
+    } else if (node instanceof ScalarNode scalar && !value(scalar).isEmpty()) {
+      scalarsByStart.put(scalar.getStartMark().orElseThrow().getIndex(), scalar);
+      // Null deletes a key in a patch.
+      boolean isSyntax =
+          name.equals("$patch") || (scalar.isPlain() && value(scalar).matches("null|~"));
+      String hidden = isSyntax ? value(scalar) : hideValue(name, value(scalar), scope);
+      if (!hidden.equals(value(scalar))) {
+        replacements.put(scalar, hidden);
+      }
+    }
+  }
+
+  private void visitMapping(MappingNode mapping, SecretScope outer) {
+    var fields = new HashMap<String, String>();
+    mapping
+        .getValue()
+        .forEach(entry -> fields.put(value(entry.getKeyNode()), value(entry.getValueNode())));
+    // A merge key may supply the kind.
+    String kind =
+        fields.getOrDefault(
+            "kind", fields.containsKey("<<") && SECRET_KIND.matcher(text).find() ? "Secret" : "");
+    boolean isSecret = kind.matches("(?i)secret(list)?") || fields.containsKey("stringData");
+    SecretScope scope = outer == SecretScope.PUBLIC && isSecret ? SecretScope.SECRET : outer;
+    for (NodeTuple entry : mapping.getValue()) {
+      String key = value(entry.getKeyNode());
+      visit(entry.getKeyNode(), "", SecretScope.PUBLIC);
+      if (key.equals("value") && fields.containsKey("op")) {
+        visitPatchValue(entry.getValueNode(), fields.getOrDefault("path", ""), scope);
+      } else {
+        visit(
+            entry.getValueNode(),
+            key.equals("value") ? fields.getOrDefault("name", key) : key,
+            inner(scope, key));
+      }
+    }
+  }
+
+  private void visitPatchValue(Node value, String path, SecretScope outer) {
+    // The path of a variable has its index and not its name, so it may be a password.
+    SecretScope scope = path.matches(".*/env/\\d+/value") ? SecretScope.STRING_DATA : outer;
+    for (String key : path.split("/", -1)) {
+      scope = inner(scope, key);
+    }
+    visit(value, path.substring(path.lastIndexOf('/') + 1), scope);
+  }
+
+  private static SecretScope inner(SecretScope scope, String key) {
+    return switch (scope + " " + key) {
+      case "SECRET data" -> SecretScope.DATA;
+      case "SECRET stringData" -> SecretScope.STRING_DATA;
+      case "PUBLIC binaryData" -> SecretScope.BINARY_DATA;
+      case "PUBLIC secrets" -> SecretScope.STACK_SECRETS;
+      default -> scope;
+    };
+  }
+
+  private String hideValue(String name, String value, SecretScope scope) {
+    boolean isPassword = !name.startsWith("-") && placeholders.isPasswordName(name);
+    if (scope == SecretScope.DATA || (scope == SecretScope.BINARY_DATA && isPassword)) {
+      return placeholders.ofBase64(name, value);
+    } else if (scope == SecretScope.STRING_DATA) {
+      return placeholders.ofKey(name, value);
+    } else if (scope == SecretScope.STACK_SECRETS && name.equals("file")) {
+      secretFiles.add(value);
+      return value;
+    } else if (name.endsWith("last-applied-configuration")) {
+      return new SecretDocument(placeholders, value).hide(scope);
+    } else if (isPassword) {
+      return placeholders.ofPassword(value);
+    } else if (name.matches("[^-].*") && value.contains("\n")) {
+      return hideAny(placeholders, value);
+    }
+    return placeholders.inWord(name, value, rest -> hideAny(placeholders, rest));
+  }
+
+  private static String value(Node node) {
+    return node instanceof ScalarNode scalar ? scalar.getValue() : "";
+  }
+
+  /**
+   * Returns the new source of a scalar. A block of several lines stays one if it keeps its lines.
+   */
+  private String replaced(ScalarNode scalar, String source) {
+    String[] before = scalar.getValue().split("\n", -1);
+    String[] after = replacements.get(scalar).split("\n", -1);
+    if (source.matches("\\|[-+]?\n[^\r]*") && after.length > 1 && after.length == before.length) {
+      String[] lines = source.split("\n", -1);
+      for (int i = 0; i < after.length; i++) {
+        String line = lines[i + 1];
+        lines[i + 1] = line.substring(0, line.length() - before[i].length()) + after[i];
+      }
+      return String.join("\n", lines);
+    }
+    String anchor = scalar.getAnchor().map(name -> "&" + name.getValue() + " ").orElse("");
+    return anchor
+        + Json.compact(replacements.get(scalar))
+        + source.substring(source.stripTrailing().length());
+  }
+
+  private String rewritten() {
+    // The parser's positions count code points.
+    int[] points = text.codePoints().toArray();
+    boolean hasSecret = SECRET_KIND.matcher(text).find();
+    var result = new StringBuilder();
+    int end = 0;
+    for (ScalarNode scalar : scalarsByStart.values()) {
+      int start = scalar.getStartMark().orElseThrow().getIndex();
+      result.append(hideComments(new String(points, end, start - end), hasSecret));
+      end = scalar.getEndMark().orElseThrow().getIndex();
+      String source = new String(points, start, end - start);
+      result.append(replacements.containsKey(scalar) ? replaced(scalar, source) : source);
+    }
+    return result + hideComments(new String(points, end, points.length - end), hasSecret);
+  }
+
+  /**
+   * Hides comments in the text between two scalars. Beside a secret, they often have its decoded
+   * value.
+   */
+  private String hideComments(String between, boolean hasSecret) {
+    if (hasSecret && (!replacements.isEmpty() || SECRET_KIND.matcher(between).find())) {
+      return between.replaceAll(" *#.*", "");
+    }
+    return between.contains("#") ? placeholders.inText(between) : between;
+  }
+}

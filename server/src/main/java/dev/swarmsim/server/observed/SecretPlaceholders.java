@@ -1,0 +1,144 @@
+package dev.swarmsim.server.observed;
+
+import com.google.protobuf.ByteString;
+import dev.swarmsim.simulator.scenario.commandline.Passwords;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Numbers secret values, and replaces the passwords in text that has no known structure. */
+final class SecretPlaceholders {
+  private static final String NAME = Passwords.NAME_ENDING;
+
+  /**
+   * Charts put the hash of a secret into an annotation, against which a password could be guessed.
+   */
+  private static final Pattern PASSWORD_NAME = Pattern.compile(NAME + "$|^checksum/.*(sec|cred)");
+
+  private static final Pattern SWARM_TOKEN = Pattern.compile("SWM(TKN|KEY)-1-[\\w+/=-]+\\s*");
+  private static final Pattern VARIABLE = Pattern.compile("\\$[{(]?(\\w+)");
+
+  /** Switches and references to variables, which a program needs unchanged. */
+  private static final Pattern NO_PASSWORD =
+      Pattern.compile(
+          "(?i)true|false|yes|no|null|~|\\$+\\{\\w+}|\\$\\(\\w+\\) *|\\$+(?-i:[A-Z]+_[A-Z_]*)"
+              + NAME);
+
+  private static final Pattern ASSIGNMENT = Pattern.compile("(?s)([\\w./-]+)(?:==|!=|=)(.*)");
+  private static final String QUOTED =
+      "\"((?:[^\"\\\\]|\\\\.)*+)\"(?!\\w)|'((?:[^']|'\\\\''|'')*+)'(?!\\w)";
+
+  /** The group that matches is the password. */
+  private static final Pattern IN_TEXT =
+      Pattern.compile(
+          String.join(
+              "|",
+              "://[^\\s/:@]*+:([^\\s/\"]+)@",
+              "(-----BEGIN [A-Z ]*PRIVATE KEY-----(?s:.*?)(?:-----END [A-Z ]*-----|\\z))",
+              "(?m:^)[ \\t#]*+[\\w.-]*"
+                  + NAME
+                  + "[ \\t]*+(?:=|: )[ \\t]*+(?:(?:"
+                  + QUOTED
+                  + ")(?m:[,; ]*$)|(.+))",
+              "'[\\w.-]*" + NAME + "=((?:[^']|'\\\\'')++)'",
+              "(?:"
+                  + NAME
+                  + "(?:=|\": *+(?=\"))|(?<!\\S)--[\\w-]*"
+                  + NAME
+                  + " ++(?!-)|htpasswd -[Bn]*b[Bn]* \\S+ )(?:"
+                  + QUOTED
+                  + "|(\\S*[^\\s;'\"]))"));
+
+  private final Map<String, String> placeholders = new HashMap<>();
+
+  /** The variables from which a password takes its value. */
+  private final Set<String> variables = new HashSet<>();
+
+  boolean isPasswordName(String name) {
+    return PASSWORD_NAME.matcher(name).find() || variables.contains(name);
+  }
+
+  /** Returns the placeholder of a value. It is valid as a label, in a URL and in a shell. */
+  String of(String value) {
+    if (value.isEmpty() || SWARM_TOKEN.matcher(value).matches()) {
+      return value;
+    }
+    return placeholders.computeIfAbsent(value, unused -> "hidden-" + (placeholders.size() + 1));
+  }
+
+  /** Returns the placeholder for one key of a secret. Kubernetes requires JSON for two keys. */
+  String ofKey(String key, String value) {
+    return key.matches("\\.docker(configjson|cfg)")
+        ? "{\"auths\":{\"" + of(value) + "\":{}}}"
+        : of(value);
+  }
+
+  /** Like {@link #ofKey}, in base64. Invalid base64 stays invalid. */
+  String ofBase64(String key, String base64) {
+    try {
+      ByteString bytes =
+          ByteString.copyFrom(Base64.getDecoder().decode(base64.replaceAll("\\R", "")));
+      String hidden = ofKey(key, bytes.isValidUtf8() ? bytes.toStringUtf8() : "\0" + base64);
+      return Base64.getEncoder().encodeToString(hidden.getBytes(StandardCharsets.UTF_8));
+    } catch (IllegalArgumentException malformed) {
+      return of(base64);
+    }
+  }
+
+  /** Returns the placeholder of a value whose name suggests a password. */
+  String ofPassword(String value) {
+    VARIABLE.matcher(value).results().forEach(variable -> variables.add(variable.group(1)));
+    return NO_PASSWORD.matcher(value).matches() ? value : of(value);
+  }
+
+  /**
+   * Hides the passwords in a variable, a label or an argument.
+   *
+   * @param previous the argument before it
+   * @param other hides a value whose name suggests no password
+   */
+  String inWord(String previous, String word, UnaryOperator<String> other) {
+    if (previous.matches("-[\\w-]+") && isPasswordName(previous) && !word.startsWith("--")) {
+      return ofPassword(word);
+    }
+    if (previous.matches("-[a-z]*c|CMD-SHELL|--(args|entrypoint|health-cmd)")) {
+      // In a script a password ends with its word, and not with the line.
+      return inText("; " + word).substring(2);
+    }
+    Matcher pair = ASSIGNMENT.matcher(word);
+    if (!pair.matches()) {
+      return other.apply(word);
+    }
+    String start = word.substring(0, pair.start(2));
+    if (isPasswordName(pair.group(1))) {
+      return start + ofPassword(pair.group(2));
+    }
+    boolean isFlag = word.startsWith("-");
+    return start
+        + (isFlag && !pair.group(2).startsWith("-")
+            ? inWord(pair.group(1), pair.group(2), other)
+            : other.apply(pair.group(2)));
+  }
+
+  /** Hides the passwords in a script, a configuration file or a URL. */
+  String inText(String text) {
+    var hidden = new StringBuilder();
+    int end = 0;
+    Matcher found = IN_TEXT.matcher(text);
+    while (found.find()) {
+      int group = 1;
+      while (found.group(group) == null) {
+        group++;
+      }
+      hidden.append(text, end, found.start(group)).append(ofPassword(found.group(group)));
+      end = found.end(group);
+    }
+    return hidden + text.substring(end);
+  }
+}
