@@ -63,6 +63,7 @@ class TutorialTest {
         "docs/start/kubernetes-tutorial.md",
         "docs/guides/debugging.md",
         "docs/guides/compare.md",
+        "docs/guides/replay.md",
         "docs/guides/your-swarm.md"
       })
   void commandsPrintWhatThePageShows(String page) throws IOException {
@@ -71,6 +72,11 @@ class TutorialTest {
     Files.copy(EXAMPLES.resolve("shop.swarm"), directory.resolve("shop.swarm"));
     Path edited =
         Files.copy(EXAMPLES.resolve("shop-stack.yml"), directory.resolve("shop-stack.yml"));
+
+    Files.copy(EXAMPLES.resolve("shop-events.txt"), directory.resolve("shop-events.txt"));
+    if (page.endsWith("replay.md")) {
+      edited = directory.resolve("outage.yaml");
+    }
 
     for (MatchResult block :
         BLOCK.matcher(Files.readString(Path.of("..", page))).results().toList()) {
@@ -81,7 +87,10 @@ class TutorialTest {
             Files.writeString(
                 edited,
                 Files.readString(edited)
-                    .replace(lines.get(0).substring(1), lines.get(1).substring(1)));
+                    .replace(
+                        lines.get(0).substring(1),
+                        String.join("\n", lines.subList(1, lines.size()))
+                            .replaceAll("(?m)^\\+", "")));
         default -> {
           for (String transcript : block.group(2).split("(?m)^(?=\\$ )", -1)) {
             check(transcript.lines().toList());

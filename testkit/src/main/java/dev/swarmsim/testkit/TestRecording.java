@@ -70,16 +70,7 @@ final class TestRecording implements ClusterObserver {
 
   /** Adds a command of the orchestrator's client that may fail. */
   void addCommand(long atNanos, String node, String line) {
-    var command =
-        new Action.OtherClient(
-            setup.orchestrator().client(),
-            new Target.Node(node),
-            line,
-            List.of(),
-            List.of(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
+    var command = Action.Command.of(setup.orchestrator().client(), new Target.Node(node), line);
     add(new Step(Optional.empty(), atNanos, command, Optional.empty(), 0));
   }
 

@@ -5,16 +5,20 @@ import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.cli.command.UserErrorException;
+import dev.swarmsim.cli.input.RerunNotice;
+import dev.swarmsim.cli.input.RunSelection;
+import dev.swarmsim.cli.input.ScenarioLoader;
+import dev.swarmsim.cli.output.ReplacedFile;
 import dev.swarmsim.cli.output.ReportFile;
 import dev.swarmsim.cli.output.ReportSink;
 import dev.swarmsim.cli.recording.HtmlReportWriter;
-import dev.swarmsim.cli.recording.RerunNotice;
-import dev.swarmsim.cli.recording.RunSelection;
 import dev.swarmsim.cli.recording.Session;
+import dev.swarmsim.cli.recording.SessionDirectory;
 import dev.swarmsim.cli.report.FollowUpCommands;
 import dev.swarmsim.cli.report.Outcome;
 import dev.swarmsim.cli.report.TextReport;
 import dev.swarmsim.cli.text.DurationConverter;
+import dev.swarmsim.cli.text.IoErrorText;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.cli.text.ShellQuoting;
 import dev.swarmsim.server.RequestReporter;
@@ -27,6 +31,8 @@ import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.VirtualTimes;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +49,8 @@ import picocli.CommandLine.Option;
       "  swarmsim report quorum-loss  writes quorum-loss-report.html",
       "  swarmsim report quorum-loss --seed 7 -o run.html  another seed",
       "  swarmsim report quorum-loss --frame 2m -o cluster.svg  the cluster at 2:00",
-      "  swarmsim report session1 -o session.html  a recorded session"
+      "  swarmsim report session1 -o session.html  a recorded session",
+      "  swarmsim report session1 -o experiment.yaml            that session as a scenario"
     })
 public final class ReportCommand extends CliCommand {
   @Mixin private RunSelection selection;
@@ -52,7 +59,8 @@ public final class ReportCommand extends CliCommand {
       names = {"-o", "--output"},
       paramLabel = "FILE",
       description =
-          "File to write (default: NAME-report.html or NAME-frame.svg, after the scenario).")
+          "File to write (default: NAME-report.html or NAME-frame.svg, after the scenario). A name"
+              + " that ends in .yaml saves a session as a scenario.")
   private Optional<Path> named = Optional.empty();
 
   private Path output;
@@ -63,6 +71,11 @@ public final class ReportCommand extends CliCommand {
       converter = DurationConverter.class,
       description = "Write an SVG picture of the cluster at this virtual time, such as 1m30s.")
   private Optional<Long> frame = Optional.empty();
+
+  @Option(
+      names = "--with-secrets",
+      description = "Keep the values of secrets and passwords in the scenario of a session.")
+  private boolean withSecrets;
 
   private final Simulator simulator;
   private final CliContext context;
@@ -75,6 +88,13 @@ public final class ReportCommand extends CliCommand {
   @Override
   public Integer call() throws ScenarioException {
     Optional<Session> session = selection.session(simulator, frame);
+    if (named.filter(ScenarioLoader::isYaml).isPresent() && session.isPresent()) {
+      return saveScenario(session.get(), named.get());
+    } else if (withSecrets) {
+      throw new UserErrorException(
+          ExitCode.USAGE,
+          "--with-secrets is for the scenario of a session: swarmsim report DIR -o FILE.yaml");
+    }
     ScenarioSpec scenario =
         session.isPresent()
             ? session.get().scenario()
@@ -82,6 +102,25 @@ public final class ReportCommand extends CliCommand {
     String suffix = frame.isPresent() ? "-frame.svg" : "-report.html";
     output = named.orElseGet(() -> Path.of(scenario.name().replaceAll("[^\\w-]", "_") + suffix));
     return session.isPresent() ? ofSession(session.get()) : ofRun(scenario);
+  }
+
+  private int saveScenario(Session session, Path file) {
+    SessionDirectory.of(selection.named()).branchNote().ifPresent(this::printError);
+    try (ReplacedFile out = ReplacedFile.open(file, withSecrets)) {
+      String text =
+          session.asScenario(
+              simulator.reader(), withSecrets, context.interrupted(), this::printError);
+      out.write(text.getBytes(StandardCharsets.UTF_8));
+      out.commit();
+    } catch (IOException failed) {
+      throw new UserErrorException(
+          ExitCode.USAGE, "cannot write \"" + file + "\": " + IoErrorText.of(failed));
+    }
+    print(
+        "wrote %s; next: %s run %s"
+            .formatted(
+                file, ShellQuoting.quote(context.command()), ShellQuoting.quote(file.toString())));
+    return ExitCode.SUCCESS;
   }
 
   private int ofRun(ScenarioSpec scenario) {

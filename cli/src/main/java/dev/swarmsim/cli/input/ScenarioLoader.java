@@ -2,6 +2,8 @@ package dev.swarmsim.cli.input;
 
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.UserErrorException;
+import dev.swarmsim.cli.recording.Session;
+import dev.swarmsim.cli.recording.SessionDirectory;
 import dev.swarmsim.cli.text.IoErrorText;
 import dev.swarmsim.cli.text.ShellQuoting;
 import dev.swarmsim.simulator.lesson.Course;
@@ -34,7 +36,8 @@ public final class ScenarioLoader {
   }
 
   /**
-   * @param warnings receives a line for each lock file that was changed since it was recorded
+   * @param warnings receives a line for each lock file that was changed since it was recorded, and
+   *     what the scenario of a session leaves out
    */
   public ScenarioLoader(ScenarioParser reader, Consumer<String> warnings) {
     this.reader = reader;
@@ -121,6 +124,13 @@ public final class ScenarioLoader {
 
   /** Like {@link #read}, for a command that records no run. */
   public ScenarioSpec readOfAnySize(Path file) throws ScenarioException {
+    if (SessionDirectory.isSession(file)) {
+      SessionDirectory directory = SessionDirectory.of(file);
+      directory.branchNote().ifPresent(warnings);
+      return reader.read(
+          file.toString(),
+          Session.read(directory, reader).asScenario(reader, false, () -> false, warnings));
+    }
     Optional<Path> swarm = SwarmWithFaults.swarmFile(file);
     if (swarm.isPresent()) {
       return SwarmWithFaults.of(read(swarm.get()), reader);
@@ -182,7 +192,9 @@ public final class ScenarioLoader {
               .filter(Files::isRegularFile)
               .sorted((left, right) -> left.toString().compareTo(right.toString()))
               .toList();
-      if (found.isEmpty()) {
+      if (found.isEmpty() && SessionDirectory.isSession(directory)) {
+        return List.of(directory);
+      } else if (found.isEmpty()) {
         throw error("no scenario files (*.yaml, *.yml) in \"" + directory + "\"");
       }
       return found;
@@ -191,7 +203,8 @@ public final class ScenarioLoader {
     }
   }
 
-  private static boolean isYaml(Path file) {
+  /** Returns whether a path has the extension of a scenario file. */
+  public static boolean isYaml(Path file) {
     String name = file.toString();
     return name.endsWith(".yaml") || name.endsWith(".yml");
   }

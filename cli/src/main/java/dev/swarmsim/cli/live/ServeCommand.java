@@ -19,9 +19,12 @@ import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.time.VirtualClock;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -135,7 +138,8 @@ public final class ServeCommand extends CliCommand {
     if (plan.publishes()) {
       session.scenario().orchestrator().require(Capability.PUBLISHED_PORTS, "--publish");
     }
-    long begunNanos = System.nanoTime();
+    Instant begins = VirtualClock.EPOCH.plusNanos(session.header().beginsNanos());
+    long begunNanos = System.nanoTime() - Duration.between(begins, Instant.now()).toNanos();
     var recorder = SessionRecording.begin(recording.directory(), session.header());
     try {
       var notes = new ArrayList<String>();

@@ -6,6 +6,7 @@ import dev.swarmsim.cli.command.Version;
 import dev.swarmsim.cli.input.LessonLoader;
 import dev.swarmsim.cli.input.ScenarioLoader;
 import dev.swarmsim.cli.recording.Session;
+import dev.swarmsim.cli.recording.SessionDirectory;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionHeader;
@@ -27,6 +28,7 @@ import dev.swarmsim.simulator.time.VirtualClock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -144,7 +146,8 @@ final class WorldOptions {
   }
 
   /**
-   * Creates a session that starts now. Its virtual clock starts at today's date.
+   * Creates a session that starts now. Its virtual clock starts at today's date, and like that of a
+   * run at a whole second, because Kubernetes rounds its dates to seconds.
    *
    * @throws UserErrorException if the options contradict each other
    * @throws ScenarioException if the file is not a scenario
@@ -162,7 +165,9 @@ final class WorldOptions {
             seed.orElseGet(scenario::seed),
             lockstep
                 ? LiveWorld.LOCKSTEP_BEGINS_NANOS
-                : Duration.between(VirtualClock.EPOCH, Instant.now()).toNanos(),
+                : Duration.between(
+                        VirtualClock.EPOCH, Instant.now().truncatedTo(ChronoUnit.SECONDS))
+                    .toNanos(),
             pace,
             steps,
             Version.build(),
@@ -225,6 +230,9 @@ final class WorldOptions {
     if (file.isPresent()) {
       if (isSized()) {
         throw error("the scenario defines its nodes; omit the options for their numbers");
+      }
+      if (SessionDirectory.isSession(file.get())) {
+        throw error("this is a recorded session; continue it with --resume");
       }
       return new ScenarioLoader(reader).read(file.get());
     }

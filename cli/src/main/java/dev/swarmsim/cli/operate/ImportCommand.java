@@ -4,6 +4,7 @@ import dev.swarmsim.cli.command.CliCommand;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.UserErrorException;
+import dev.swarmsim.cli.input.ScenarioLoader;
 import dev.swarmsim.cli.operate.kube.KubeImportOptions;
 import dev.swarmsim.cli.operate.kube.KubeImporter;
 import dev.swarmsim.cli.operate.remote.DockerHostOptions;
@@ -12,16 +13,21 @@ import dev.swarmsim.cli.operate.source.Importer;
 import dev.swarmsim.cli.operate.source.SavedInput;
 import dev.swarmsim.cli.operate.swarm.SwarmImporter;
 import dev.swarmsim.cli.output.ReplacedFile;
+import dev.swarmsim.cli.recording.SessionDirectory;
 import dev.swarmsim.cli.text.DurationConverter;
 import dev.swarmsim.cli.text.IoErrorText;
 import dev.swarmsim.cli.text.ShellQuoting;
 import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.outage.OutageScenario;
 import dev.swarmsim.simulator.run.BrokenInvariantException;
 import dev.swarmsim.simulator.scenario.Capability;
+import dev.swarmsim.simulator.scenario.FileLimit;
+import dev.swarmsim.simulator.scenario.ImportedCluster;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +35,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -47,7 +54,8 @@ import picocli.CommandLine.Parameters;
       "  swarmsim import nodes.json services.json tasks.json  saved from docker inspect",
       "  swarmsim import ticket.txt  docker node ls and docker service ls",
       "  swarmsim import --orchestrator kubernetes -o shop.cluster",
-      "  swarmsim import support-bundle.tar.gz"
+      "  swarmsim import support-bundle.tar.gz",
+      "  swarmsim import --events events.json before.cluster    an outage as a scenario"
     })
 public final class ImportCommand extends CliCommand {
 
@@ -61,7 +69,8 @@ public final class ImportCommand extends CliCommand {
   @Option(
       names = {"-o", "--output"},
       paramLabel = "FILE",
-      description = "File to write, or - for standard output (default: my.swarm or my.cluster).")
+      description =
+          "File to write, or - for standard output (default: my.swarm, my.cluster or outage.yaml).")
   private Optional<Path> output = Optional.empty();
 
   @Option(
@@ -104,6 +113,15 @@ public final class ImportCommand extends CliCommand {
       description = "Limit for each request (default: 1m).")
   private long timeoutNanos = TimeUnit.MINUTES.toNanos(1);
 
+  @Option(
+      names = "--events",
+      paramLabel = "FILE|DIR",
+      description =
+          "Write a scenario that replays these events: kubectl get events as JSON or YAML, a dump,"
+              + " or docker events. Also name an import of the cluster, unless the dump has it. Can"
+              + " be repeated.")
+  private List<Path> events = new ArrayList<>();
+
   @Mixin private DockerHostOptions engine;
   @Mixin private KubeImportOptions kubectl;
 
@@ -126,27 +144,25 @@ public final class ImportCommand extends CliCommand {
     if (!saved.isEmpty() && (engine.namesEngine() || kubectl.kubeconfig().isPresent())) {
       throw usage("import reads either files or a live swarm; name the file to write with -o");
     }
+    if (saved.stream().anyMatch(SessionDirectory::isSession)) {
+      throw usage(
+          "this is a recorded session; save it as a scenario with: swarmsim report DIR -o"
+              + " FILE.yaml");
+    }
     // The first is the default.
     List<Importer> importers =
         List.of(new SwarmImporter(engine), new KubeImporter(kubectl, engine.context()));
     try (var files = new SavedInput(saved, context)) {
+      if (!events.isEmpty()) {
+        importOutage(importers);
+        return ExitCode.SUCCESS;
+      }
       Importer importer = choose(importers, files);
       Path file = output.orElse(Path.of("my" + importer.extension()));
       if (!isStandardOutput(file) && !file.toString().endsWith(importer.extension())) {
         throw usage("the name of the output file must end in " + importer.extension());
       }
-      Importer.Result result =
-          importer.read(
-              new ImportRequest(
-                  files,
-                  file,
-                  earlier,
-                  withValues,
-                  forgetKey,
-                  down,
-                  timeoutNanos,
-                  context,
-                  this::printError));
+      Importer.Result result = importer.read(request(files, file));
       write(file, result.text());
       report(file, result, isStandardOutput(file) ? this::printError : this::print);
       return ExitCode.SUCCESS;
@@ -155,6 +171,90 @@ public final class ImportCommand extends CliCommand {
     } catch (CancellationException interrupted) {
       return ExitCode.INTERRUPTED;
     }
+  }
+
+  private ImportRequest request(SavedInput files, Path file) {
+    return new ImportRequest(
+        files, file, earlier, withValues, forgetKey, down, timeoutNanos, context, this::printError);
+  }
+
+  private void importOutage(List<Importer> importers) {
+    Path file = output.orElse(Path.of("outage.yaml"));
+    boolean imported = saved.stream().anyMatch(path -> FileLimit.isImported(path.toString()));
+    if (!isStandardOutput(file) && !ScenarioLoader.isYaml(file)) {
+      throw usage("--events writes a scenario, so the name of the output file must end in .yaml");
+    } else if (!isStandardOutput(file)
+        && Stream.concat(events.stream(), saved.stream())
+            .anyMatch(input -> absolute(input).equals(absolute(file)))) {
+      throw usage("the scenario would replace its input " + file + "; name another file with -o");
+    } else if (engine.namesEngine() || importers.stream().anyMatch(Importer::hasOptions)) {
+      throw usage("--events reads only files; import the live cluster first, and name that file");
+    } else if (imported
+        && (saved.size() > 1
+            || withValues
+            || forgetKey
+            || earlier.isPresent()
+            || !down.isEmpty())) {
+      throw usage(
+          "--events takes one imported file as it is; repeat --events for each file of events, and"
+              + " omit the options of a new import");
+    }
+
+    OutageImport outage;
+    try (var files = new SavedInput(events, context)) {
+      outage = new OutageImport(files, importers);
+    }
+    if (orchestrator.isPresent()
+        && !named(importers, orchestrator.get()).equals(outage.importer())) {
+      throw usage(
+          "the events are from " + outage.importer().orchestrator() + "; omit --orchestrator");
+    }
+    ImportedCluster.Parser parser = Orchestrators.parser().swarmFiles();
+    var lines = new ArrayList<String>();
+    boolean keyed = false;
+    OutageScenario.Written scenario;
+    if (imported) {
+      Path cluster = absolute(saved.getFirst());
+      String path = absolute(file).getParent().relativize(cluster).toString().replace('\\', '/');
+      scenario =
+          outage.write(
+              ImportRequest.parse(saved.getFirst(), parser::parse),
+              Optional.of(path),
+              context.interrupted());
+    } else {
+      Importer.Result cluster = savedCluster(outage);
+      lines.addAll(cluster.report());
+      keyed = cluster.keyed();
+      scenario =
+          outage.write(parser.parse(cluster.text()), Optional.empty(), context.interrupted());
+    }
+    lines.addAll(scenario.report());
+    write(file, scenario.text());
+    report(
+        file,
+        new Importer.Result(scenario.text(), lines, keyed, "run"),
+        isStandardOutput(file) ? this::printError : this::print);
+  }
+
+  /** Imports the saved output that was named, or else the dump that has the events. */
+  private Importer.Result savedCluster(OutageImport outage) {
+    try (var files =
+        new SavedInput(
+            saved.isEmpty()
+                ? events.stream()
+                    .filter(path -> Files.isRegularFile(path) || Files.isDirectory(path))
+                    .toList()
+                : saved,
+            context)) {
+      if (saved.isEmpty() && !files.anyMatch(text -> text.head().contains("nodeInfo"))) {
+        throw outage.lacksCluster();
+      }
+      return outage.importer().read(request(files, Path.of("-")));
+    }
+  }
+
+  private static Path absolute(Path path) {
+    return path.toAbsolutePath().normalize();
   }
 
   private Importer choose(List<Importer> importers, SavedInput files) {

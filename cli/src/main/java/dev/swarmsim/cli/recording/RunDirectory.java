@@ -29,9 +29,9 @@ import java.util.zip.GZIPOutputStream;
  */
 public final class RunDirectory {
   static final String RESULT = "result.json";
-  static final String LOCK = "run.lock.yaml";
-  static final String TRACE = "trace.txt";
-  static final String COMPRESSED_TRACE = "trace.txt.gz";
+  public static final String LOCK = "run.lock.yaml";
+  public static final String TRACE = "trace.txt";
+  public static final String COMPRESSED_TRACE = "trace.txt.gz";
   static final String LOG = "story.txt";
   private static final List<String> FILE_NAMES =
       List.of(RESULT, LOCK, TRACE, COMPRESSED_TRACE, LOG);

@@ -4,11 +4,14 @@ import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.command.Version;
 import dev.swarmsim.server.EngineServer;
+import dev.swarmsim.server.saved.SavedScenario;
+import dev.swarmsim.server.saved.SessionScenario;
 import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.server.session.RestoreResult;
 import dev.swarmsim.server.session.SessionException;
 import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionHeader;
+import dev.swarmsim.server.session.SessionLine;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
@@ -149,6 +152,30 @@ public record Session(SessionFile past, ScenarioSpec scenario, long untilNanos) 
               .formatted(clock(world.cluster().nowNanos()), failure.getMessage()));
     }
     return world;
+  }
+
+  /**
+   * Returns the text of a scenario that repeats this session.
+   *
+   * @param notes receives what it leaves out, and how its run differs
+   */
+  public String asScenario(
+      ScenarioParser reader,
+      boolean withSecrets,
+      BooleanSupplier interrupted,
+      Consumer<String> notes) {
+    var recorder = new SessionScenario();
+    replay(RunSettings.DEFAULT, recorder, reader, interrupted, notes);
+    if (!past.lines().isEmpty() && past.lines().getLast() instanceof SessionLine.Full) {
+      recorder.omit("the rest of the session, because its recording had reached its size limit");
+    }
+    try {
+      SavedScenario saved = recorder.save(reader, withSecrets);
+      saved.notes().forEach(notes);
+      return saved.text();
+    } catch (IllegalArgumentException impossible) {
+      throw error(impossible.getMessage());
+    }
   }
 
   /** Returns the result so far, with the first violation of each invariant. */

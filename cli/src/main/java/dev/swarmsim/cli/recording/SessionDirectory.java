@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -112,6 +113,16 @@ public record SessionDirectory(Path path, boolean kept, int number) {
   private static boolean isJournal(Path named) {
     return Files.isRegularFile(named)
         && ANY_JOURNAL.matcher(named.getFileName().toString()).matches();
+  }
+
+  /**
+   * Returns a reminder that the session's other branches have their own recordings, if it has any.
+   */
+  public Optional<String> branchNote() {
+    Path first = path.resolve("branch-2");
+    return isSession(first)
+        ? Optional.of("note: this is the main branch; the next one is in " + first)
+        : Optional.empty();
   }
 
   public Path journal() {

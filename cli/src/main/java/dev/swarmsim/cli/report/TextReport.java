@@ -2,6 +2,7 @@ package dev.swarmsim.cli.report;
 
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.cli.text.Seeds;
+import dev.swarmsim.simulator.docker.output.TabWriter;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Problem;
@@ -191,5 +192,13 @@ public final class TextReport {
           default -> paint.bad(word);
         }
         + " ".repeat(OUTCOME_WIDTH - word.length());
+  }
+
+  /** Prints a table after an empty line. */
+  public void table(List<List<String>> rows) {
+    var table = new TabWriter();
+    rows.forEach(table::add);
+    lines.accept("");
+    table.render().lines().forEach(lines);
   }
 }

@@ -15,6 +15,8 @@ import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.cli.text.ShellQuoting;
 import dev.swarmsim.simulator.cause.FailureExplainer;
 import dev.swarmsim.simulator.cause.FailureExplanation;
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.OutageComparison;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunResult;
@@ -166,11 +168,23 @@ final class ScenarioBatch {
         };
     RunSettings viewed = views.on(options, scenario, paint, lines);
     RunSettings watched = printed.map(open -> open.on(viewed)).orElse(viewed);
+    var tables = new ArrayList<List<List<String>>>();
+    if (printsLog && !scenario.seen().isEmpty()) {
+      watched =
+          watched.watchedBy(
+              new ClusterObserver() {
+                @Override
+                public void compared(OutageComparison comparison) {
+                  tables.addAll(comparison.tables());
+                }
+              });
+    }
     printed.ifPresent(open -> open.begin(scenario));
     long beganNanos = System.nanoTime();
     RunResult result = simulator.run(scenario, watched, log);
     long wallNanos = System.nanoTime() - beganNanos;
     printed.ifPresent(RunLog::end);
+    tables.forEach(new TextReport(paint, lines)::table);
     // A failure that the scenario expects is explained only in the log and the HTML report.
     boolean explains = !result.held() || printsLog || views.writesReport();
     List<FailureExplanation> explanations =

@@ -167,13 +167,13 @@ class SessionCommandsTest {
     served(session, new String[] {"live", "pause"});
     var shell = new TestTerminal(new WorldSimulator());
 
-    TestTerminal.CommandResult stepped = shell.type("step", session.toString());
+    TestTerminal.CommandResult imported = shell.type("import", session.toString());
     TestTerminal.CommandResult late = shell.type("inspect", session.toString(), "--at", "3h");
     TestTerminal.CommandResult other =
         shell.type("explain", session.toString(), "elections", "--seed", "7");
 
-    assertEquals(3, stepped.exitCode());
-    assertTrue(stepped.err().contains("explain or serve --resume"), stepped.err());
+    assertEquals(2, imported.exitCode());
+    assertTrue(imported.err().contains("report DIR -o FILE.yaml"), imported.err());
     assertTrue(
         late.err().matches("error: the session ends at 0:0.*, before 3:00:00.000\n"), late.err());
     assertEquals(

@@ -36,7 +36,9 @@ public final class ControlPortHandler implements HttpHandler {
             LessonPickerRoutes.PATH,
             new LessonPickerRoutes(world.branches()),
             NewSwarmRoute.PATH,
-            new NewSwarmRoute(world));
+            new NewSwarmRoute(world),
+            ScenarioRoute.PATH,
+            new ScenarioRoute(world.branches()));
   }
 
   @Override

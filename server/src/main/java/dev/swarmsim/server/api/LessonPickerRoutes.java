@@ -85,6 +85,7 @@ public final class LessonPickerRoutes implements HttpHandler {
         branches.open(
             lesson.name(),
             lesson.scenario(),
+            Optional.empty(),
             (live, control) ->
                 new SimulationControlApi(live, lesson.scenario().cluster(), Shipped.READER),
             world -> LessonSessions.begin(world, lesson));

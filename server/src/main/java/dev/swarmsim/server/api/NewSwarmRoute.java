@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import dev.swarmsim.simulator.text.json.Json;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -62,6 +63,7 @@ final class NewSwarmRoute implements HttpHandler {
         branches.open(
             label(scenario.orchestrator()),
             scenario,
+            Optional.empty(),
             (live, control) -> new SimulationControlApi(live, scenario.cluster(), reader),
             world -> {});
     return HttpResponse.json(200, Json.compact(DiagramFeed.json(branch)));

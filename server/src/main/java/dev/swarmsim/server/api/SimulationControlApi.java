@@ -10,6 +10,7 @@ import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.cluster.EngineClient;
 import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.cluster.stage.StageCommands;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.lesson.play.LessonStages;
 import dev.swarmsim.simulator.report.DiagramRecorder;
@@ -62,9 +63,6 @@ public final class SimulationControlApi implements HttpHandler {
 
   private static final int MAX_EFFECTS_LENGTH = 2_000;
   private static final double NANOS = 1e9;
-
-  /** Time after which a docker command is interrupted, as if by Ctrl-C. */
-  private static final long COMMAND_TIMEOUT_NANOS = 120_000_000_000L;
 
   private static final long MAX_SKIP_NANOS = 86_400_000_000_000L;
 
@@ -210,13 +208,20 @@ public final class SimulationControlApi implements HttpHandler {
                 () ->
                     swarm
                         .commands()
-                        .type(EngineClient.NAME, manager, command, COMMAND_TIMEOUT_NANOS));
+                        .type(
+                            EngineClient.NAME,
+                            manager,
+                            command,
+                            StageCommands.TYPED_TIMEOUT_NANOS));
           }
           return run(
               world.recorder(),
               node,
               "docker " + command,
-              () -> stage.commands().type(EngineClient.NAME, node, command, COMMAND_TIMEOUT_NANOS));
+              () ->
+                  stage
+                      .commands()
+                      .type(EngineClient.NAME, node, command, StageCommands.TYPED_TIMEOUT_NANOS));
         });
   }
 
@@ -242,7 +247,7 @@ public final class SimulationControlApi implements HttpHandler {
                       .files()
                       .map(stage::commands)
                       .orElse(stage.commands())
-                      .type("kubectl", node, typed.line(), COMMAND_TIMEOUT_NANOS));
+                      .type("kubectl", node, typed.line(), StageCommands.TYPED_TIMEOUT_NANOS));
         });
   }
 
@@ -263,7 +268,7 @@ public final class SimulationControlApi implements HttpHandler {
     ObjIntConsumer<String> ended = commandStarted(recorder, node, line);
     try {
       CompletableFuture<Printed> result = start.get();
-      world.demand(result::isDone, COMMAND_TIMEOUT_NANOS);
+      world.demand(result::isDone, StageCommands.TYPED_TIMEOUT_NANOS);
       return result.thenApply(
           printed -> {
             ended.accept(printed.stdout() + printed.stderr(), printed.exitCode());

@@ -20,9 +20,6 @@ import java.util.stream.Stream;
  */
 public final class SecretValues {
   private static final String OMISSION = "the values of secrets and passwords";
-  private static final Pattern DOCUMENT_PATH = Pattern.compile(".*\\.(ya?ml|json)");
-  private static final Pattern SECRET_PATH =
-      Pattern.compile("(?i)pass|secret|token|credential|[._]key\\b|\\bpwd?\\b");
 
   /** A flag that has its value in the same word. */
   private static final Pattern JOINED_FLAG =
@@ -49,7 +46,7 @@ public final class SecretValues {
       hideFiles(words.get(), files);
       line = hideLine(line, words.get());
     } else {
-      files.replaceAll(this::hideFile);
+      files.clear();
       if (SecretDocument.SUSPECT.matcher(line).find()) {
         line = "";
         omissions.add("a malformed command that may contain a secret");
@@ -60,17 +57,6 @@ public final class SecretValues {
     }
     omissions.add(OMISSION);
     return new ClientCommand(line, files, List.copyOf(omissions));
-  }
-
-  /**
-   * Returns a file that no command has read, without secrets. It is hidden as a whole if its path
-   * suggests a secret, or if an earlier command or stack file has named it as one.
-   */
-  public String hideFile(String path, String text) {
-    if (DOCUMENT_PATH.matcher(path).matches() && secretKey(path).isEmpty()) {
-      return hideDocument(text);
-    }
-    return SECRET_PATH.matcher(path).find() ? placeholders.of(text) : hideOtherFile(path, text);
   }
 
   private static Optional<List<FlaggedWord>> parse(String line) {

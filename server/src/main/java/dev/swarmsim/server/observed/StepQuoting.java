@@ -2,7 +2,6 @@ package dev.swarmsim.server.observed;
 
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Quotes words for the command of a scenario's step. */
 public final class StepQuoting {
@@ -12,21 +11,17 @@ public final class StepQuoting {
    * Quotes a word. A step expands {@code $NAME} even in quotes, so the quotes end between the two.
    */
   public static String quote(String word) {
-    return DockerCommandLine.quote(word).replaceAll("\\$(?=[A-Z])", "\\$''");
+    return DockerCommandLine.ofStep(List.of(word));
   }
 
   /** Returns the line of a command without standard input. */
   public static String line(List<String> words) {
     boolean looksLikeInput = words.size() >= 2 && words.get(words.size() - 2).equals("<<<");
-    return looksLikeInput ? line(words, "") : join(words);
+    return looksLikeInput ? line(words, "") : DockerCommandLine.ofStep(words);
   }
 
   /** Returns the line of a command with standard input. */
   public static String line(List<String> words, String input) {
-    return join(words) + " <<< " + quote(input);
-  }
-
-  private static String join(List<String> words) {
-    return words.stream().map(StepQuoting::quote).collect(Collectors.joining(" "));
+    return DockerCommandLine.ofStep(words) + " <<< " + quote(input);
   }
 }

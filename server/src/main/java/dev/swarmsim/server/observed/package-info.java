@@ -1,6 +1,7 @@
 /**
  * A cluster's objects, the effects on them, and a client's requests, in a form that can be compared
  * between runs. Each orchestrator implements {@link dev.swarmsim.server.observed.ApiObserver}, and
- * {@code sweep} compares. Internal: not a supported API.
+ * {@code sweep} compares. For {@code saved}, {@code ClientCommands} turns requests into commands,
+ * and {@code SecretValues} removes their secrets. Internal: not a supported API.
  */
 package dev.swarmsim.server.observed;

@@ -18,6 +18,21 @@ final class BranchReplay implements JournalReplayer.Comparison {
   /** Virtual time between two checks of the time limit. */
   private static final long SLICE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+  /** What a replay is for, in the words of its errors. */
+  enum Purpose {
+    BRANCH("branch", "serve --resume DIR --at TIME"),
+    SAVE("save", "the recording: swarmsim report DIR -o FILE.yaml");
+
+    private final String verb;
+    private final String alternative;
+
+    Purpose(String verb, String alternative) {
+      this.verb = verb;
+      this.alternative = alternative;
+    }
+  }
+
+  private final Purpose purpose;
   private final List<SessionLine> lines;
   private final long untilNanos;
 
@@ -28,7 +43,8 @@ final class BranchReplay implements JournalReplayer.Comparison {
    * @param lastRequest the number of the last request to repeat, if later ones have the same time
    * @throws IllegalArgumentException if the input up to that time is not known
    */
-  BranchReplay(SessionWorld parent, long atNanos, long lastRequest) {
+  BranchReplay(SessionWorld parent, long atNanos, long lastRequest, Purpose purpose) {
+    this.purpose = purpose;
     long began = parent.cluster().beganNanos();
     long now = parent.cluster().nowNanos() - began;
     // The page's times are rounded up to microseconds.
@@ -39,8 +55,11 @@ final class BranchReplay implements JournalReplayer.Comparison {
     untilNanos = began + Math.min(atNanos, now);
     if (untilNanos > parent.input().completeToNanos()) {
       throw new IllegalArgumentException(
-          "cannot branch after %s: the requests exceed 4 MiB; use serve --resume DIR --at TIME"
-              .formatted(VirtualTimes.clock(parent.input().completeToNanos() - began)));
+          "cannot %s after %s: the requests exceed 4 MiB; use %s"
+              .formatted(
+                  purpose.verb,
+                  VirtualTimes.clock(parent.input().completeToNanos() - began),
+                  purpose.alternative));
     }
     lines =
         parent.input().until(untilNanos).stream()
@@ -63,9 +82,8 @@ final class BranchReplay implements JournalReplayer.Comparison {
       replayer.replay(() -> System.nanoTime() - started > TimeUnit.SECONDS.toNanos(MAX_SECONDS));
     } catch (CancellationException slow) {
       throw new IllegalArgumentException(
-          "cannot branch: the replay takes more than "
-              + MAX_SECONDS
-              + " s; use serve --resume DIR --at TIME",
+          "cannot %s: the replay takes more than %s s; use %s"
+              .formatted(purpose.verb, MAX_SECONDS, purpose.alternative),
           slow);
     }
     replayer.disconnectAll();

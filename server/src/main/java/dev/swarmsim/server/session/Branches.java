@@ -95,20 +95,23 @@ public final class Branches {
    * Starts a world of another scenario, at the served world's speed. It shares no past with the
    * other branches.
    *
+   * @param playsFromNanos the start time of a world that plays the scenario's steps; empty for one
+   *     that starts as the served world did, without them
    * @param setup runs before the world's thread starts
    * @throws IllegalArgumentException if the limit is reached
    */
   public Branch open(
       String label,
       ScenarioSpec scenario,
+      Optional<Long> playsFromNanos,
       BiFunction<LiveWorld, String, HttpHandler> handlerFactory,
       Consumer<SessionWorld> setup) {
     var header =
         new SessionHeader(
             scenario.seed(),
-            main.header().beginsNanos(),
+            playsFromNanos.orElse(main.header().beginsNanos()),
             main.live().speed(),
-            false,
+            playsFromNanos.isPresent(),
             main.header().build(),
             ScenarioWriter.write(scenario),
             Optional.of(new SessionHeader.Kubernetes(true))
@@ -154,7 +157,10 @@ public final class Branches {
     return parent
         .world()
         .live()
-        .enter(stage -> new BranchReplay(parent.world(), atNanos, Long.MAX_VALUE))
+        .enter(
+            stage ->
+                new BranchReplay(
+                    parent.world(), atNanos, Long.MAX_VALUE, BranchReplay.Purpose.BRANCH))
         .thenApplyAsync(replay -> buildChild(parent, atNanos, replay::into), Branches::onOwnThread);
   }
 
@@ -170,7 +176,7 @@ public final class Branches {
     SessionWorld old = branch.world();
     long atNanos = nanos - old.cluster().beganNanos();
     return old.live()
-        .enter(stage -> new BranchReplay(old, atNanos, lastRequest))
+        .enter(stage -> new BranchReplay(old, atNanos, lastRequest, BranchReplay.Purpose.BRANCH))
         .thenApplyAsync(
             replay -> {
               Consumer<SessionWorld> setup =

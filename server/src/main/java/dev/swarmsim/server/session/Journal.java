@@ -25,6 +25,9 @@ public interface Journal {
   /** Returns a status line for users: what is recorded and where. */
   String about();
 
+  /** Called when the cluster has formed, before its first input. */
+  default void began(SessionWorld world) {}
+
   /**
    * Called before a request is handled.
    *

@@ -21,7 +21,10 @@ public final class SessionCopy {
             stage ->
                 new SessionCopy(
                     new BranchReplay(
-                        world, stage.nowNanos() - stage.beganNanos(), Long.MAX_VALUE)));
+                        world,
+                        stage.nowNanos() - stage.beganNanos(),
+                        Long.MAX_VALUE,
+                        BranchReplay.Purpose.BRANCH)));
   }
 
   /**

@@ -94,9 +94,11 @@ public final class SessionWorld {
     var live = new LiveWorld(stage, header.speed(), drawn);
     live.allowTwin(scenario.but().seed(header.seed()).build());
     if (header.steps()) {
-      stage.schedule(scenario.steps());
+      stage.scheduleScenario();
     }
-    return new SessionWorld(header, scenario, stage, live, handlerFactory, journal);
+    var world = new SessionWorld(header, scenario, stage, live, handlerFactory, journal);
+    journal.began(world);
+    return world;
   }
 
   /**
@@ -116,6 +118,29 @@ public final class SessionWorld {
     stage.runTo(Math.max(stage.nowNanos(), Math.min(untilNanos, past.endNanos())));
     replayer.disconnectAll();
     return comparison.result(replayer.requests(), stage);
+  }
+
+  /**
+   * Repeats all input so far in a copy of this world, on the caller's thread.
+   *
+   * @throws IllegalArgumentException if there was too much input, or the replay takes too long
+   */
+  public void replayTo(Journal observer) {
+    BranchReplay replay =
+        live.enter(
+                now ->
+                    new BranchReplay(
+                        this,
+                        now.nowNanos() - now.beganNanos(),
+                        Long.MAX_VALUE,
+                        BranchReplay.Purpose.SAVE))
+            .join();
+    SessionWorld copy = reopen(RunSettings.DEFAULT, observer);
+    try {
+      replay.into(copy);
+    } finally {
+      copy.live().close();
+    }
   }
 
   /** Returns the world's event loop. */

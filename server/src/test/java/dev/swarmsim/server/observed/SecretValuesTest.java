@@ -71,7 +71,6 @@ class SecretValuesTest {
   void secretInAManifestIsHidden(String manifest) {
     assertHidden("apply -f a", Map.of("a", manifest));
     assertHidden(StepQuoting.line(List.of("apply", "-f", "-"), manifest), Map.of());
-    assertFalse(secrets.hideFile("b.yaml", manifest).matches("(?s).*(hunter|aHVudGVy).*"));
   }
 
   @Test
@@ -104,8 +103,13 @@ class SecretValuesTest {
         assertHidden("run -e A_TOKEN=hunter app sh -c 'PASS=hunter2; serve'", Map.of()).line());
     assertEquals(
         "a: 😀\nstringData:\n  b: \"hidden-2\"\ndata: {c: \"aGlkZGVuLTE=\", d: null}\n",
-        secrets.hideFile(
-            "a.yaml", "a: 😀\nstringData:\n  b: |-\n    hunter2\ndata: {c: aHVudGVy, d: null}\n"));
+        assertHidden(
+                "apply -f a",
+                Map.of(
+                    "a",
+                    "a: 😀\nstringData:\n  b: |-\n    hunter2\ndata: {c: aHVudGVy, d: null}\n"))
+            .files()
+            .get("a"));
   }
 
   @ParameterizedTest

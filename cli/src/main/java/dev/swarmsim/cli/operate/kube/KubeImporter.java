@@ -14,6 +14,8 @@ import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kube.imported.ImportedKinds;
 import dev.swarmsim.simulator.kube.imported.KubectlOutput;
 import dev.swarmsim.simulator.kube.imported.PrivateValues;
+import dev.swarmsim.simulator.kube.outage.KubeEventImport;
+import dev.swarmsim.simulator.outage.EventImport;
 import dev.swarmsim.simulator.scenario.FileLimit;
 import dev.swarmsim.simulator.text.Prose;
 import java.nio.charset.StandardCharsets;
@@ -62,6 +64,11 @@ public record KubeImporter(KubeImportOptions options, Optional<String> context)
   @Override
   public boolean hasOptions() {
     return options.kubeconfig().isPresent();
+  }
+
+  @Override
+  public EventImport events() {
+    return new KubeEventImport();
   }
 
   @Override

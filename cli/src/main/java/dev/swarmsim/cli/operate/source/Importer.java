@@ -1,6 +1,7 @@
 package dev.swarmsim.cli.operate.source;
 
 import dev.swarmsim.simulator.imported.ImportException;
+import dev.swarmsim.simulator.outage.EventImport;
 import java.util.List;
 
 /** Reads the real clusters of one orchestrator. */
@@ -25,6 +26,9 @@ public interface Importer {
 
   /** Returns whether an option was given that only this importer has. */
   boolean hasOptions();
+
+  /** Returns the reader of its events. */
+  EventImport events();
 
   /**
    * Reads the saved files, or without any the live cluster.

@@ -15,8 +15,10 @@ import dev.swarmsim.simulator.imported.SwarmCapture;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.imported.source.LiveSwarmReader;
 import dev.swarmsim.simulator.imported.source.SavedOutput;
+import dev.swarmsim.simulator.outage.EventImport;
 import dev.swarmsim.simulator.scenario.read.EmbeddedSwarm;
 import dev.swarmsim.simulator.swarm.AssumedTasks;
+import dev.swarmsim.simulator.swarm.outage.SwarmEventImport;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.io.IOException;
@@ -50,6 +52,11 @@ public record SwarmImporter(DockerHostOptions engine) implements Importer {
   @Override
   public boolean hasOptions() {
     return engine.hasDockerOptions();
+  }
+
+  @Override
+  public EventImport events() {
+    return new SwarmEventImport();
   }
 
   @Override

@@ -47,4 +47,11 @@ public final class Prose {
   public static String capitalized(String text) {
     return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
   }
+
+  /**
+   * Replaces line breaks and control characters, so that foreign text is safe in a comment or log.
+   */
+  public static String oneLine(String text) {
+    return text.replaceAll("[\\p{C}\\p{Z}]++", " ").strip();
+  }
 }

@@ -10,6 +10,7 @@ import java.util.random.RandomGenerator;
 public final class RandomStreams {
   private final long seed;
   private long salt;
+  private long offsetNanos;
 
   /** Creates the streams of a seed. */
   public RandomStreams(long seed) {
@@ -44,6 +45,19 @@ public final class RandomStreams {
       state = absorb(state, name);
     }
     return new SplitMix(state);
+  }
+
+  /**
+   * Lets a world draw as one does whose clock is ahead by some nanoseconds. Call it before the
+   * boot.
+   */
+  public void shiftTime(long nanos) {
+    offsetNanos = nanos;
+  }
+
+  /** Returns a virtual time as a name for a stream. */
+  public String nameOf(long timeNanos) {
+    return Long.toString(timeNanos + offsetNanos);
   }
 
   private static long absorb(long state, String text) {

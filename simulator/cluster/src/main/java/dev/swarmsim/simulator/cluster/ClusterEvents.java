@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.cluster;
 
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.simulator.history.ClientOperation;
+import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.FaultEffect;
 import dev.swarmsim.simulator.machine.InfrastructureListener;
 import dev.swarmsim.simulator.machine.check.RaftStart;
@@ -15,6 +16,7 @@ import dev.swarmsim.simulator.scenario.expression.Condition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Passes the events of a cluster to its observers, in the order in which they were added. Those of
@@ -87,6 +89,20 @@ public final class ClusterEvents {
   /** Adds a line to the log. */
   public void log(RunLogLine line) {
     all.forEach(observer -> observer.logged(line));
+  }
+
+  /** See {@link ClusterObserver#commandBegan}. */
+  public Consumer<CommandClient.Result> commandBegan(String program, String node, String line) {
+    Consumer<CommandClient.Result> ended = result -> {};
+    for (ClusterObserver observer : all) {
+      ended = ended.andThen(observer.commandBegan(program, node, line));
+    }
+    return ended;
+  }
+
+  /** See {@link ClusterObserver#compared}. */
+  public void compared(OutageComparison comparison) {
+    all.forEach(observer -> observer.compared(comparison));
   }
 
   /** See {@link ClusterObserver#errorAccepted}. */

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.cluster;
 
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.simulator.history.ClientOperation;
+import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.run.CheckResult;
@@ -11,6 +12,7 @@ import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Callbacks for the events of a cluster of any orchestrator.
@@ -67,6 +69,16 @@ public interface ClusterObserver {
   /** Called when a step's fault expires. */
   default void faultEnded(FaultEnded fault) {}
 
+  /**
+   * Called before a step's command or a typed one starts.
+   *
+   * @param line as it runs, with any passwords
+   * @return receives its result
+   */
+  default Consumer<CommandClient.Result> commandBegan(String program, String node, String line) {
+    return result -> {};
+  }
+
   /** Called when a step's command exits. */
   default void commandEnded(CommandEnd end) {}
 
@@ -82,6 +94,9 @@ public interface ClusterObserver {
 
   /** Called when an operation of a simulated client ends, with any outcome. */
   default void clientEnded(ClientOperation operation) {}
+
+  /** Called at the end of a run whose scenario has expectations from a real cluster. */
+  default void compared(OutageComparison comparison) {}
 
   /** Called for each line of the run's log. */
   default void logged(RunLogLine line) {}

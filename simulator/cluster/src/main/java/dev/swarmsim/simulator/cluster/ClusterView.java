@@ -8,7 +8,9 @@ import dev.swarmsim.simulator.net.SimNetwork;
 import dev.swarmsim.simulator.run.CutLinks;
 import dev.swarmsim.simulator.run.NodeView;
 import dev.swarmsim.simulator.run.WorldChange;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -48,6 +50,19 @@ public interface ClusterView {
   /** Returns the units that run on a machine, each as its workload, a dot and its slot. */
   default List<String> runningUnits(String node) {
     return List.of();
+  }
+
+  /** Returns the machine of each running unit, by workload. */
+  default Map<String, List<String>> placement() {
+    var nodes = new TreeMap<String, List<String>>();
+    for (String node : names()) {
+      for (String unit : runningUnits(node)) {
+        nodes
+            .computeIfAbsent(unit.substring(0, unit.lastIndexOf('.')), name -> new ArrayList<>())
+            .add(node);
+      }
+    }
+    return nodes;
   }
 
   /**

@@ -69,7 +69,8 @@ public final class NodeExecs implements EngineExecs {
     this.host = host;
     this.events = new ContainerEventPublisher(host);
     this.operations = operations;
-    this.ids = host.streams().stream("execs", host.hostname(), Long.toString(host.nowNanos()));
+    this.ids =
+        host.streams().stream("execs", host.hostname(), host.streams().nameOf(host.nowNanos()));
   }
 
   @Override

@@ -68,7 +68,7 @@ public final class NodeRegistries implements EngineRegistries {
     Behaviour.Image behaviour = platform().behaviour(name.tagged()).image();
     var random =
         host.streams().stream(
-            "pull", host.hostname(), name.tagged(), Long.toString(host.nowNanos()));
+            "pull", host.hostname(), name.tagged(), host.streams().nameOf(host.nowNanos()));
     Set<String> present = store().layers(host.nowNanos()).keySet();
     access().discover(name);
     RegistryAccess.Download download =

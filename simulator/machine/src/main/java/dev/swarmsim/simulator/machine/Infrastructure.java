@@ -101,7 +101,7 @@ public final class Infrastructure implements VirtualClock {
 
   /** Returns the random stream of a fault on a machine; it depends on the current time. */
   public RandomGenerator randomNow(String purpose, String machine) {
-    return streams.stream(purpose, machine, Long.toString(nowNanos()));
+    return streams.stream(purpose, machine, streams.nameOf(nowNanos()));
   }
 
   public SimNetwork network() {

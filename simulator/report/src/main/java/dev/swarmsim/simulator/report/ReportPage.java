@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.report;
 import dev.swarmsim.simulator.cause.Cause;
 import dev.swarmsim.simulator.cause.FailureExplanation;
 import dev.swarmsim.simulator.cluster.NodeStates;
+import dev.swarmsim.simulator.cluster.OutageComparison;
 import dev.swarmsim.simulator.cluster.steps.FailureText;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.Failure;
@@ -61,6 +62,7 @@ public final class ReportPage {
     parts.put("machines", machines());
     parts.put("repeat", Html.text(report.repeat()));
     parts.put("failure", report.failure().map(this::failure).orElse(""));
+    parts.put("comparison", report.recorder().comparison().map(ReportPage::comparison).orElse(""));
     parts.put("checks", checks());
     parts.put("checksSummary", checksSummary());
     parts.put("checksOpen", count(CheckResult.Outcome.BROKEN) > 1 ? " open" : "");
@@ -128,6 +130,26 @@ public final class ReportPage {
 
   private static String paragraph(String text) {
     return text.isBlank() ? "" : "<p class=\"about\">" + Html.text(text) + "</p>";
+  }
+
+  private static String comparison(OutageComparison comparison) {
+    var html =
+        new StringBuilder(
+            "<section class=\"comparison\" aria-label=\"The real outage and the simulation\""
+                + " tabindex=\"0\">");
+    List<List<List<String>>> tables = comparison.tables();
+    for (int table = 0; table < tables.size(); table++) {
+      html.append("<table>");
+      for (int row = 0; row < tables.get(table).size(); row++) {
+        boolean differs = table == 0 && row > 0 && !comparison.rows().get(row - 1).agrees();
+        html.append(differs ? "<tr class=\"failed\">" : "<tr>");
+        for (String cell : tables.get(table).get(row)) {
+          html.append(row == 0 ? "<th>" : "<td>").append(Html.text(cell));
+        }
+      }
+      html.append("</table>");
+    }
+    return html.append("</section>").toString();
   }
 
   private String machines() {

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.report;
 
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.Explainer;
+import dev.swarmsim.simulator.cluster.OutageComparison;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
@@ -12,6 +13,7 @@ import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -40,6 +42,7 @@ public final class ReportRecorder implements ClusterObserver {
   private final Map<String, NodePlan> planned = new TreeMap<>();
   private final OrchestratorProfile orchestrator;
   private List<String> names = List.of();
+  private Optional<OutageComparison> comparison = Optional.empty();
 
   /** Creates a recorder for a world that starts at virtual time 0. */
   public ReportRecorder(ScenarioSpec scenario) {
@@ -119,6 +122,15 @@ public final class ReportRecorder implements ClusterObserver {
   public void unanswered(Request request) {
     rows.event(
         "request", request.node(), List.of(rows.micros(request.timeNanos()), request.line()));
+  }
+
+  @Override
+  public void compared(OutageComparison result) {
+    comparison = Optional.of(result);
+  }
+
+  Optional<OutageComparison> comparison() {
+    return comparison;
   }
 
   OrchestratorProfile orchestrator() {

@@ -1,10 +1,11 @@
-// The menu "More": "Add a manager", "Start over", the theme and the suggestions.
+// The menu "More": "Add a manager", "Start over", scenario files, the theme and the suggestions.
 /** @import {Frame} from "../model/types.js" */
 /** @import {LivePage} from "./live-page.js" */
 import {ORCHESTRATORS} from "../orchestrators/table.js";
 import {setText, toggleTheme} from "../ui/dom.js";
 import {capital} from "../ui/format.js";
 import {openMenu} from "../ui/menu.js";
+import {openScenario, saveScenario} from "./scenario-files.js";
 
 /** @param {string} id */
 const element = id => /** @type {HTMLElement} */ (document.getElementById(id));
@@ -38,6 +39,8 @@ export function installClusterControls(page) {
         nameManagers();
         dialog.showModal();
       }},
+      location.pathname === "/" && {label: "Save as scenario…", hint: "to run, fuzz or shrink it", run: () => saveScenario(page)},
+      location.pathname === "/" && {label: "Open a scenario…", hint: "as a new branch", run: () => openScenario(page)},
       {label: "Light or dark", run: toggleTheme},
       element("invitation").hidden && !page.panel?.hasChildNodes() && {label: "Suggest what to try", run: () => page.panels.choose("invitation", true)},
     ];

@@ -51,7 +51,14 @@ public final class FailureExplainer implements ClusterObserver {
    */
   public static List<FailureExplanation> explain(
       ScenarioSpec given, RunSettings settings, RunResult result) {
-    if (result.failure().isEmpty()) {
+    // Taking a step away says nothing about why a run differs from a real cluster.
+    boolean onlyDiffers =
+        result.checks().stream()
+            .filter(check -> check.outcome() == CheckResult.Outcome.BROKEN)
+            .allMatch(
+                check ->
+                    given.seen().stream().anyMatch(effect -> effect.title().equals(check.name())));
+    if (onlyDiffers) {
       return List.of();
     }
     ScenarioSpec scenario = withFixedSteps(ScenarioGenerator.concrete(given, result.seed()));

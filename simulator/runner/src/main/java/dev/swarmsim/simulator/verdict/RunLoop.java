@@ -147,6 +147,10 @@ final class RunLoop {
                     infrastructure.fail(failure);
                   }
                 });
+    if (scenario.servedNanos().isPresent()) {
+      steps.takeTurns();
+      expectations.waitForSteps();
+    }
     steps.schedule(scenario.steps());
   }
 

@@ -32,6 +32,7 @@ public final class ScenarioRun {
   private final long lastExpectationNanos;
   private Optional<HistoryWatch> history = Optional.empty();
   private Optional<LivenessWatch> liveness = Optional.empty();
+  private Optional<SeenWatch> seen = Optional.empty();
   private Runnable findMissingServices = () -> {};
 
   private ScenarioRun(ScenarioSpec given, RunSettings settings) {
@@ -73,6 +74,9 @@ public final class ScenarioRun {
     }
     loop.expectations().watch(scenario.expect());
     loop.expectations().watch(scenario.expect().sometimes(), marks::marked);
+    if (!scenario.seen().isEmpty()) {
+      seen = Optional.of(new SeenWatch(stage, loop.ledger()));
+    }
     watchServiceNames();
     history = HistoryWatch.start(stage.cluster(), loop.ledger());
     Infrastructure infrastructure = stage.cluster().infrastructure();
@@ -161,6 +165,7 @@ public final class ScenarioRun {
    */
   private boolean settled() {
     return liveness.isPresent()
+        && seen.isEmpty()
         && liveness.get().decided()
         && stage.nowNanos() >= lastExpectationNanos;
   }
@@ -180,7 +185,11 @@ public final class ScenarioRun {
 
   /** Ends the run at the current time and returns its result. Later checks get no verdict. */
   public RunResult end() {
-    loop.close(findMissingServices);
+    loop.close(
+        () -> {
+          findMissingServices.run();
+          seen.ifPresent(SeenWatch::close);
+        });
     history.ifPresent(watch -> watch.check(!loop.broken()));
     return loop.result(marks);
   }

@@ -35,6 +35,19 @@ public sealed interface Action
    */
   sealed interface Command extends Action permits Docker, Kubectl, OtherClient {
 
+    /** Returns a command that must succeed. */
+    static Command of(String program, Target on, String line) {
+      return new OtherClient(
+          program,
+          on,
+          line,
+          List.of(),
+          List.of(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
+    }
+
     /** Returns the name of the client, such as {@code docker} or {@code kubectl}. */
     String program();
 

@@ -111,9 +111,14 @@ public record Scenario(
    *
    * <p>Internal: not a supported API.
    *
-   * @throws IllegalArgumentException if its orchestrator is not built in
+   * @throws IllegalArgumentException if its orchestrator is not built in, or if it has {@code seen}
+   *     or {@code served}
    */
   public static Scenario of(ScenarioSpec spec) {
+    if (!spec.seen().isEmpty() || spec.servedNanos().isPresent()) {
+      throw new IllegalArgumentException(
+          "a Scenario cannot hold the keys seen and served; read the file as a ScenarioSpec");
+    }
     return new Scenario(
         spec.name(),
         spec.about(),

@@ -16,6 +16,7 @@ public final class ScenarioSpec {
   private final String name;
   private final String about;
   private final long seed;
+  private final Optional<Long> servedNanos;
   private final Optional<SeedRange> campaignSeeds;
   private final long endsNanos;
   private final ClusterLayout cluster;
@@ -30,6 +31,7 @@ public final class ScenarioSpec {
   private final Optional<SwarmPlan> swarm;
   private final Optional<LivenessPlan> liveness;
   private final Expectations expect;
+  private final List<SeenEffect> seen;
   private final ExpectedVerdict verdict;
   private final Limits limits;
 
@@ -37,6 +39,7 @@ public final class ScenarioSpec {
     name = from.name;
     about = from.about;
     seed = from.seed;
+    servedNanos = from.servedNanos;
     campaignSeeds = from.campaignSeeds;
     endsNanos = from.endsNanos;
     cluster = from.cluster;
@@ -51,6 +54,7 @@ public final class ScenarioSpec {
     swarm = from.swarm;
     liveness = from.liveness;
     expect = from.expect;
+    seen = from.seen;
     verdict = from.verdict;
     limits = from.limits;
   }
@@ -78,6 +82,15 @@ public final class ScenarioSpec {
   /** Returns the seed of all random streams, unless the run overrides it. */
   public long seed() {
     return seed;
+  }
+
+  /**
+   * Returns the virtual time at which the served cluster booted whose session this repeats.
+   *
+   * <p>Internal: not a supported API.
+   */
+  public Optional<Long> servedNanos() {
+    return servedNanos;
   }
 
   /**
@@ -175,6 +188,15 @@ public final class ScenarioSpec {
   }
 
   /**
+   * Returns the expectations that come from a real cluster.
+   *
+   * <p>Internal: not a supported API.
+   */
+  public List<SeenEffect> seen() {
+    return seen;
+  }
+
+  /**
    * Returns the expected outcome.
    *
    * <p>Internal: not a supported API.
@@ -235,6 +257,7 @@ public final class ScenarioSpec {
     last = Math.max(last, workload.stream().mapToLong(ClientsPlan::toNanos).max().orElse(0));
     last = Math.max(last, swarm.map(SwarmPlan::toNanos).orElse(0L));
     last = Math.max(last, liveness.map(LivenessPlan::endNanos).orElse(0L));
+    last = Math.max(last, seen.stream().mapToLong(SeenEffect::lastNanos).max().orElse(0));
     return Math.max(last, expect.lastNanos());
   }
 
@@ -248,6 +271,7 @@ public final class ScenarioSpec {
         name,
         about,
         seed,
+        servedNanos,
         campaignSeeds,
         endsNanos,
         cluster,
@@ -262,6 +286,7 @@ public final class ScenarioSpec {
         swarm,
         liveness,
         expect,
+        seen,
         verdict,
         limits);
   }
@@ -287,6 +312,7 @@ public final class ScenarioSpec {
     private String about = "";
     private long seed = ScenarioSpec.DEFAULT_SEED;
     private Optional<SeedRange> campaignSeeds = Optional.empty();
+    private Optional<Long> servedNanos = Optional.empty();
     private long endsNanos = 0;
     private ClusterLayout cluster;
     private Settings settings = Settings.docker();
@@ -300,6 +326,7 @@ public final class ScenarioSpec {
     private Optional<SwarmPlan> swarm = Optional.empty();
     private Optional<LivenessPlan> liveness = Optional.empty();
     private Expectations expect = Expectations.none();
+    private List<SeenEffect> seen = List.of();
     private ExpectedVerdict verdict = new ExpectedVerdict.Holds();
     private Limits limits = Limits.STANDARD;
 
@@ -309,6 +336,7 @@ public final class ScenarioSpec {
       name = from.name;
       about = from.about;
       seed = from.seed;
+      servedNanos = from.servedNanos;
       campaignSeeds = from.campaignSeeds;
       endsNanos = from.endsNanos;
       cluster = from.cluster;
@@ -323,6 +351,7 @@ public final class ScenarioSpec {
       swarm = from.swarm;
       liveness = from.liveness;
       expect = from.expect;
+      seen = from.seen;
       verdict = from.verdict;
       limits = from.limits;
     }
@@ -347,6 +376,16 @@ public final class ScenarioSpec {
     /** Sets {@link ScenarioSpec#seed()}. */
     public Builder seed(long value) {
       seed = value;
+      return this;
+    }
+
+    /**
+     * Sets {@link ScenarioSpec#servedNanos()}.
+     *
+     * <p>Internal: not a supported API.
+     */
+    public Builder servedNanos(Optional<Long> value) {
+      servedNanos = value;
       return this;
     }
 
@@ -449,12 +488,23 @@ public final class ScenarioSpec {
     }
 
     /**
-     * Sets {@link ScenarioSpec#expect()}.
+     * Replaces all expectations, also those of {@link ScenarioSpec#seen()}.
      *
      * <p>Internal: not a supported API.
      */
     public Builder expect(Expectations value) {
       expect = value;
+      seen = List.of();
+      return this;
+    }
+
+    /**
+     * Sets {@link ScenarioSpec#seen()}.
+     *
+     * <p>Internal: not a supported API.
+     */
+    public Builder seen(List<SeenEffect> value) {
+      seen = List.copyOf(value);
       return this;
     }
 

@@ -59,6 +59,10 @@ public final class SimStage implements Stage {
     settings.options().forEach(option -> orchestrator.require(option.needs(), option.subject()));
     this.cluster = plugin.create(setup);
     this.infrastructure = cluster.infrastructure();
+    setup
+        .scenario()
+        .servedNanos()
+        .ifPresent(served -> infrastructure.streams().shiftTime(served - bootNanos()));
     this.commands = new StageCommands(this, setup.scenario().files());
     setup.events().connect(cluster);
     settings.trace().ifPresent(infrastructure.trace()::listen);
@@ -157,7 +161,7 @@ public final class SimStage implements Stage {
    * @throws ClusterFormationException if it does not
    */
   public SimStage form() {
-    infrastructure.queue().advanceTo(Math.max(0, beganNanos() - cluster.bootLeadNanos()));
+    infrastructure.queue().advanceTo(bootNanos());
     if (!scenario().settings().raft().quorumRule().equals(QuorumRule.MAJORITY)) {
       // An unsafe rule breaks a check as soon as the second manager joins, before a caller can
       // listen.
@@ -239,6 +243,11 @@ public final class SimStage implements Stage {
     return cluster.setup().beginsNanos();
   }
 
+  /** Returns when its machines are first powered on, in virtual nanoseconds. */
+  public long bootNanos() {
+    return Math.max(0, beganNanos() - cluster.bootLeadNanos());
+  }
+
   @Override
   public long nowNanos() {
     return infrastructure.nowNanos();
@@ -297,7 +306,16 @@ public final class SimStage implements Stage {
 
   /** Schedules steps relative to {@link #beganNanos}. Overdue steps run immediately. */
   public void schedule(List<Step> scheduled) {
-    steps().later(scheduled.stream().map(this::renamed).toList(), beganNanos());
+    steps().later(scheduled.stream().map(this::renamed).toList(), beganNanos(), false);
+  }
+
+  /** Schedules the scenario's own steps, in the order in which a run has them. Call it once. */
+  public void scheduleScenario() {
+    steps()
+        .later(
+            scenario().steps().stream().map(this::renamed).toList(),
+            beganNanos(),
+            scenario().servedNanos().isPresent());
   }
 
   private StageSteps steps() {

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** The command-line clients of a stage: the orchestrator's own, and docker if it has containers. */
 public final class StageCommands {
@@ -22,6 +23,9 @@ public final class StageCommands {
 
   /** Startup time of a client. Keeps consecutive commands from having the same timestamp. */
   public static final long STARTS_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+  /** Time after which a served cluster interrupts a typed command, as if by Ctrl-C. */
+  public static final long TYPED_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(2);
 
   private final SimStage stage;
   private final ScenarioFiles files;
@@ -87,6 +91,8 @@ public final class StageCommands {
    */
   public CompletableFuture<Stage.Printed> type(
       String program, String node, String line, long timeoutNanos) {
+    Consumer<CommandClient.Result> observers =
+        stage.cluster().setup().events().commandBegan(program, stage.nodeName(node), line);
     CommandClient.Running command = client(program).start(stage.nodeName(node), line);
     stage
         .cluster()
@@ -99,7 +105,13 @@ public final class StageCommands {
                 command.interrupt().run();
               }
             });
-    return command.result().thenApply(StageCommands::printed);
+    return command
+        .result()
+        .thenApply(
+            result -> {
+              observers.accept(result);
+              return printed(result);
+            });
   }
 
   /** Returns the result of a command as a stage reports it. */

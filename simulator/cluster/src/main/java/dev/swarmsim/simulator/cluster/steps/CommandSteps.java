@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Runs a scenario's client commands and checks their output. */
 final class CommandSteps {
@@ -50,6 +51,8 @@ final class CommandSteps {
     var command = new Started(startNanos, node, shown);
     latest = Optional.of(command);
     context.log(RunLogLine.Kind.COMMAND, node, client.name() + " " + shown);
+    Consumer<CommandClient.Result> observers =
+        context.events().commandBegan(client.name(), node, line);
     CompletableFuture<?> unused =
         client
             .run(node, line)
@@ -58,6 +61,7 @@ final class CommandSteps {
                   if (failure != null) {
                     infrastructure.fail(failure);
                   } else {
+                    observers.accept(result);
                     ended(step, verdict, client, command, result);
                     context
                         .events()

@@ -23,6 +23,8 @@ public final class ExpectationWatch {
   private final Ledger ledger;
   private final long endNanos;
   private final List<Span> open = new ArrayList<>();
+  private final List<Runnable> due = new ArrayList<>();
+  private boolean waitsForSteps;
 
   /** An active {@code always} or {@code never} condition. */
   private record Span(int number, Condition that, boolean required) {}
@@ -32,6 +34,11 @@ public final class ExpectationWatch {
     this.facts = facts;
     this.ledger = ledger;
     this.endNanos = endNanos;
+  }
+
+  /** Leaves all tests to {@link #evaluate}, for steps that are the last events of their time. */
+  public void waitForSteps() {
+    waitsForSteps = true;
   }
 
   public void watch(Expectations expectations) {
@@ -79,6 +86,9 @@ public final class ExpectationWatch {
 
   /** Evaluates the active conditions. Call it after the last event of an instant. */
   public void evaluate() {
+    while (!due.isEmpty()) {
+      due.removeFirst().run();
+    }
     for (Span span : open) {
       if (ledger.open(span.number()) && span.that().holds(facts) != span.required()) {
         decide(span.number(), span.that(), span.required());
@@ -122,6 +132,6 @@ public final class ExpectationWatch {
 
   /** Schedules an action after all other events that are queued for that time when it arrives. */
   private void lastAt(long timeNanos, Runnable evaluate) {
-    queue.at(timeNanos, () -> queue.after(0, evaluate));
+    queue.at(timeNanos, waitsForSteps ? () -> due.add(evaluate) : () -> queue.after(0, evaluate));
   }
 }

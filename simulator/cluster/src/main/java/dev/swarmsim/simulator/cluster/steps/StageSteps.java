@@ -62,14 +62,19 @@ public final class StageSteps {
    * Schedules steps.
    *
    * @param originNanos the virtual time that their times are relative to
+   * @param takeTurns see {@link StepRunner#takeTurns}
    */
-  public void later(List<Step> steps, long originNanos) {
+  public void later(List<Step> steps, long originNanos, boolean takeTurns) {
     var shifted = new ArrayList<Step>();
     for (Step step : steps) {
       shifted.add(
           step.at(Math.max(originNanos + step.atNanos(), context.infrastructure().nowNanos())));
     }
-    new StepRunner(context, new Ledger()).schedule(shifted, this::logFailure);
+    var runner = new StepRunner(context, new Ledger());
+    if (takeTurns) {
+      runner.takeTurns();
+    }
+    runner.schedule(shifted, this::logFailure);
   }
 
   private void logFailure(Step step, String error) {

@@ -20,6 +20,7 @@ import dev.swarmsim.simulator.scenario.Trigger;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.targets.TargetResolver;
 import dev.swarmsim.simulator.scenario.targets.UnresolvedTargetException;
+import dev.swarmsim.simulator.time.EventQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +40,7 @@ public final class StepRunner {
   private Consumer<Injection> injections = injection -> {};
   private Optional<Consumer<Action.Skip>> skips = Optional.empty();
   private boolean frozen;
+  private boolean takesTurns;
 
   public StepRunner(StepContext context, Ledger ledger) {
     this.context = context;
@@ -58,6 +60,13 @@ public final class StepRunner {
     skips = handler;
   }
 
+  /**
+   * Lets each step wait for the other events of its time. Only one runner of a world may do that.
+   */
+  public void takeTurns() {
+    takesTurns = true;
+  }
+
   public void schedule(List<Step> steps) {
     schedule(steps, (step, problem) -> {});
   }
@@ -68,6 +77,7 @@ public final class StepRunner {
    * @param problems receives each failure, and each expectation that is not checked, when it occurs
    */
   public void schedule(List<Step> steps, BiConsumer<Step, String> problems) {
+    var deferred = new ArrayList<Runnable>();
     for (int i = 0; i < steps.size(); i++) {
       Step step = steps.get(i);
       String fault = step.id().orElse("step " + (i + 1));
@@ -85,7 +95,31 @@ public final class StepRunner {
               .map(trigger -> watch(trigger, fault, verdict, begin))
               .<Runnable>map(watch -> watch::poll)
               .orElse(begin);
-      infrastructure.queue().at(step.atNanos(), first);
+      if (takesTurns) {
+        deferred.add(first);
+      } else {
+        infrastructure.queue().at(step.atNanos(), first);
+      }
+    }
+    takeTurn(steps, deferred, 0);
+  }
+
+  /**
+   * Starts a step when no other event is due, as a served cluster does, and then schedules the
+   * next.
+   */
+  private void takeTurn(List<Step> steps, List<Runnable> starts, int index) {
+    EventQueue queue = infrastructure.queue();
+    if (index < starts.size()) {
+      queue.at(
+          Math.max(queue.nowNanos(), steps.get(index).atNanos()),
+          () -> {
+            boolean quiet = queue.nextNanos() > queue.nowNanos();
+            if (quiet) {
+              starts.get(index).run();
+            }
+            takeTurn(steps, starts, quiet ? index + 1 : index);
+          });
     }
   }
 

@@ -11,8 +11,10 @@ import java.io.UncheckedIOException;
 import java.nio.CharBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -43,6 +45,15 @@ public final class KubectlOutput {
 
   private final Reader input;
   private final Runnable eachItem;
+
+  /** Present if the events are read, and nothing else. */
+  private final Optional<Consumer<Tree>> events;
+
+  private boolean hasEvent;
+
+  /** The first indented line that belongs to no document, as after {@code tail}; 0 for none. */
+  private long strayLine;
+
   private final SharedTrees json = new SharedTrees();
   private final List<Tree> documents = new ArrayList<>();
   private final char[] buffer = new char[1 << 14];
@@ -62,7 +73,8 @@ public final class KubectlOutput {
   /** What begins an item of the present YAML list; empty before the first. */
   private String dash = "";
 
-  private KubectlOutput(Reader input, Runnable eachItem) {
+  private KubectlOutput(Reader input, Runnable eachItem, Optional<Consumer<Tree>> events) {
+    this.events = events;
     this.input = input;
     this.eachItem = eachItem;
   }
@@ -85,13 +97,14 @@ public final class KubectlOutput {
   }
 
   /**
-   * Returns the documents of a text. An array becomes a {@code List}.
+   * Returns the documents of a text. An array becomes a {@code List}. Of the events in a list, only
+   * the first is kept.
    *
    * @param eachItem called for each document and each item of a list
    * @throws ImportException if it is malformed; the message quotes none of it
    */
   public static List<Tree> read(Reader input, Runnable eachItem) {
-    var output = new KubectlOutput(input, eachItem);
+    var output = new KubectlOutput(input, eachItem, Optional.empty());
     try {
       output.split();
       return output.documents;
@@ -104,6 +117,46 @@ public final class KubectlOutput {
           "the JSON or YAML that begins in line %s is damaged or cut off; save it again"
               .formatted(output.documentLine));
     }
+  }
+
+  /**
+   * Passes on the events of a text, and holds none of its objects.
+   *
+   * @return the place of a part that is malformed, if there is one
+   */
+  public static Optional<String> readEvents(Reader input, Consumer<Tree> events) {
+    var output = new KubectlOutput(input, () -> {}, Optional.of(events));
+    try {
+      output.split();
+      return output.strayLine == 0 ? Optional.empty() : Optional.of("at line " + output.strayLine);
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    } catch (ImportException tooLarge) {
+      throw tooLarge;
+    } catch (JsonException | IllegalArgumentException malformed) {
+      return Optional.of("at line " + output.line + ", and all that follows");
+    }
+  }
+
+  /** What is not kept must not enter the shared trees either. */
+  private Object parse(String text) {
+    boolean dropped =
+        events.isPresent()
+            || text.contains("\"involvedObject\":")
+            || text.contains("\"regarding\":");
+    return (dropped ? new SharedTrees() : json).parse(text);
+  }
+
+  /** Passes on an event, and returns whether a value is of no further use. */
+  private boolean consume(Object value) {
+    // kubectl get --watch --output-watch-events wraps each object.
+    Object inner =
+        value instanceof Tree wrapper && wrapper.has("object") ? wrapper.get("object") : value;
+    if (inner instanceof Tree event && (event.has("involvedObject") || event.has("regarding"))) {
+      events.ifPresent(consumer -> consumer.accept(event));
+      return true;
+    }
+    return events.isPresent();
   }
 
   /** Buffers some characters, as far as the input has them; returns whether any is left. */
@@ -181,6 +234,9 @@ public final class KubectlOutput {
       inYamlItems = text.strip().equals("items:");
       dash = "";
     } else if (!text.startsWith("#")) {
+      if (strayLine == 0 && text.startsWith("  ") && text.contains(":")) {
+        strayLine = line - 1;
+      }
       endYaml();
     }
   }
@@ -194,7 +250,7 @@ public final class KubectlOutput {
       // Scrubbing leaves values such as ***HIDDEN***, which YAML takes for an alias.
       value = ManifestYaml.read(text.toString().replaceAll("(?m)(?<=[:-] )\\*\\*[^'\n]*$", "'$0'"));
     }
-    return json.parse(TreeJson.of(value));
+    return parse(TreeJson.of(value));
   }
 
   private void endYamlItem() {
@@ -228,7 +284,7 @@ public final class KubectlOutput {
       }
       if (depth == listDepth && (next == ',' || next == ']')) {
         if (!item.isEmpty()) {
-          addItem(json.parse(item.toString()));
+          addItem(parse(item.toString()));
         }
         if (next == ',') {
           continue;
@@ -251,7 +307,7 @@ public final class KubectlOutput {
         target = item;
       }
     }
-    Object document = json.parse(rest.toString());
+    Object document = parse(rest.toString());
     endDocument(document instanceof List<?> ? Tree.of("kind", "List") : document);
   }
 
@@ -271,24 +327,29 @@ public final class KubectlOutput {
 
   private void addItem(Object value) {
     item.setLength(0);
-    items.add(value);
-    countItem();
+    // One item stays, so that the list does not look empty.
+    if (!consume(value) || items.isEmpty()) {
+      items.add(value);
+      countItem();
+    }
   }
 
   private void endDocument(Object document) {
-    if (document instanceof Tree tree) {
+    boolean consumed = consume(document);
+    if (document instanceof Tree tree && !(consumed && hasEvent)) {
       documents.add(items.isEmpty() ? tree : tree.put("items", items));
+      countItem();
     }
+    hasEvent |= consumed;
     rest.setLength(0);
     items.clear();
-    countItem();
   }
 
   private void countItem() {
     eachItem.run();
     if (++count > MAX_ITEMS) {
       throw new ImportException(
-          "it has more than 2,000,000 objects, swarmsim's limit; save it without the events");
+          "it has more than 2,000,000 objects, swarmsim's limit; save fewer namespaces");
     }
   }
 }

@@ -136,6 +136,13 @@ public final class DockerCommandLine {
     return HARMLESS.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 
+  /** Joins words to the command of a step, in which no {@code $NAME} is then a saved output. */
+  public static String ofStep(List<String> words) {
+    // A word with a dollar sign is in single quotes, which can end and begin again after it.
+    return String.join(" ", words.stream().map(DockerCommandLine::quote).toList())
+        .replaceAll("\\$(?=[A-Z])", "\\$''");
+  }
+
   private IllegalArgumentException unclosed(char quote, int opened) {
     return new IllegalArgumentException(
         "the quote " + quote + " at column " + opened + " is never closed: " + line);

@@ -56,6 +56,15 @@ public record Vocabulary(
     return name;
   }
 
+  /** Parses a generated condition; empty if it has a name that conditions cannot use. */
+  public Optional<Condition> condition(String text) {
+    try {
+      return Optional.of(ExpressionParser.parse(text, this));
+    } catch (ExpressionException invalid) {
+      return Optional.empty();
+    }
+  }
+
   List<String> nodesAndNone() {
     var words = new ArrayList<>(nodes);
     words.add("none");

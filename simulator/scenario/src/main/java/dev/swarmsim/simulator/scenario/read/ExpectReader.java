@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.scenario.Expectations.Eventually;
 import dev.swarmsim.simulator.scenario.Expectations.Moment;
 import dev.swarmsim.simulator.scenario.Expectations.NamedCheck;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
+import dev.swarmsim.simulator.scenario.SeenEffect;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.Vocabulary;
 import dev.swarmsim.simulator.scenario.yaml.input.Problems;
@@ -23,10 +24,11 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 final class ExpectReader {
   private static final String EXPECTATION = "this expectation";
   private static final List<String> KEYS =
-      List.of("always", "never", "at", "eventually", "sometimes", "history");
+      List.of("always", "never", "at", "eventually", "seen", "sometimes", "history");
 
   private final Problems problems;
   private final Scalars scalars;
+  private final List<SeenEffect> seen = new ArrayList<>();
   private final List<String> knownChecks;
   private final Optional<Vocabulary> vocabulary;
   private final Map<String, Optional<Long>> stepTimes;
@@ -67,11 +69,36 @@ final class ExpectReader {
     items(section.get(), "at").forEach(n -> moment(n).ifPresent(at::add));
     var eventually = new ArrayList<Eventually>();
     items(section.get(), "eventually").forEach(n -> eventually(n).ifPresent(eventually::add));
+    items(section.get(), "seen")
+        .forEach(
+            n ->
+                Section.of(n, "seen", List.of("time", "that", "within"), problems)
+                    .ifPresent(this::addSeen));
     var sometimes = new ArrayList<Expectations.Sometimes>();
     items(section.get(), "sometimes").forEach(n -> sometimes(n).ifPresent(sometimes::add));
     Optional<Expectations.History> history =
         section.get().get("history").flatMap(new HistoryReader(problems)::history);
     return new Expectations(checks, always, never, at, eventually, sometimes, history);
+  }
+
+  /** Returns the entries under {@code seen} that {@link #expectations} has read. */
+  List<SeenEffect> seen() {
+    return seen;
+  }
+
+  private void addSeen(Section section) {
+    Optional<Long> time =
+        section.need("time", EXPECTATION, problems).flatMap(n -> moment(n, "time"));
+    long within =
+        Scalars.or(
+            section,
+            "within",
+            SeenEffect.USUAL_WITHIN_NANOS,
+            n -> scalars.positiveDuration(n, "within"));
+    Optional<Condition> that = that(section);
+    if (time.isPresent() && that.isPresent()) {
+      seen.add(new SeenEffect(time.get(), within, that.get(), section.line()));
+    }
   }
 
   /** Reads a mark or a condition. */

@@ -19,14 +19,19 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.SeedRange;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.SwarmPlan;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.expression.Vocabulary;
 import dev.swarmsim.simulator.scenario.yaml.input.Problems;
 import dev.swarmsim.simulator.scenario.yaml.input.Scalars;
 import dev.swarmsim.simulator.scenario.yaml.input.Section;
 import dev.swarmsim.simulator.scenario.yaml.input.YamlTree;
 import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.time.VirtualClock;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -49,6 +54,7 @@ public final class ScenarioParser {
           "about",
           "seed",
           "seeds",
+          "served",
           "ends",
           "cluster",
           "settings",
@@ -264,6 +270,7 @@ public final class ScenarioParser {
         ScenarioSpec.on(plan, name)
             .about(Scalars.or(top, "about", "", n -> scalars.text(n, "about")).strip())
             .seed(Scalars.or(top, "seed", ScenarioSpec.DEFAULT_SEED, n -> seed(n, scalars)))
+            .servedNanos(top.get("served").flatMap(n -> served(n, problems)))
             .campaignSeeds(top.get("seeds").flatMap(n -> seeds(n, problems)))
             .settings(settings.settings(top.get("settings"), cluster.rule()))
             .network(network)
@@ -277,6 +284,7 @@ public final class ScenarioParser {
             .liveness(liveness)
             .limits(limits(top, problems))
             .expect(expect)
+            .seen(expectReader.seen())
             .verdict(
                 top.get("verdict")
                     .map(n -> expectReader.verdict(n, expect, top.has("liveness")))
@@ -292,6 +300,17 @@ public final class ScenarioParser {
       problems.add(node, "seeds must be a range of whole numbers, as in 0..9999");
     }
     return seeds;
+  }
+
+  private static Optional<Long> served(Node node, Problems problems) {
+    try {
+      return new Scalars(problems)
+          .text(node, "served")
+          .map(date -> Duration.between(VirtualClock.EPOCH, Instant.parse(date)).toNanos());
+    } catch (DateTimeException | ArithmeticException invalid) {
+      problems.add(node, "served must be a date, as in 2026-03-01T12:00:00Z");
+      return Optional.empty();
+    }
   }
 
   private static Limits limits(Section top, Problems problems) {
@@ -358,12 +377,16 @@ public final class ScenarioParser {
    * Returns the imported services and the words of all docker commands, which include every service
    * name; empty if a stack file may define more.
    */
-  private static Optional<List<String>> mentionedServices(
+  static Optional<List<String>> mentionedServices(
       Optional<ClusterLayout> cluster, List<Step> steps) {
     var words = new TreeSet<String>();
     cluster.flatMap(ClusterLayout::imported).ifPresent(swarm -> words.addAll(swarm.serviceNames()));
     for (Step step : steps) {
-      if (step.action() instanceof Action.Docker docker && !docker.command().startsWith("stack ")) {
+      if (step.action() instanceof Action.Command docker
+          && docker.program().equals("docker")
+          && !docker
+              .command()
+              .startsWith("stack ", DockerCommandLine.commandStart(docker.command()))) {
         words.addAll(List.of(docker.command().split("[\\s=\"']+")));
       } else if (step.action() instanceof Action.Command) {
         // A stack file or a manifest may define any name, and controllers derive others.

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.scenario.read;
 
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.expression.Vocabulary;
 import java.util.List;
 import java.util.Optional;
@@ -20,5 +21,12 @@ public final class Vocabularies {
         cluster.names(),
         services,
         cluster.orchestrator().refusal(Capability.NAMESPACES, "a name with a slash"));
+  }
+
+  /** Returns the names that the expectations of a scenario with these steps may use. */
+  public static Vocabulary of(ScenarioSpec scenario) {
+    return of(
+        scenario.cluster(),
+        ScenarioParser.mentionedServices(Optional.of(scenario.cluster()), scenario.steps()));
   }
 }

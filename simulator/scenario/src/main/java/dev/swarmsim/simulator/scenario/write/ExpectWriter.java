@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.scenario.write;
 
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
+import dev.swarmsim.simulator.scenario.SeenEffect;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.yaml.output.FlowMap;
@@ -24,12 +25,13 @@ final class ExpectWriter {
   }
 
   /** Formats the section; empty if there are no expectations. */
-  String section(Expectations expect) {
+  String section(Expectations expect, List<SeenEffect> seen) {
     var text = new StringBuilder();
     text.append(always(expect));
     list(text, "never", expect.never().stream().map(this::during).toList());
     list(text, "at", expect.at().stream().map(this::moment).toList());
     list(text, "eventually", expect.eventually().stream().map(this::eventually).toList());
+    list(text, "seen", seen.stream().map(this::seen).toList());
     list(text, "sometimes", expect.sometimes().stream().map(ExpectWriter::sometimes).toList());
     expect
         .history()
@@ -108,6 +110,12 @@ final class ExpectWriter {
             .unless(eventually.afterNanos() == 0, "after", time(eventually.afterNanos()))
             .duration("within", eventually.withinNanos());
     return that(map, eventually.that()).wrapped(ITEM_COLUMN);
+  }
+
+  private String seen(SeenEffect effect) {
+    return that(new FlowMap().put("time", time(effect.timeNanos())), effect.that())
+        .duration("within", effect.withinNanos(), SeenEffect.USUAL_WITHIN_NANOS)
+        .wrapped(ITEM_COLUMN);
   }
 
   private String time(long nanos) {

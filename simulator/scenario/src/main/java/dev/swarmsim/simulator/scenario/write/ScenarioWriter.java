@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.scenario.write;
 
 import dev.swarmsim.simulator.scenario.ClientsPlan;
 import dev.swarmsim.simulator.scenario.Limits;
+import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
@@ -11,7 +12,10 @@ import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import dev.swarmsim.simulator.scenario.yaml.output.FlowMap;
 import dev.swarmsim.simulator.scenario.yaml.output.YamlScalars;
 import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.time.VirtualClock;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Writes a scenario as readable YAML: one line per step, defaults omitted.
@@ -27,14 +31,40 @@ public final class ScenarioWriter {
 
   private final StringBuilder text = new StringBuilder("scenario: 1\n");
   private final ScenarioSpec scenario;
+  private final ScenarioComments comments;
+  private final Optional<String> clusterPath;
 
-  private ScenarioWriter(ScenarioSpec scenario) {
+  private ScenarioWriter(
+      ScenarioSpec scenario, ScenarioComments comments, Optional<String> clusterPath) {
+    this.comments = comments;
+    this.clusterPath = clusterPath;
     this.scenario = scenario;
   }
 
   /** Returns the file content, ending with a line feed. */
   public static String write(ScenarioSpec scenario) {
-    return new ScenarioWriter(scenario).write();
+    return write(scenario, ScenarioComments.NONE, Optional.empty());
+  }
+
+  /**
+   * Returns the file content with comments.
+   *
+   * @param clusterPath the file of the imported cluster; empty to embed it
+   */
+  public static String write(
+      ScenarioSpec scenario, ScenarioComments comments, Optional<String> clusterPath) {
+    return ScenarioComments.format(comments.head(), "")
+        + new ScenarioWriter(scenario, comments, clusterPath).write();
+  }
+
+  /** Returns the first error in the file of a scenario that a program has built. */
+  public static Optional<String> problem(ScenarioSpec scenario, ScenarioParser parser) {
+    try {
+      parser.read(scenario.name(), write(scenario));
+      return Optional.empty();
+    } catch (ScenarioException invalid) {
+      return Optional.of(invalid.problems().getFirst().message());
+    }
   }
 
   /** Formats a step on one line: {@code {at: 30s, crash: leader, for: 20s}}. */
@@ -56,13 +86,19 @@ public final class ScenarioWriter {
       line("seed", seed(scenario.seed()));
     }
     scenario.campaignSeeds().ifPresent(seeds -> line("seeds", seeds.toString()));
+    scenario
+        .servedNanos()
+        .ifPresent(nanos -> line("served", VirtualClock.EPOCH.plusNanos(nanos).toString()));
     long standardEnd = scenario.standardEndNanos();
     if (scenario.endsNanos() != standardEnd) {
       line("ends", Durations.format(scenario.endsNanos()));
     }
     section(
         "cluster",
-        SettingsWriter.cluster(scenario.cluster(), scenario.settings().raft().quorumRule()));
+        SettingsWriter.cluster(
+            scenario.cluster(),
+            scenario.settings().raft().quorumRule(),
+            clusterPath.orElse(EmbeddedSwarm.KEY)));
     section("settings", SettingsWriter.settings(scenario.settings()));
     section("network", SettingsWriter.network(scenario.network()));
     section("disk", SettingsWriter.disk(scenario.disk()));
@@ -80,7 +116,7 @@ public final class ScenarioWriter {
             swarm ->
                 line(scenario.orchestrator().isDefault() ? "swarm" : "random", swarm.toString()));
     scenario.liveness().ifPresent(liveness -> line("liveness", liveness.toString()));
-    text.append(new ExpectWriter(scenario.steps()).section(scenario.expect()));
+    text.append(new ExpectWriter(scenario.steps()).section(scenario.expect(), scenario.seen()));
     text.append(ExpectWriter.verdict(scenario.verdict()));
     if (!scenario.limits().equals(Limits.STANDARD)) {
       line("limits", "{events: " + scenario.limits().events() + "}");
@@ -88,6 +124,7 @@ public final class ScenarioWriter {
     scenario
         .cluster()
         .imported()
+        .filter(swarm -> clusterPath.isEmpty())
         .ifPresent(
             swarm ->
                 line(EmbeddedSwarm.KEY, YamlScalars.literal(EmbeddedSwarm.pack(swarm.text()), 2)));
@@ -133,6 +170,7 @@ public final class ScenarioWriter {
     if (!scenario.steps().isEmpty()) {
       text.append("steps:\n");
       for (Step step : scenario.steps()) {
+        text.append(ScenarioComments.format(comments.steps().getOrDefault(step, List.of()), "  "));
         Step spelled = step.doing(scenario.orchestrator().words().spelled(step.action()));
         text.append("  - ").append(map(spelled).wrapped(STEP_COLUMN)).append('\n');
       }

@@ -9,7 +9,6 @@ import dev.swarmsim.simulator.scenario.HostSetup;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.Settings;
-import dev.swarmsim.simulator.scenario.read.EmbeddedSwarm;
 import dev.swarmsim.simulator.scenario.yaml.output.FlowMap;
 import dev.swarmsim.simulator.scenario.yaml.output.YamlScalars;
 import dev.swarmsim.simulator.text.ByteSizes;
@@ -23,14 +22,14 @@ final class SettingsWriter {
 
   private SettingsWriter() {}
 
-  static FlowMap cluster(ClusterLayout plan, QuorumRule rule) {
-    return machines(plan)
+  static FlowMap cluster(ClusterLayout plan, QuorumRule rule, String importedFrom) {
+    return machines(plan, importedFrom)
         .unless(rule == QuorumRule.MAJORITY, "quorum-rule", rule.name().toLowerCase(Locale.ROOT));
   }
 
-  private static FlowMap machines(ClusterLayout plan) {
+  private static FlowMap machines(ClusterLayout plan, String importedFrom) {
     if (plan.imported().isPresent()) {
-      FlowMap map = new FlowMap().put("from", EmbeddedSwarm.KEY);
+      FlowMap map = new FlowMap().text("from", importedFrom);
       group(map, "spare", plan.spares());
       return map;
     }

@@ -39,6 +39,7 @@ final class FormatTables {
             ScenarioKeys.INVARIANT,
             ScenarioKeys.INSTANT,
             ScenarioKeys.DEADLINE,
+            ScenarioKeys.EFFECT,
             ScenarioKeys.HISTORY,
             ScenarioKeys.FAILING)
         + section("Facts", entries("fact", ScenarioCatalogue.facts()))

@@ -370,6 +370,16 @@ final class ScenarioKeys {
           required("within", DURATION, "the time that is allowed"),
           required("that", CONDITION, "the condition that must become true"));
 
+  static final KeyTable EFFECT =
+      new KeyTable(
+          "Real effect",
+          required("time", TIME, "when the condition became true in the real cluster"),
+          required(
+              "that",
+              CONDITION,
+              "the condition that must turn from false to true; it is tested once a second"),
+          optional("within", DURATION, "how much earlier or later that may happen", "`30s`"));
+
   static final KeyTable HISTORY =
       new KeyTable(
           "History",
@@ -407,6 +417,10 @@ final class ScenarioKeys {
               "eventually",
               DEADLINE.value().list().as("list of [deadlines](#deadline)"),
               "conditions that must become true in time"),
+          optional(
+              "seen",
+              EFFECT.value().list().as("list of [real effects](#real-effect)"),
+              "what a real cluster did, and the run must do at about the same time"),
           optional(
               "sometimes",
               either(
@@ -457,6 +471,11 @@ final class ScenarioKeys {
               "the seed of all random streams",
               "`42`"),
           optional("seeds", TEXT.as("range"), "the seeds of a campaign", "0..9999"),
+          optional(
+              "served",
+              TEXT.as("date"),
+              "when the served cluster booted from which the file was saved. The run then makes the"
+                  + " same random choices, and each step waits for the other events of its time"),
           optional(
               "ends", DURATION, "the length of the run", "10 s after the latest time in the file"),
           required("cluster", CLUSTER.value(), "the machines"),

@@ -88,7 +88,7 @@ public final class AgentHost {
             new AgentState(saved.role(), saved.managers(), state.tasks()),
             lostContainers == 0 ? OptionalInt.empty() : OptionalInt.of(lostContainers),
             daemon.world().streams().stream(
-                "agent", daemon.hostname(), Long.toString(daemon.nowNanos())),
+                "agent", daemon.hostname(), daemon.world().streams().nameOf(daemon.nowNanos())),
             () -> daemon.process().wallOffsetNanos() + skippedNanos);
     this.timer = new DeadlineTimer(daemon.process(), () -> input(new AgentInput.Woken())).routine();
     daemon.process().onSkip(nanos -> skippedNanos += nanos);

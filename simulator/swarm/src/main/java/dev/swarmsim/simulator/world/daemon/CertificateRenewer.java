@@ -47,7 +47,7 @@ final class CertificateRenewer {
   private void drawRenewal(long renewableNanos) {
     var random =
         daemon.world().streams().stream(
-            "certificate", daemon.hostname(), Long.toString(daemon.nowNanos()));
+            "certificate", daemon.hostname(), daemon.world().streams().nameOf(daemon.nowNanos()));
     after(
         renewableNanos + certificate().renewalDelayNanos(random) - daemon.nowNanos(), this::renew);
   }

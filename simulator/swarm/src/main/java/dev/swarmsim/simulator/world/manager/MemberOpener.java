@@ -78,7 +78,7 @@ public final class MemberOpener {
    */
   private RandomGenerator random(MemberId id, DurableState onDisk) {
     var streams = daemon.world().streams();
-    String time = Long.toString(daemon.world().nowNanos());
+    String time = streams.nameOf(daemon.world().nowNanos());
     return onDisk.equals(DurableState.EMPTY)
         ? streams.stream("raft", daemon.hostname(), id.toString())
         : streams.stream("raft", daemon.hostname(), id.toString(), time);

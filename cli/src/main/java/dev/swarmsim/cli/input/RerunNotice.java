@@ -1,4 +1,4 @@
-package dev.swarmsim.cli.recording;
+package dev.swarmsim.cli.input;
 
 import dev.swarmsim.cli.command.Version;
 import dev.swarmsim.cli.text.ShellQuoting;

@@ -1,9 +1,10 @@
-package dev.swarmsim.cli.recording;
+package dev.swarmsim.cli.input;
 
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.cli.command.UserErrorException;
-import dev.swarmsim.cli.input.ScenarioLoader;
+import dev.swarmsim.cli.recording.Session;
+import dev.swarmsim.cli.recording.SessionDirectory;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.scenario.ScenarioException;

@@ -1,9 +1,10 @@
-package dev.swarmsim.cli.recording;
+package dev.swarmsim.cli.input;
 
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.command.Version;
-import dev.swarmsim.cli.input.ScenarioLoader;
+import dev.swarmsim.cli.recording.RunDirectory;
+import dev.swarmsim.cli.recording.SessionDirectory;
 import dev.swarmsim.cli.text.IoErrorText;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.record.Difference;
@@ -45,15 +46,8 @@ public record RecordedRun(
    * @throws UserErrorException if there is none
    */
   public static RecordedRun find(Path named) {
-    if (ScenarioLoader.isBuiltIn(named)) {
+    if (ScenarioLoader.isBuiltIn(named) || SessionDirectory.isSession(named)) {
       return new RecordedRun(named, Optional.empty(), Optional.empty(), false);
-    }
-    if (SessionDirectory.isSession(named)) {
-      throw new UserErrorException(
-          ExitCode.INVALID_SCENARIO,
-          ("\"%s\" is a session of a served cluster, not a scenario run; use it with replay,"
-                  + " report, inspect, explain or serve --resume")
-              .formatted(named));
     }
     Path file = Files.isDirectory(named) ? named.resolve(RunDirectory.LOCK) : named;
     if (Files.isDirectory(named) && !Files.exists(file)) {

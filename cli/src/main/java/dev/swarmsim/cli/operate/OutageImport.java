@@ -1,0 +1,99 @@
+package dev.swarmsim.cli.operate;
+
+import dev.swarmsim.cli.operate.source.Importer;
+import dev.swarmsim.cli.operate.source.SavedInput;
+import dev.swarmsim.simulator.imported.ImportException;
+import dev.swarmsim.simulator.kube.outage.KubeEventImport;
+import dev.swarmsim.simulator.outage.EventRecord;
+import dev.swarmsim.simulator.outage.OutageScenario;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
+import dev.swarmsim.simulator.scenario.ImportedCluster;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
+import dev.swarmsim.simulator.text.Prose;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** {@code import --events}: reads events, and writes them with their cluster as a scenario. */
+final class OutageImport {
+  private static final String SAVE =
+      "save them with \"kubectl get events -A -o json\", or on a manager with \"docker events\"";
+
+  private final EventRecord record = new EventRecord();
+  private final List<Importer> importers;
+  private Optional<Importer> importer = Optional.empty();
+  private boolean hasTable;
+
+  /**
+   * Reads the events.
+   *
+   * @throws ImportException if there are none
+   */
+  OutageImport(SavedInput files, List<Importer> importers) {
+    this.importers = importers;
+    var unused =
+        files.anyMatch(
+            text -> {
+              read(text);
+              return false;
+            });
+    if (record.size() == 0) {
+      var lines = new ArrayList<>(record.notes());
+      lines.addFirst(
+          (hasTable
+                  ? "a table of events has only rounded ages, and lacks their times; "
+                  : "found no events; ")
+              + SAVE);
+      throw new ImportException(String.join("\n  ", lines.stream().map(Prose::oneLine).toList()));
+    }
+  }
+
+  private void read(SavedInput.SavedText text) {
+    Optional<Importer> found =
+        importers.stream().filter(one -> one.events().recognizes(text.head())).findFirst();
+    if (found.isEmpty()) {
+      hasTable |= KubeEventImport.isTable(text.head());
+      if (text.named()) {
+        record.note(
+            "left out: " + text.name() + ", which has no events in a form that can be read");
+      }
+      return;
+    }
+    int before = record.size();
+    found.get().events().read(text.name(), text.content(), record);
+    if (record.size() > before) {
+      if (importer.isPresent() && !importer.equals(found)) {
+        throw new ImportException(
+            text.name() + " has the events of another orchestrator than the files before it");
+      }
+      importer = found;
+    }
+  }
+
+  /** Returns the importer of the events' orchestrator. */
+  Importer importer() {
+    return importer.orElseThrow();
+  }
+
+  /** Returns the error for events that come without a cluster. */
+  ImportException lacksCluster() {
+    return new ImportException(
+        "events do not describe nodes and workloads; also name an import of the cluster, such as my%s, at best from before the outage\n  the events are: %s"
+            .formatted(importer().extension(), Prose.oneLine(record.countsWithout(List.of()))));
+  }
+
+  /**
+   * @param path how the scenario refers to the cluster's file; empty to embed that
+   */
+  OutageScenario.Written write(
+      ImportedCluster cluster, Optional<String> path, BooleanSupplier cancelled) {
+    OrchestratorProfile orchestrator = ClusterLayout.of(cluster).orchestrator();
+    if (!orchestrator.name().equals(importer().orchestrator())) {
+      throw new ImportException(
+          "the events are from %s, but the import is from %s"
+              .formatted(importer().orchestrator(), orchestrator.name()));
+    }
+    return new OutageScenario(importer().events(), record, cluster).write(path, cancelled);
+  }
+}

@@ -1,0 +1,198 @@
+package dev.swarmsim.server.saved;
+
+import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.server.kube.KubectlCommands;
+import dev.swarmsim.server.observed.ClientCommand;
+import dev.swarmsim.server.observed.ClientCommands;
+import dev.swarmsim.server.session.Journal;
+import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.server.swarm.EngineCommands;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.machine.CommandClient;
+import dev.swarmsim.simulator.scenario.Action;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.Target;
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.write.ScenarioComments;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
+import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.text.Prose;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Receives the replay of a session as its journal, and then saves that as a scenario. */
+public final class SessionScenario implements Journal {
+  private static final int FIRST_ERROR = 400;
+
+  /** The translator of an API, and the built-in client whose commands it writes. */
+  private record Api(String program, ClientCommands commands) {}
+
+  private final Omissions omissions = new Omissions();
+  private final Map<Long, Consumer<Optional<HttpResponse>>> pending = new TreeMap<>();
+  private long calls;
+  private boolean hasClients;
+
+  // Set when the world is opened.
+  private SessionWorld world;
+  private StageHistory history;
+
+  /** By the first word of an endpoint's name. */
+  private Map<String, Api> apis;
+
+  @Override
+  public String about() {
+    return "saved as a scenario";
+  }
+
+  @Override
+  public void began(SessionWorld opened) {
+    world = opened;
+    history = new StageHistory(world.cluster());
+    apis = new TreeMap<>();
+    apis.put("engine", new Api("docker", new EngineCommands(world.cluster())));
+    if (world.header().kubernetes().isPresent()) {
+      apis.put("kube-apiserver", new Api("kubectl", new KubectlCommands(world.cluster())));
+    }
+  }
+
+  @Override
+  public long called(SimStage stage, String endpoint, HttpRequest request) {
+    calls++;
+    String[] words = endpoint.split(" ", 2);
+    if (apis.containsKey(words[0])) {
+      hasClients = true;
+      pending.put(calls, translate(apis.get(words[0]), words[1], request));
+    } else if (!endpoint.equals("control")) {
+      omissions.add("a request to a published port");
+    }
+    return calls;
+  }
+
+  private Consumer<Optional<HttpResponse>> translate(Api api, String node, HttpRequest request) {
+    Function<Optional<HttpResponse>, ClientCommand> translation =
+        api.commands().translate(node, request);
+    long atNanos = history.nowNanos();
+    return response -> {
+      ClientCommand command = translation.apply(response);
+      command.omissions().forEach(omissions::add);
+      if (command.line().isEmpty()) {
+        return;
+      }
+      SessionInput input =
+          history.add(
+              Optional.empty(),
+              Action.Command.of(api.program(), new Target.Node(node), command.line()),
+              Optional.empty());
+      input.step = input.step.at(atNanos);
+      input.files.putAll(command.files());
+      if (response.isPresent()) {
+        int status = response.get().status();
+        int exitCode = status > 0 && status < FIRST_ERROR ? 0 : 1;
+        input.ended(history.nowNanos(), new CommandClient.Result(exitCode, "", ""));
+      }
+    };
+  }
+
+  @Override
+  public void responded(long number, SimStage stage, HttpResponse response) {
+    if (pending.containsKey(number)) {
+      pending.remove(number).accept(Optional.of(response));
+    }
+  }
+
+  /** Names a part of the session that the replay lacks. */
+  public void omit(String what) {
+    omissions.add(what);
+  }
+
+  /**
+   * Returns the scenario. Call it once, after the replay.
+   *
+   * @param withSecrets whether to keep the values of secrets and passwords
+   */
+  public SavedScenario save(ScenarioParser parser, boolean withSecrets) {
+    pending.values().forEach(request -> request.accept(Optional.empty()));
+    noteSettings();
+    ScenarioSpec setup = setup();
+    var steps = new SessionSteps(history, setup, parser, withSecrets, omissions);
+
+    ScenarioTrial best = closestTrial(steps, parser);
+    var notes = new ArrayList<>(omissions.notes());
+    best.differences().forEach(difference -> notes.add("differs: " + difference));
+    history.violation.ifPresent(
+        failure ->
+            notes.add(
+                "note: the check "
+                    + failure.check()
+                    + " has failed in the session, and a run ends at that failure"));
+    var head = new ArrayList<String>();
+    if (history.leadNanos() > 0) {
+      head.add(
+          "The cluster boots first, so all times are "
+              + Durations.format(history.leadNanos())
+              + " later than on the page.");
+    }
+    if (best.scenario().steps().stream().anyMatch(step -> step.atNanos() % 1_000_000 != 0)) {
+      head.add("Some times are not rounded, because the run would then take another course.");
+    }
+    if (best.scenario().steps().stream()
+        .anyMatch(step -> step.action().toString().matches(".*SWM(TKN|KEY)-.*"))) {
+      notes.add(
+          "note: a join token or unlock key is valid only with this seed; for a campaign, let an"
+              + " earlier step print it, with \"as: TOKEN\"");
+    }
+    if (hasClients) {
+      notes.add(
+          "left out: the reads of real clients, and any faults for clients, such as lose-response");
+    }
+    notes.replaceAll(Prose::oneLine);
+    head.addAll(notes);
+    return new SavedScenario(
+        ScenarioWriter.write(
+            best.scenario(), new ScenarioComments(head, Map.of()), Optional.empty()),
+        notes);
+  }
+
+  /** Returns the trial with the roundest times that keep the outcome, or else the closest one. */
+  private ScenarioTrial closestTrial(SessionSteps steps, ScenarioParser parser) {
+    var trials = new ArrayList<ScenarioTrial>();
+    for (ScenarioSpec rounded : steps.roundings()) {
+      trials.add(new ScenarioTrial(rounded, history, parser));
+      if (trials.getLast().differences().isEmpty()) {
+        break;
+      }
+    }
+    return Collections.min(trials, Comparator.comparingInt(trial -> trial.differences().size()));
+  }
+
+  private void noteSettings() {
+    if (world.header().kubernetes().filter(settings -> !settings.cloud()).isPresent()) {
+      omissions.add("the option --no-cloud, so load balancers get an address");
+    }
+    if (world.live().lesson().flatMap(lesson -> lesson.stages().swarm()).isPresent()) {
+      omissions.add("the swarm that the lesson runs beside this cluster");
+    }
+  }
+
+  /** Returns the parts of the served scenario that a session uses. */
+  private ScenarioSpec setup() {
+    ScenarioSpec served = world.scenario();
+    return ScenarioSpec.on(served.cluster(), "experiment")
+        .seed(world.header().seed())
+        .servedNanos(Optional.of(served.servedNanos().orElse(world.cluster().bootNanos())))
+        .settings(served.settings())
+        .network(served.network())
+        .disk(served.disk())
+        .clocks(served.clocks())
+        .containers(served.containers())
+        .limits(served.limits())
+        .build();
+  }
+}

@@ -1,0 +1,209 @@
+package dev.swarmsim.server.saved;
+
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.FaultInjected;
+import dev.swarmsim.simulator.cluster.reason.FactReason;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.machine.CommandClient;
+import dev.swarmsim.simulator.machine.InfrastructureListener;
+import dev.swarmsim.simulator.machine.check.CheckFailure;
+import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.scenario.Action;
+import dev.swarmsim.simulator.scenario.ActionTargets;
+import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.scenario.Target;
+import dev.swarmsim.simulator.scenario.expression.Facts;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Observes a session or a run: its input, its leaders, and when it could not write. Times count
+ * from the boot, as those of a scenario do.
+ */
+final class StageHistory implements ClusterObserver {
+  /** Whether writes commit. */
+  enum Writes {
+    POSSIBLE("writes are possible again"),
+    AWAIT_ELECTION("writes wait for an election"),
+    BLOCKED("writes are blocked");
+
+    final String clause;
+
+    Writes(String clause) {
+      this.clause = clause;
+    }
+  }
+
+  /** A sample costs more than an event, so only the last event in each such period is sampled. */
+  private static final long SAMPLE_NANOS = 50_000_000;
+
+  private final SimStage stage;
+  private final long bootNanos;
+  private final long startNanos;
+  private long activeNanos;
+
+  final List<SessionInput> inputs = new ArrayList<>();
+
+  // Each map has the first value and its changes.
+  final NavigableMap<Long, String> leaders = new TreeMap<>();
+  final NavigableMap<Long, Writes> writes = new TreeMap<>();
+
+  /** The first violation of a built-in check, which ends a run but not a session. */
+  Optional<CheckFailure> violation = Optional.empty();
+
+  StageHistory(SimStage stage) {
+    this.stage = stage;
+    this.bootNanos = stage.bootNanos();
+    this.startNanos = nowNanos();
+    this.activeNanos = startNanos;
+    sample();
+    stage.watchedBy(this);
+    stage.afterEachEvent(
+        () -> {
+          if ((stage.nextNanos() - bootNanos) / SAMPLE_NANOS > nowNanos() / SAMPLE_NANOS) {
+            sample();
+          }
+        });
+    stage
+        .cluster()
+        .infrastructure()
+        .listen(
+            new InfrastructureListener() {
+              @Override
+              public void checkFailed(CheckFailure failure) {
+                violation = violation.or(() -> Optional.of(failure));
+              }
+            });
+  }
+
+  long nowNanos() {
+    return stage.nowNanos() - bootNanos;
+  }
+
+  /** Returns when the observation began. */
+  long startNanos() {
+    return startNanos;
+  }
+
+  /** Returns the last time at which something was logged or entered. */
+  long activeNanos() {
+    return activeNanos;
+  }
+
+  /** Returns the time that the session's page shows as 0:00. */
+  long leadNanos() {
+    return stage.beganNanos() - bootNanos;
+  }
+
+  private void sample() {
+    stage.facts().leader().ifPresent(leader -> record(leaders, leader));
+    Optional<FactReason> obstacle = stage.cluster().writeObstacle();
+    if (obstacle.isEmpty()) {
+      record(writes, Writes.POSSIBLE);
+    } else {
+      record(
+          writes,
+          obstacle.get().kind() == FactReason.Kind.NO_LEADER
+              ? Writes.AWAIT_ELECTION
+              : Writes.BLOCKED);
+    }
+  }
+
+  /** Of several values in one period, only the last counts. */
+  private <T> void record(NavigableMap<Long, T> changes, T value) {
+    if (!changes.isEmpty() && changes.lastEntry().getValue().equals(value)) {
+      return;
+    }
+    activeNanos = nowNanos();
+    changes
+        .tailMap(Math.max(startNanos + 1, activeNanos / SAMPLE_NANOS * SAMPLE_NANOS), true)
+        .clear();
+    if (changes.isEmpty() || !changes.lastEntry().getValue().equals(value)) {
+      changes.put(activeNanos, value);
+    }
+  }
+
+  /** Adds input at the present time. */
+  SessionInput add(Optional<String> id, Action action, Optional<Long> forNanos) {
+    activeNanos = nowNanos();
+    inputs.add(new SessionInput(new Step(id, nowNanos(), action, forNanos, 0)));
+    return inputs.getLast();
+  }
+
+  @Override
+  public void faultBegan(FaultBegan fault) {
+    if (!(fault.action() instanceof Action.Command)) {
+      add(Optional.of(fault.id()), fault.action(), fault.forNanos());
+    }
+  }
+
+  /** The target {@code all} is easier to read than its names. */
+  @Override
+  public void faultInjected(FaultInjected fault) {
+    if (ActionTargets.of(fault.written()).equals(List.of(Target.Group.ALL))
+        && inputs.getLast().step.action().equals(fault.began().action())) {
+      inputs.getLast().step = inputs.getLast().step.doing(fault.written());
+    }
+  }
+
+  @Override
+  public Consumer<CommandClient.Result> commandBegan(String program, String node, String line) {
+    SessionInput input =
+        add(
+            Optional.empty(),
+            Action.Command.of(program, new Target.Node(node), line),
+            Optional.empty());
+    return result -> input.ended(nowNanos(), result);
+  }
+
+  /**
+   * The command decides whether a file is a secret. Of several that run, the file belongs to the
+   * latest that names it, or else to one whose other files may name it.
+   */
+  @Override
+  public void fileRead(String path, String text) {
+    String name = path.replaceFirst("^\\./", "");
+    Comparator<SessionInput> likelihood =
+        Comparator.<SessionInput, Boolean>comparing(
+                input -> input.step.action().toString().contains(name))
+            .thenComparing(input -> !input.files.isEmpty());
+    inputs.reversed().stream()
+        .filter(input -> input.step.action() instanceof Action.Command && input.result.isEmpty())
+        .max(likelihood)
+        .ifPresent(input -> input.files.put(name, text));
+  }
+
+  @Override
+  public void logged(RunLogLine line) {
+    activeNanos = nowNanos();
+  }
+
+  Map<String, List<String>> placement() {
+    return stage.view().placement();
+  }
+
+  /** Returns the workloads that have running units, and those that are stored and have none. */
+  Set<String> workloads() {
+    var names = new TreeSet<>(placement().keySet());
+    for (String member : stage.view().liveMembers()) {
+      stage
+          .cluster()
+          .stored(member)
+          .ifPresent(stored -> stored.workloads().forEach(workload -> names.add(workload.name())));
+    }
+    return names;
+  }
+
+  Facts facts() {
+    return stage.facts();
+  }
+}

@@ -1,0 +1,11 @@
+/**
+ * Saves a session as a scenario. Start at {@link dev.swarmsim.server.saved.SessionScenario}.
+ *
+ * <p>The session is replayed, and a {@code StageHistory} observes it. {@code SessionSteps} turns
+ * its commands and faults into steps, and {@code SeenExpectations} what followed into expectations.
+ * A {@code ScenarioTrial} then runs the result and compares it with the session, so that a
+ * difference is reported and not assumed away.
+ *
+ * <p>Internal: not a supported API.
+ */
+package dev.swarmsim.server.saved;

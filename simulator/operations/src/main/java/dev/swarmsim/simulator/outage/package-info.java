@@ -1,0 +1,11 @@
+/**
+ * Turns the events of a real outage into a scenario. Start at {@link
+ * dev.swarmsim.simulator.outage.OutageScenario}.
+ *
+ * <p>An orchestrator's {@code EventImport} reads its events into an {@code EventRecord}, and
+ * interprets them as an {@code OutageTimeline}: causes, which become steps, and effects, which the
+ * simulation must produce by itself. {@code RunningCounts} derives the effects on workloads.
+ *
+ * <p>Internal: not a supported API.
+ */
+package dev.swarmsim.simulator.outage;
