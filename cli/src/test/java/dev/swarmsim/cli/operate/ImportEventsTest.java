@@ -25,14 +25,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Imports two outages that were recorded from dockerd 20.10 and from the control plane of
- * Kubernetes 1.34, whose kubelets were scripted.
+ * Imports outages that were recorded from dockerd 20.10 and from the control plane of Kubernetes
+ * 1.34, whose kubelets were scripted.
  */
 class ImportEventsTest {
   private static final long SEED = Long.getLong("swarmsim.seed", 42);
   private static final Path OUTAGES = Path.of("src/test/resources/outages").toAbsolutePath();
   private static final Pattern STEP =
-      Pattern.compile("- \\{at: \\w+, (?!shuffle)(?:docker: |kubectl: )?(.*?)(?: --ignore.*)?}");
+      Pattern.compile("- \\{at: [\\w.]+, (?!shuffle)(?:docker: |kubectl: )?(.*?)(?: --ignore.*)?}");
 
   @TempDir private Path home;
 
@@ -146,6 +146,22 @@ class ImportEventsTest {
         steps(scenario));
     assertContains("{time: 3m, that: \"running(shop/web) >= 5\"}", scenario);
     assertContains("RegisteredNode (5)", scenario);
+    assertEquals(0, run(scenario).exitCode());
+  }
+
+  @Test
+  void usersChangesBecomeStepsAndAutomaticRollbackDoesNot() throws IOException {
+    String scenario = imported(recorded("changes.txt"), "changes.swarm");
+
+    assertEquals(
+        List.of(
+            "service update --detach --image busybox:v2 a",
+            "service rollback --detach a",
+            "service update --detach --image busybox:missing b",
+            "node update --role manager node2",
+            "node rm --force node3",
+            "service rm a"),
+        steps(scenario));
     assertEquals(0, run(scenario).exitCode());
   }
 

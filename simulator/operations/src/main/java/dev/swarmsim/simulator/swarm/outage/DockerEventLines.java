@@ -36,7 +36,7 @@ final class DockerEventLines {
       Pattern.compile(START + "(?::.*|\\s++(\\S++)(?:\\s++\\((.*)\\))?)$");
   private static final Pattern ATTRIBUTE = Pattern.compile("(?:^|, )([\\w.]++)=([^,]*+)");
   private static final Pattern CHANGE =
-      Pattern.compile("(state|availability|desiredrole|replicas|image|updatestate)\\.(new|old)");
+      Pattern.compile("(state|availability|role|replicas|image|updatestate)\\.(new|old)");
   private static final int MAX_EVENT_LENGTH = 1 << 20;
 
   private final EventRecord record;

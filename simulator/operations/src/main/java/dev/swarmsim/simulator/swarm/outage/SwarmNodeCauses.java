@@ -92,8 +92,8 @@ final class SwarmNodeCauses {
           && !event.values().equals(latest.put(node, event.values()))) {
         // Each manager reports the same change, so a repetition is none.
         addState(i, node);
-        addUpdate(event, node, "availability", "availability", "active|pause|drain");
-        addUpdate(event, node, "desiredrole", "role", "manager|worker");
+        addUpdate(event, node, "availability", "active|pause|drain");
+        addUpdate(event, node, "role", "manager|worker");
       }
     }
   }
@@ -107,15 +107,14 @@ final class SwarmNodeCauses {
     return named == 1 ? machine : file.node(machine).orElseThrow().getId();
   }
 
-  private void addUpdate(
-      RealEvent event, String node, String field, String option, String allowed) {
+  private void addUpdate(RealEvent event, String node, String field, String allowed) {
     String value = attribute(event, field + ".new");
     if (!value.matches(allowed)) {
       return;
     }
     outage.command(
         event.nanos(),
-        List.of("node", "update", "--" + option, value, reference(node)),
+        List.of("node", "update", "--" + field, value, reference(node)),
         event,
         evidence(event));
     switch (value) {
