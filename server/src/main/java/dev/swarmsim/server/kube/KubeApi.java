@@ -33,6 +33,9 @@ import java.util.regex.Pattern;
 /**
  * The Kubernetes API of one control-plane node: routes requests to its API server, and converts
  * errors to a Status.
+ *
+ * <p>Serve it through a {@code RecordingHandler}. The callbacks of its streams change the world,
+ * and that handler runs them on the world's thread.
  */
 public final class KubeApi implements HttpHandler {
   private static final Pattern RESOURCE = Pattern.compile("/(api|apis/[^/]+)/[^/]+/.+");

@@ -11,6 +11,8 @@ import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.http.HttpServer;
 import dev.swarmsim.server.http.Limits;
 import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.server.session.Journal;
+import dev.swarmsim.server.session.RecordingHandler;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
@@ -130,7 +132,7 @@ class KubeApiTest {
           server
               .openWithOptionalTls(
                   new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                  new KubeApi(world, "cp1"))
+                  new RecordingHandler("cp1", new KubeApi(world, "cp1"), world, Journal.NONE))
               .address()
               .getPort();
       String url = "http://127.0.0.1:" + port + maps + "?labelSelector=size";

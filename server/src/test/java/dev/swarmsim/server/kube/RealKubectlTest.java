@@ -2,6 +2,7 @@ package dev.swarmsim.server.kube;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.swarmsim.kubernetes.object.Times;
@@ -9,6 +10,8 @@ import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpServer;
 import dev.swarmsim.server.http.Limits;
 import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.server.session.Journal;
+import dev.swarmsim.server.session.RecordingHandler;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
@@ -74,12 +77,13 @@ class RealKubectlTest {
     for (String node : List.of("cp1", "cp2")) {
       var api = new KubeApi(world, node);
       HttpHandler stepped = request -> world.enterAsync(same -> finish(api.handle(request)));
+      var confined = new RecordingHandler(node, stepped, world, Journal.NONE);
       urls.put(
           node,
           "http://127.0.0.1:"
               + server
                   .openWithOptionalTls(
-                      new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), stepped)
+                      new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), confined)
                   .address()
                   .getPort());
     }
@@ -168,7 +172,9 @@ class RealKubectlTest {
 
   /** Runs events until a future is complete. Call it on the world's thread. */
   private <T> CompletableFuture<T> finish(CompletableFuture<T> future) {
+    long deadlineNanos = stage.nowNanos() + 10 * Times.MINUTE;
     while (!future.isDone()) {
+      assertTrue(stage.nowNanos() < deadlineNanos, "no result after ten virtual minutes");
       stage.runTo(stage.nextNanos());
     }
     return future;
