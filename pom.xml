@@ -769,7 +769,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Adds two hooks to each module with tests: one fixes the seeds of properties, and one measures each class. -->
+      <!-- Adds hooks to each module with tests. They fix the seeds of properties, measure each class, and end a test that hangs. -->
       <id>test-hooks</id>
       <activation>
         <file>
