@@ -22,7 +22,8 @@ import java.util.function.Consumer;
 
 /**
  * Deletes the pods of a node with a NoExecute taint once they no longer tolerate it. The first
- * deadline of a pod stays, even if its node's taints or its tolerations change their seconds.
+ * deadline of a pod stays, even if its node's taints or its tolerations change their seconds, or if
+ * its node is deleted.
  */
 final class TaintEviction implements Controller {
   private static final String REASON = "DeletionByTaintManager";
@@ -82,7 +83,8 @@ final class TaintEviction implements Controller {
       dueNanos.put(key, now);
     } else if (seconds.isPresent()) {
       dueNanos.putIfAbsent(key, now + Times.seconds(seconds.getAsLong()));
-    } else {
+    } else if (!dueNanos.containsKey(key)
+        || plan.objects().find(ApiKind.NODE, "", Pods.node(pod)).isPresent()) {
       if (dueNanos.remove(key) != null) {
         plan.report(
             Notice.normal(pod, "TaintManagerEviction", "Cancelling deletion of Pod " + key));

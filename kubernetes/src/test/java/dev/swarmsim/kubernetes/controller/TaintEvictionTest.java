@@ -122,6 +122,15 @@ class TaintEvictionTest {
   }
 
   @Test
+  void deadlineStaysWhenTheNodeIsDeleted() {
+    sync.given(tolerating("x=300"));
+    secondsLeft("x:NoExecute");
+    sync.removed(node("a", "")).pass(300).run(KEY);
+    assertEquals(
+        "DisruptionTarget True DeletionByTaintManager", conditions(sync.status(ApiKind.POD)));
+  }
+
+  @Test
   void podIsDeletedOnlyOnce() {
     Tree marked = Pods.disrupted(tolerating(null), "DeletionByTaintManager", "", 0);
     sync.given(marked);
