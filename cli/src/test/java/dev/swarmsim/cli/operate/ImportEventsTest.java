@@ -94,6 +94,11 @@ class ImportEventsTest {
         .put("source", Tree.of("component", "kubelet", "host", "w1"));
   }
 
+  private static Tree pull(int seconds, String pod, String image) {
+    return event(seconds, "Pod " + pod, "Pulling", "Pulling image \"" + image + "\"")
+        .with("involvedObject.fieldPath", "spec.containers{main}");
+  }
+
   private static Tree list(List<Tree> events) {
     return Tree.of("apiVersion", "v1", "items", events, "kind", "List");
   }
@@ -163,6 +168,92 @@ class ImportEventsTest {
             "service rm a"),
         steps(scenario));
     assertEquals(0, run(scenario).exitCode());
+  }
+
+  @Test
+  void undoRestartAndRemovedNodeBecomeSteps() throws IOException {
+    String scenario = imported(recorded("changes.json"), "changes.cluster");
+
+    assertEquals(
+        List.of(
+            "set image deployment/web main=busybox:missing2 -n shop",
+            "set image deployment/api main=busybox:missing2 -n shop",
+            "set image deployment/auth main=busybox:missing3 -n shop",
+            "scale deployment/cart --replicas=0 -n shop",
+            "set image daemonset/agent main=busybox:missing2 -n shop",
+            "set image deployment/web main=busybox:v1 -n shop",
+            "set image deployment/api main=busybox:v1 -n shop",
+            "set image deployment/auth main=busybox:v3 -n shop",
+            "scale deployment/cart --replicas=2 -n shop",
+            "set image daemonset/agent main=busybox:v1 -n shop",
+            "rollout restart statefulset/db -n shop",
+            "rollout restart deployment/cart -n shop",
+            "rollout restart daemonset/agent -n shop",
+            "drain w1",
+            "delete node w1 --wait=false"),
+        steps(scenario));
+    assertEquals(0, run(scenario).exitCode());
+  }
+
+  @Test
+  void oldImageIsAnUndoOnlyInAPodThatWasUpdated() throws IOException {
+    Tree update = pull(0, "db-1", "busybox:v2");
+    Tree eviction = event(50, "Pod db-0", "Killing", "Stopping container main");
+    String step = "set image statefulset/db main=busybox:v2 -n shop";
+
+    assertEquals(
+        List.of(step), steps(importedEvents(update, eviction, pull(60, "db-0", "busybox:v1"))));
+    assertEquals(
+        List.of(step, step.replace("v2", "v1")),
+        steps(importedEvents(update, pull(60, "db-1", "busybox:v1"))));
+  }
+
+  @Test
+  void deploymentThatIsChangedAtZeroIsScaledUpAgain() throws IOException {
+    String scenario =
+        importedEvents(
+            event(
+                0,
+                "Deployment web",
+                "ScalingReplicaSet",
+                "Scaled down replica set web-6cdf444646 from 3 to 0"),
+            event(
+                60,
+                "Deployment web",
+                "ScalingReplicaSet",
+                "Scaled up replica set web-b from 0 to 2"),
+            pull(61, "web-b-c", "busybox:v2"));
+
+    assertEquals(
+        List.of(
+            "scale deployment/web --replicas=0 -n shop",
+            "set image deployment/web main=busybox:v2 -n shop",
+            "scale deployment/web --replicas=2 -n shop"),
+        steps(scenario));
+  }
+
+  @Test
+  void recreateBeginsWhenTheOldPodsAreStopped() throws IOException {
+    // The import is from 01:17.
+    int start = 4 * 3600;
+    Tree events =
+        list(
+            List.of(
+                event(
+                    start,
+                    "Deployment cart",
+                    "ScalingReplicaSet",
+                    "Scaled down replica set cart-75ff78899d from 3 to 0"),
+                event(
+                    start + 31,
+                    "Deployment cart",
+                    "ScalingReplicaSet",
+                    "Scaled up replica set cart-b from 0 to 3")));
+
+    String scenario = imported(events.toString(), "changes.cluster");
+
+    assertEquals(List.of("rollout restart deployment/cart -n shop"), steps(scenario));
+    assertContains("02:00:00Z Deployment shop/cart", scenario);
   }
 
   @Test
@@ -303,9 +394,11 @@ class ImportEventsTest {
     assertFalse(Files.exists(home.resolve("outage.yaml")));
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
   @Tag("slow")
-  void threeHundredThousandEventsFitIntoASmallHeap() throws IOException, InterruptedException {
+  void threeHundredThousandEventsFitIntoASmallHeap(boolean pulls)
+      throws IOException, InterruptedException {
     Path file = home.resolve("many.json");
     try (var out = Files.newBufferedWriter(file)) {
       out.write("{\"items\":[" + event(0, "Node w1", "NodeNotReady", ""));
@@ -317,9 +410,11 @@ class ImportEventsTest {
                 "Pod web-6cdf444646-" + i / 2,
                 i % 2 == 0 ? "Started" : "Killing",
                 "Stopping container main");
+        Tree pull =
+            pull(i / 1_000, "agent-" + i, "busybox:v1").with("involvedObject.namespace", "infra");
         out.write(
             ","
-                + started
+                + (pulls ? pull : started)
                     .with("involvedObject.fieldPath", "spec.containers{main}")
                     .put("source", Tree.of("component", "kubelet", "host", "w2")));
       }

@@ -38,7 +38,9 @@ public final class KubeEventImport implements EventImport {
 
   /** The kinds that are causes, so that it matters if some of their occurrences are lost. */
   private static final Pattern CAUSE =
-      Pattern.compile("Node Node(Not)?(Ready|Schedulable)|Deployment ScalingReplicaSet");
+      Pattern.compile(
+          "Node Node(Not)?(Ready|Schedulable)|Deployment ScalingReplicaSet|StatefulSet"
+              + " SuccessfulDelete");
 
   @Override
   public boolean recognizes(String head) {

@@ -282,9 +282,8 @@ final class KubeNodeCauses {
     }
     boolean stateful = workloads.ownerOf(stop).orElseThrow().text("kind").equals("StatefulSet");
     for (long nanos : deletions.getOrDefault(stop.object(), List.of())) {
-      // A stateful set also deletes an evicted pod, once that has ended, and uses its name again.
-      if (!stateful
-          || (nanos < stop.nanos() + SECOND / 20 && stop.nanos() - nanos < STATUS_NANOS)) {
+      // A stateful set uses the name of a pod again.
+      if (!stateful || PodReplacement.causes(nanos, stop)) {
         return false;
       }
     }

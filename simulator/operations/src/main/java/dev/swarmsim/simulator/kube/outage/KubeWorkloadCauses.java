@@ -1,8 +1,9 @@
 package dev.swarmsim.simulator.kube.outage;
 
 import static dev.swarmsim.simulator.kube.outage.KubeEventKind.evidence;
+import static dev.swarmsim.simulator.kube.outage.PodReplacement.NEXT_POD_NANOS;
+import static dev.swarmsim.simulator.kube.outage.WorkloadEvents.imagesOf;
 
-import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.outage.OutageTimeline;
 import dev.swarmsim.simulator.outage.RealEvent;
@@ -22,9 +23,6 @@ import java.util.stream.Stream;
  * from what its controller did next, and from the images that kubelets pulled.
  */
 final class KubeWorkloadCauses {
-  /** The longest that a stateful set is expected to take from one pod to the next. */
-  private static final long NEXT_POD_NANOS = 40 * RealEvent.SECOND;
-
   private final Tree workload;
   private final WorkloadEvents workloads;
   private final List<RealEvent> events;
@@ -37,6 +35,9 @@ final class KubeWorkloadCauses {
    * The images that need no step: those of the imported pods, which a webhook may have rewritten.
    */
   private final Set<String> knownImages = new TreeSet<>();
+
+  /** The slots of a stateful set or daemon set that its latest rollout has reached. */
+  private final Set<String> updated = new TreeSet<>();
 
   private final Set<String> failedPods = new TreeSet<>();
   private int replicas;
@@ -52,20 +53,13 @@ final class KubeWorkloadCauses {
     workloads.pods(workload).forEach(pod -> knownImages.addAll(imagesOf(pod).values()));
   }
 
-  private static Map<String, String> imagesOf(Tree pod) {
-    var images = new TreeMap<String, String>();
-    Pods.allContainers(pod)
-        .forEach(container -> images.put(container.text("name"), container.text("image")));
-    return images;
-  }
-
   void addAll() {
     addMissingImages();
     if (workload.text("kind").equals("Deployment")) {
       followReplicaSets();
     } else {
       followOrdinals();
-      followImages();
+      PodReplacement.forEach(workload, workloads, this::namesImage, this::followRollouts);
     }
   }
 
@@ -144,13 +138,19 @@ final class KubeWorkloadCauses {
       outage.use(event);
       if (!set.equals(newest)) {
         if (to > from && from == 0) {
-          addRollout(event, set);
-          previous = newest;
+          addRollout(i > 0 && recreates(changes, i - 1) ? changes.get(i - 1) : event, set);
+          if (to > replicas) {
+            scale(event, to);
+          }
+          previous = sizes.getOrDefault(newest, 0) > 0 ? newest : previous;
           newest = set;
         } else if (to > from) {
           scale(event, replicas + to - from, "guess: the number, because a rollout was under way");
         }
       } else if (to < from && rollingOut) {
+        if (isSuperseded(changes, i, previous)) {
+          continue;
+        }
         if (to == 0) {
           addRollout(event, previous);
           newest = previous;
@@ -182,7 +182,22 @@ final class KubeWorkloadCauses {
     return workload.text("spec.strategy.type").equals("Recreate")
         && changes.get(index).value(3).equals("0")
         && index + 1 < changes.size()
-        && !changes.get(index + 1).value(1).equals(changes.get(index).value(1));
+        && !changes.get(index + 1).value(1).equals(changes.get(index).value(1))
+        && changes.get(index + 1).nanos() - changes.get(index).nanos()
+            < PodReplacement.maxGapNanos(workload);
+  }
+
+  /** A rollout on top of a stuck one begins like an undo, but then grows a third replica set. */
+  private static boolean isSuperseded(List<RealEvent> changes, int index, String previous) {
+    if (index + 1 == changes.size()) {
+      return false;
+    }
+    RealEvent shrunk = changes.get(index);
+    RealEvent next = changes.get(index + 1);
+    return next.value(0).equals("up")
+        && !next.value(1).equals(shrunk.value(1))
+        && !KubeEventKind.key(next, 1).equals(previous)
+        && next.nanos() - shrunk.nanos() < 2 * RealEvent.SECOND;
   }
 
   private void addRollout(RealEvent start, String set) {
@@ -206,6 +221,11 @@ final class KubeWorkloadCauses {
             image ->
                 images.getOrDefault(image.getKey(), image.getValue()).equals(image.getValue()));
     pulls.keySet().retainAll(next.keySet());
+    changeTemplate(start, next, pulls.values());
+  }
+
+  /** Adds the step of a rollout, with its new images by container and the evidence for them. */
+  private void changeTemplate(RealEvent start, Map<String, String> next, Collection<String> pulls) {
     images.putAll(next);
     if (next.isEmpty()) {
       command(
@@ -218,7 +238,7 @@ final class KubeWorkloadCauses {
           start,
           "set image",
           next.keySet().stream().map(name -> name + "=" + next.get(name)).toList(),
-          pulls.values().toArray(String[]::new));
+          pulls.toArray(String[]::new));
     }
   }
 
@@ -282,23 +302,36 @@ final class KubeWorkloadCauses {
     return false;
   }
 
-  /** An image counts only once, because a lost pod may come back with that of its old revision. */
-  private void followImages() {
-    Optional<RealEvent> deletion = Optional.empty();
-    for (RealEvent event : events) {
-      if (KubeEventKind.of(event) == KubeEventKind.POD_DELETED) {
-        deletion = Optional.of(event);
-      } else if (namesImage(event) && knownImages.add(event.value(0))) {
-        outage.use(event);
-        images.put(KubeEventKind.container(event), event.value(0));
-        RealEvent start =
-            deletion.filter(last -> event.nanos() - last.nanos() < NEXT_POD_NANOS).orElse(event);
-        command(
-            start,
-            "set image",
-            List.of(KubeEventKind.container(event) + "=" + event.value(0)),
-            RealEvent.date(event.nanos()) + " " + evidence(event));
+  /** Adds a step if a pod is the first of a rollout. */
+  private void followRollouts(PodReplacement pod) {
+    var next = new TreeMap<String, String>();
+    var pulls = new ArrayList<String>();
+    boolean hasNewImage = false;
+    for (RealEvent pull : pod.pulls().values()) {
+      String container = KubeEventKind.container(pull);
+      String present = images.get(container);
+      // A lost pod may return with its old revision, but only an undo takes an updated one back.
+      boolean undone =
+          present.equals(pod.before().get(container)) && !present.equals(pull.value(0));
+      boolean isNew = knownImages.add(pull.value(0));
+      hasNewImage |= isNew;
+      if (isNew || undone) {
+        next.put(container, pull.value(0));
+        pulls.add(RealEvent.date(pull.nanos()) + " " + evidence(pull));
+        outage.use(pull);
       }
+    }
+    boolean restarted =
+        pod.deliberate()
+            && pod.keepsImages()
+            && (updated.isEmpty() || updated.contains(pod.slot()));
+    if (!next.isEmpty() || restarted) {
+      changeTemplate(pod.start(), next, pulls);
+      updated.clear();
+    }
+    // An undo is not followed, because it skips the slots that still have the old pods.
+    if (hasNewImage || restarted || !updated.isEmpty()) {
+      updated.add(pod.slot());
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.kube.outage;
 
 import dev.swarmsim.kubernetes.object.Owners;
+import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.kube.imported.ClusterCapture;
@@ -70,6 +71,14 @@ final class WorkloadEvents {
 
   private Optional<Tree> find(String kind, String key) {
     return Optional.ofNullable(workloads.get(kind + " " + key));
+  }
+
+  /** Returns the images of a pod or a template, by container. */
+  static Map<String, String> imagesOf(Tree pod) {
+    var images = new TreeMap<String, String>();
+    Pods.allContainers(pod)
+        .forEach(container -> images.put(container.text("name"), container.text("image")));
+    return images;
   }
 
   static String withoutSuffix(String name) {
