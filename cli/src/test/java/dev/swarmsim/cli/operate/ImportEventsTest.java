@@ -192,6 +192,7 @@ class ImportEventsTest {
             "drain w1",
             "delete node w1 --wait=false"),
         steps(scenario));
+    assertContains("the outcome of a rollout or of scaling is not checked", scenario);
     assertEquals(0, run(scenario).exitCode());
   }
 

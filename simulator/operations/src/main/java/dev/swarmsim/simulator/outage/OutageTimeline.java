@@ -135,6 +135,11 @@ public final class OutageTimeline {
           "note: no event has a number of running replicas; those are counted from the import, and"
               + " from later starts and stops");
     }
+    if (causes.stream().anyMatch(cause -> cause.action() instanceof Action.Command)) {
+      notes.add(
+          "note: the outcome of a rollout or of scaling is not checked; to check it, add an"
+              + " expectation");
+    }
     effects.addAll(ofWorkloads);
     causes.sort(Comparator.comparingLong(Reason::nanos));
     effects.sort(Comparator.comparingLong(Consequence::nanos));
