@@ -870,6 +870,13 @@
       </modules>
     </profile>
     <profile>
+      <!-- Compiles the simulator to JavaScript. Downloads TeaVM, and needs 4 GB of memory. -->
+      <id>browser</id>
+      <modules>
+        <module>browser</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- Adds a sources jar and a Javadoc jar to each module. -->
       <id>release</id>
       <build>
