@@ -1,0 +1,6 @@
+package org.teavm.classlib.java.security;
+
+/** The parameter of {@code Mac.init}. */
+public interface TKey {
+  byte[] getEncoded();
+}
