@@ -9,6 +9,6 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Addition {
-  /** The target's binary name. The name of a JDK class means TeaVM's version of it. */
-  String value();
+  /** The targets' binary names. The name of a JDK class means TeaVM's version of it. */
+  String[] value();
 }

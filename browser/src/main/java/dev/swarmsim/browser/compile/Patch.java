@@ -24,6 +24,6 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Patch {
-  /** The target's binary name. The name of a JDK class means TeaVM's version of it. */
-  String value();
+  /** The targets' binary names. The name of a JDK class means TeaVM's version of it. */
+  String[] value();
 }

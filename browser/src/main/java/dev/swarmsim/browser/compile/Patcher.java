@@ -77,10 +77,14 @@ public final class Patcher {
         cut(cut);
       }
       for (Addition addition : type.getAnnotationsByType(Addition.class)) {
-        merge(type, edit(addition.value()), false);
+        for (String target : addition.value()) {
+          merge(type, edit(target), false);
+        }
       }
       for (Patch patch : type.getAnnotationsByType(Patch.class)) {
-        merge(type, edit(patch.value()), true);
+        for (String target : patch.value()) {
+          merge(type, edit(target), true);
+        }
       }
     }
     if (!problems.isEmpty()) {

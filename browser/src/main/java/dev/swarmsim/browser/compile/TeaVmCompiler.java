@@ -35,6 +35,7 @@ public final class TeaVmCompiler {
     tool.setObfuscated(minified);
     // Checks null references, array bounds and casts, as the JVM does.
     tool.setStrict(true);
+    tool.getTransformers().add(ArithmeticTransformer.class.getName());
     tool.setAssertionsRemoved(true);
     // The precise analysis takes too long for a program of the simulator's size.
     tool.setFastDependencyAnalysis(true);

@@ -6,10 +6,12 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.zip.Deflater;
 
-/** Byte streams and buffers. */
+/** Byte streams, buffers and charsets. */
 final class BytePatches {
   private BytePatches() {}
 
@@ -75,6 +77,95 @@ final class BytePatches {
       ByteBuffer copy = duplicate();
       Objects.checkFromIndexSize(index, length, copy.limit());
       return copy.position(index).limit(index + length).slice();
+    }
+  }
+
+  /** TeaVM throws on a write of no bytes. */
+  @Patch("java.util.zip.DeflaterOutputStream")
+  static class EmptyWrite {
+    Deflater def;
+
+    native void originalDeflate();
+
+    protected void deflate() {
+      if (!def.needsInput()) {
+        originalDeflate();
+      }
+    }
+  }
+
+  /** TeaVM loses text around malformed input, and allocates large buffers for each string. */
+  @Patch("java.nio.charset.Charset")
+  static class DirectCoding {
+    native String name();
+
+    native ByteBuffer originalEncode(CharBuffer text);
+
+    native CharBuffer originalDecode(ByteBuffer bytes);
+
+    public ByteBuffer encode(CharBuffer text) {
+      if (name().startsWith("UTF-16")) {
+        return originalEncode(text);
+      }
+      boolean utf8 = name().equals("UTF-8");
+      int limit = name().equals("ISO-8859-1") ? 0x100 : 0x80;
+      char[] chars = new char[text.remaining()];
+      text.get(chars);
+      byte[] bytes = new byte[chars.length];
+      int size = 0;
+      for (int i = 0; i < chars.length; i++) {
+        if (chars[i] < limit) {
+          bytes[size++] = (byte) chars[i];
+          continue;
+        }
+        int point = Character.codePointAt(chars, i);
+        i += Character.charCount(point) - 1;
+        if (!utf8 || (point >= 0xd800 && point <= 0xdfff)) {
+          bytes[size++] = '?';
+          continue;
+        }
+        bytes = bytes.length > chars.length ? bytes : Arrays.copyOf(bytes, 3 * chars.length);
+        int following = point < 0x800 ? 1 : point < 0x10000 ? 2 : 3;
+        bytes[size++] = (byte) ((0xff80 >> following) | (point >> (6 * following)));
+        while (following-- > 0) {
+          bytes[size++] = (byte) (0x80 | ((point >> (6 * following)) & 0x3f));
+        }
+      }
+      return ByteBuffer.wrap(bytes, 0, size);
+    }
+
+    /** Replaces each longest start of a sequence, and each encoded surrogate, with U+FFFD. */
+    public CharBuffer decode(ByteBuffer buffer) {
+      if (!name().equals("UTF-8")) {
+        return originalDecode(buffer);
+      }
+      byte[] bytes = new byte[buffer.remaining()];
+      buffer.get(bytes);
+      char[] chars = new char[bytes.length];
+      int size = 0;
+      for (int i = 0; i < bytes.length; ) {
+        int lead = bytes[i++] & 0xff;
+        if (lead < 0xc2 || lead > 0xf4) {
+          chars[size++] = (char) (lead < 0x80 ? lead : 0xfffd);
+          continue;
+        }
+        int missing = lead < 0xe0 ? 1 : lead < 0xf0 ? 2 : 3;
+        int point = lead & (0x3f >> missing);
+        int min = lead == 0xe0 ? 0xa0 : lead == 0xf0 ? 0x90 : 0x80;
+        int max = lead == 0xf4 ? 0x8f : 0xbf;
+        while (missing > 0
+            && i < bytes.length
+            && bytes[i] >= (byte) min
+            && bytes[i] <= (byte) max) {
+          point = (point << 6) | (bytes[i++] & 0x3f);
+          missing--;
+          min = 0x80;
+          max = 0xbf;
+        }
+        boolean malformed = missing > 0 || (point >= 0xd800 && point <= 0xdfff);
+        size += Character.toChars(malformed ? 0xfffd : point, chars, size);
+      }
+      return CharBuffer.wrap(chars, 0, size);
     }
   }
 }

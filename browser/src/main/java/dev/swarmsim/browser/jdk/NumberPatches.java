@@ -3,10 +3,16 @@ package dev.swarmsim.browser.jdk;
 import dev.swarmsim.browser.compile.Addition;
 import dev.swarmsim.browser.compile.Patch;
 import java.math.BigInteger;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 import java.util.Random;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
+import org.teavm.classlib.impl.text.DoubleAnalyzer;
 
-/** Numbers and random draws. */
+/** Numbers, times and random draws. */
 final class NumberPatches {
   private NumberPatches() {}
 
@@ -81,6 +87,109 @@ final class NumberPatches {
         draw = i % size > 0 ? draw >>> 8 : size == Long.BYTES ? nextLong() : nextInt();
         bytes[i] = (byte) draw;
       }
+    }
+  }
+
+  /**
+   * TeaVM rounds all ties away from zero, truncates the quotient of a remainder, and scales very
+   * small and large numbers wrongly.
+   */
+  @Patch("java.lang.Math")
+  static class MathCorrections {
+    public static double scalb(double value, int exponent) {
+      int step = Math.clamp(exponent, -1022, 1023);
+      double rest =
+          step == exponent ? value : scalb(value, Math.clamp(exponent - step, -2000, 2000));
+      return rest * Double.longBitsToDouble((step + 1023L) << 52);
+    }
+
+    public static long round(double value) {
+      double floor = Math.floor(value);
+      return (long) (value - floor >= 0.5 ? floor + 1 : floor);
+    }
+
+    public static double rint(double value) {
+      double floor = Math.floor(value);
+      boolean up = value - floor > 0.5 || (value - floor == 0.5 && floor % 2 != 0);
+      return up ? Math.ceil(value) : floor;
+    }
+
+    public static double IEEEremainder(double dividend, double divisor) {
+      double rest = dividend % (2 * divisor);
+      double result = Double.isInfinite(divisor) ? rest : rest - divisor * rint(rest / divisor);
+      return result == 0 ? 0 * dividend : result;
+    }
+  }
+
+  /** TeaVM sometimes prints another last digit. JavaScript chooses the same digits as the JDK. */
+  @Patch("org.teavm.classlib.impl.text.DoubleAnalyzer")
+  static class ShortestDigits {
+    public static void analyze(double value, DoubleAnalyzer.Result result) {
+      String text = JvmArithmetic.toExponential(Math.abs(value)).replace(".", "");
+      int digits = text.indexOf('e');
+      result.sign = value < 0 || 1 / value < 0;
+      result.mantissa =
+          Long.parseLong(
+              text.substring(0, digits) + "0".repeat(DoubleAnalyzer.DECIMAL_PRECISION - digits));
+      result.exponent = Integer.parseInt(text.substring(digits + 1));
+    }
+  }
+
+  /** TeaVM ignores text after an exponent, and digits beyond those of a {@code long}. */
+  @Patch("java.lang.Double")
+  static class DoubleParsing {
+    public static double parseDouble(String text) {
+      if (!JvmArithmetic.isDecimal(text.trim())) {
+        throw new NumberFormatException("For input string: \"" + text + "\"");
+      }
+      return JvmArithmetic.parseFloat(text.trim());
+    }
+  }
+
+  /** TeaVM accepts signs between the digits, and fails on some leading ones. */
+  @Patch("java.math.BigInteger")
+  static class SignParsing {
+    static native void originalSetFromString(BigInteger number, String text, int radix);
+
+    static void setFromString(BigInteger number, String text, int radix) {
+      int sign = Math.max(text.lastIndexOf('-'), text.lastIndexOf('+'));
+      if (sign > 0 || sign == text.length() - 1) {
+        throw new NumberFormatException("misplaced sign: " + text);
+      }
+      originalSetFromString(number, text.replace("+", ""), radix);
+    }
+  }
+
+  /** TeaVM overflows where the JDK saturates. */
+  @Patch("java.util.concurrent.TimeUnit")
+  static class SaturatedNanos {
+    long nanoseconds;
+
+    public long toNanos(long count) {
+      long nanos = count * nanoseconds;
+      return nanos / nanoseconds == count ? nanos : count < 0 ? Long.MIN_VALUE : Long.MAX_VALUE;
+    }
+  }
+
+  /** TeaVM accepts no offset but Z. */
+  @Patch("java.time.Instant")
+  static class InstantWithOffset {
+    static native Instant originalParse(CharSequence text);
+
+    public static Instant parse(CharSequence text) {
+      return Pattern.matches(".*:.*:.*[+-].*", text)
+          ? OffsetDateTime.parse(text).toInstant()
+          : originalParse(text);
+    }
+  }
+
+  /** In TeaVM's root locale, the months are called M01 to M12. */
+  @Patch("java.time.format.DateTimeFormatterBuilder")
+  static class EnglishMonths {
+    native DateTimeFormatter originalToFormatter(Locale locale);
+
+    public DateTimeFormatter toFormatter(Locale locale) {
+      return originalToFormatter(locale.equals(Locale.ROOT) ? Locale.US : locale);
     }
   }
 }

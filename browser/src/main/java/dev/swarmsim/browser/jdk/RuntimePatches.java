@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.teavm.classlib.java.util.TServiceLoader$Provider;
 
-/** Reflection, services and exceptions. */
+/** Reflection, services and the environment. */
 final class RuntimePatches {
   private RuntimePatches() {}
 
@@ -19,17 +19,9 @@ final class RuntimePatches {
     }
   }
 
-  /** picocli describes fields with this. The text has no type arguments. */
-  @Addition("java.lang.reflect.Field")
-  static class FieldDescription {
-    public String toGenericString() {
-      return toString();
-    }
-  }
-
-  /** picocli describes methods with this. The text has no type arguments. */
-  @Addition("java.lang.reflect.Method")
-  static class MethodDescription {
+  /** picocli describes members with this. The text has no type arguments. */
+  @Addition({"java.lang.reflect.Field", "java.lang.reflect.Method"})
+  static class MemberDescription {
     public String toGenericString() {
       return toString();
     }

@@ -109,4 +109,21 @@ final class StreamPatches {
           parts -> prefix + String.join(delimiter, parts) + suffix);
     }
   }
+
+  /** The JDK compensates for rounding errors (Kahan's summation). */
+  @Patch("java.util.stream.doubleimpl.SimpleDoubleStreamImpl")
+  static class CompensatedSum {
+    native double[] toArray();
+
+    public double sum() {
+      double plain = 0, sum = 0, excess = 0;
+      for (double value : toArray()) {
+        double next = sum + (value - excess);
+        excess = (next - sum) - (value - excess);
+        sum = next;
+        plain += value;
+      }
+      return Double.isFinite(plain) ? sum - excess : plain;
+    }
+  }
 }

@@ -5,9 +5,13 @@ import dev.swarmsim.browser.compile.Patch;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
 import java.util.IllegalFormatConversionException;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Strings and format strings. */
@@ -60,8 +64,9 @@ final class TextPatches {
   }
 
   /**
-   * TeaVM lacks {@code %n}, and consumes an argument for {@code %%}. Its {@code %f} rounds ties to
-   * even and drops the digits beyond the width, and its {@code %d} fails at the smallest number.
+   * TeaVM lacks {@code %n} and {@code %t}, and consumes an argument for {@code %%}. Its {@code %f}
+   * rounds ties to even and drops the digits beyond the width, and its {@code %d} fails at the
+   * smallest number.
    */
   @Patch("java.util.Formatter$FormatWriter")
   static class FormatConversions {
@@ -85,6 +90,18 @@ final class TextPatches {
     void formatValue(char conversion) throws IOException {
       if (conversion == 'n') {
         out.append('\n');
+      } else if (conversion == 't') {
+        String pattern =
+            switch (format.charAt(index++)) {
+              case 'F' -> "yyyy-MM-dd";
+              case 'T' -> "HH:mm:ss";
+              case 'z' -> "xx";
+              default ->
+                  throw new UnsupportedOperationException(
+                      format + " is not supported in a browser");
+            };
+        out.append(
+            DateTimeFormatter.ofPattern(pattern).format((TemporalAccessor) args[argumentIndex]));
       } else {
         originalFormatValue(conversion);
       }
@@ -132,6 +149,76 @@ final class TextPatches {
     /** TeaVM numbers the bits of the flags in this order. */
     private boolean hasFlag(char flag) {
       return (flags & (1 << "--#+ 0,(".indexOf(flag))) != 0;
+    }
+  }
+
+  /**
+   * TeaVM strips JavaScript's white space, counts only spaces as blank, accepts negative offsets
+   * and unknown escapes, and drops the character after an octal escape.
+   */
+  @Patch("java.lang.String")
+  abstract static class StringCorrections implements CharSequence {
+    native boolean originalStartsWith(String prefix, int offset);
+
+    public boolean isBlank() {
+      return stripLeading().isEmpty();
+    }
+
+    public String strip() {
+      return stripLeading().stripTrailing();
+    }
+
+    public String stripLeading() {
+      int start = 0;
+      while (start < length() && Character.isWhitespace(charAt(start))) {
+        start++;
+      }
+      return toString().substring(start);
+    }
+
+    public String stripTrailing() {
+      int end = length();
+      while (end > 0 && Character.isWhitespace(charAt(end - 1))) {
+        end--;
+      }
+      return toString().substring(0, end);
+    }
+
+    public boolean startsWith(String prefix, int offset) {
+      return offset >= 0 && originalStartsWith(prefix, offset);
+    }
+
+    public String translateEscapes() {
+      return Pattern.compile("(?s)\\\\([0-3]?[0-7]{1,2}|\r\n|.?)")
+          .matcher(this)
+          .replaceAll(match -> Matcher.quoteReplacement(unescaped(match.group(1))));
+    }
+
+    private static String unescaped(String code) {
+      if (code.matches("[0-7]+")) {
+        return Character.toString(Integer.parseInt(code, 8));
+      }
+      if (code.matches("[\r\n]+")) {
+        return "";
+      }
+      int index = code.isEmpty() ? -1 : "btnfrs\"'\\".indexOf(code);
+      if (index < 0) {
+        throw new IllegalArgumentException("Invalid escape sequence: \\" + code);
+      }
+      return "\b\t\n\f\r \"'\\".substring(index, index + 1);
+    }
+  }
+
+  /** TeaVM prints {@code Optional.of(1)} for {@code Optional[1]}, also within records. */
+  @Patch({"java.util.Optional", "java.util.OptionalInt", "java.util.OptionalLong"})
+  static class OptionalText {
+    native String originalToString();
+
+    @Override
+    public String toString() {
+      return originalToString()
+          .replaceFirst("(?s)\\.of\\((.*)\\)", "[$1]")
+          .replaceFirst("\\(\\)$", "");
     }
   }
 }

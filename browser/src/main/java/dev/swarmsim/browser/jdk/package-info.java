@@ -7,8 +7,18 @@
  * only the members that the simulator needs; a call of another member fails the build. {@code
  * ClassLibraryTest} compares both kinds with the JDK.
  *
- * <p>These differences remain: the iteration order of hash tables, the messages of most of the
- * JDK's exceptions, and locales other than English.
+ * <p>These known differences remain:
+ *
+ * <ul>
+ *   <li>Hash tables iterate in another order, and most of the JDK's exceptions have other messages.
+ *   <li>A stack overflow is a {@code RuntimeException}.
+ *   <li>Formats ignore the locale. A float with eight digits may print another last digit.
+ *   <li>Hexadecimal doubles are rejected, and {@code BigDecimal} accepts "+-1" and ".-1".
+ *   <li>Wrong results, for operations that the simulator does not need: {@code BigDecimal} with the
+ *       unscaled value {@code Long.MIN_VALUE} or a division by {@code MathContext}, {@code
+ *       BigInteger.xor} of negative numbers, the text of a negative {@code Duration}, reversing or
+ *       splitting a surrogate pair, and the equality of records with NaN or -0.0.
+ * </ul>
  *
  * <p>Internal: not a supported API.
  */
