@@ -31,7 +31,10 @@ record MavenModules(List<MavenModules.Module> all) {
             .replaceAll("(?s)<parent>.*?</parent>|<build>.*?</build>|<!--.*?-->", "");
     var all = new ArrayList<Module>();
     for (String child : elements(pom, "module")) {
-      all.addAll(of(checkout.resolve(child)).all());
+      // Its classes are only input for the compiler to JavaScript.
+      if (!child.equals("browser")) {
+        all.addAll(of(checkout.resolve(child)).all());
+      }
     }
     if (all.isEmpty()) {
       List<String> dependencies =

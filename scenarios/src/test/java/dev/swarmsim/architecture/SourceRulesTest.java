@@ -20,7 +20,8 @@ class SourceRulesTest {
 
     for (Path source : SourceTree.javaSources()) {
       String[] parts = source.getParent().toString().split("/src/main/java/", 2);
-      if (parts.length == 2) {
+      // The module browser adds classes to packages that belong to TeaVM.
+      if (parts.length == 2 && !parts[1].startsWith("org/teavm/")) {
         (source.endsWith("package-info.java") ? introduced : silent).add(parts[1]);
       }
     }

@@ -46,10 +46,11 @@ final class SourceTree {
     return Path.of("").toAbsolutePath().getParent();
   }
 
-  /** Every Java source, main and test, in order of path. Includes the optional benchmark. */
+  /** Every Java source, main and test, in order of path. Includes the optional modules. */
   static List<Path> javaSources() {
     return Stream.concat(
-            MODULES.stream(), Stream.of("raft-bench", ".mvn/test-seeds", ".mvn/test-costs"))
+            MODULES.stream(),
+            Stream.of("raft-bench", "browser", ".mvn/test-seeds", ".mvn/test-costs"))
         .flatMap(SourceTree::javaSources)
         .sorted()
         .toList();
