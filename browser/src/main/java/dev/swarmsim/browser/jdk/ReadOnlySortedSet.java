@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.SortedSet;
 
 /** An unmodifiable view of a sorted set. */
+@SuppressWarnings("JdkObsolete") // Collections.unmodifiableSortedSet returns this type.
 final class ReadOnlySortedSet<E> extends AbstractSet<E> implements SortedSet<E> {
   private final SortedSet<E> set;
 

@@ -3,6 +3,8 @@ package dev.swarmsim.browser.jdk;
 import dev.swarmsim.browser.compile.Addition;
 import dev.swarmsim.browser.compile.Patch;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -151,6 +153,19 @@ final class RegexPatches {
 
     private Matcher self() {
       return (Matcher) (Object) this;
+    }
+  }
+
+  /** TeaVM compiles a pattern for each {@code String.split}, even for a single character. */
+  @Patch("java.util.regex.Pattern")
+  static class CompiledPatterns {
+    private static Map<String, Pattern> cache;
+
+    public static Pattern compile(String regex) {
+      if (cache == null || cache.size() > 2000) {
+        cache = new HashMap<>();
+      }
+      return cache.computeIfAbsent(regex, absent -> Pattern.compile(absent, 0));
     }
   }
 }

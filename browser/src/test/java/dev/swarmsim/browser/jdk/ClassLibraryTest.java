@@ -39,7 +39,7 @@ class ClassLibraryTest {
       """
       import { readFileSync } from "node:fs";
       import { run } from "./probes.mjs";
-      process.stdout.write(run(%d, readFileSync("rows.txt", "utf8")));
+      process.stdout.write(run(Number(process.argv[1]), readFileSync("rows.txt", "utf8")));
       """;
 
   /**
@@ -47,11 +47,9 @@ class ClassLibraryTest {
    */
   private static final Set<String> WITHOUT_PROBE =
       Set.of(
+          "BreakIterator.getLineInstance/0",
           "Character$UnicodeBlock.of/1",
-          "CompletionStage.toCompletableFuture/0",
           "Field.toGenericString/0",
-          "Future.cancel/1",
-          "Key.getEncoded/0",
           "Method.toGenericString/0",
           "SecretKeySpec.getEncoded/0");
 
@@ -76,7 +74,8 @@ class ClassLibraryTest {
         "minified");
 
     var expected = byTopic(ProbeProgram.run(seed, rows));
-    var actual = byTopic(run("node", "--input-type=module", "-e", SCRIPT.formatted(seed)));
+    // The optimizing compiler costs this short run more than it saves.
+    var actual = byTopic(run("node", "--no-opt", "--input-type=module", "-e", SCRIPT, "" + seed));
 
     return expected.keySet().stream()
         .map(
@@ -122,7 +121,8 @@ class ClassLibraryTest {
   }
 
   private static boolean isHandWrittenApi(Class<?> type, MethodNode method) {
-    return (method.access & (Opcodes.ACC_PUBLIC | Opcodes.ACC_FINAL)) == Opcodes.ACC_PUBLIC
+    return (method.access & (Opcodes.ACC_PUBLIC | Opcodes.ACC_FINAL | Opcodes.ACC_ABSTRACT))
+            == Opcodes.ACC_PUBLIC
         && !method.name.equals("<init>")
         && !(type.isEnum() && method.name.startsWith("value"))
         && !(type.isRecord()

@@ -206,6 +206,7 @@ final class CollectionProbes {
         set::reversed);
   }
 
+  @SuppressWarnings("JdkObsolete") // The simulator uses these types.
   private static void sortedViews(ProbeProgram p, List<Integer> values, int n) {
     var all = new TreeMap<Integer, Integer>();
     values.forEach(x -> all.put(x, x));

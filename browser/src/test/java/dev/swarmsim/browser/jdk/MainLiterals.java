@@ -103,6 +103,7 @@ final class MainLiterals {
   }
 
   /** Grows inputs from pieces of the regex, and keeps a piece if a match is still possible. */
+  @SuppressWarnings("JdkObsolete") // Only hitEnd recognizes the start of a match.
   private static String regexRow(String regex, int flags, Random random) {
     Matcher matcher;
     try {
@@ -112,6 +113,7 @@ final class MainLiterals {
     }
     var pieces =
         new ArrayList<>(List.of(" ", "\n", "\r\n", "\t", "7", "b", "F", "é", "😀", "\33", "_"));
+
     PIECE.matcher(regex).results().map(MatchResult::group).distinct().forEach(pieces::add);
     regex.codePoints().distinct().mapToObj(Character::toString).forEach(pieces::add);
     var fields = new ArrayList<>(List.of(Integer.toString(flags), regex, ""));

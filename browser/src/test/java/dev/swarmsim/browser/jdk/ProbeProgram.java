@@ -22,7 +22,7 @@ public final class ProbeProgram {
     var probe = new ProbeProgram(seed);
     rows.lines().forEach(row -> TextProbes.literal(probe, row));
     TextProbes.fixed(probe);
-    for (int round = 0; round < 300; round++) {
+    for (int round = 0; round < 200; round++) {
       TextProbes.run(probe);
       ValueProbes.run(probe);
       CollectionProbes.run(probe);

@@ -1,27 +1,15 @@
 package org.teavm.classlib.java.text;
 
-import java.text.BreakIterator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-
-/** Breaks lines after spaces, for picocli's help. The JDK also breaks at some punctuation. */
-public final class TBreakIterator {
-  private Matcher words;
-
+/** Only so that picocli links. The simulator's commands lay out their help themselves. */
+public abstract class TBreakIterator {
+  @SuppressWarnings("DoNotCallSuggester")
   public static TBreakIterator getLineInstance() {
-    return new TBreakIterator();
+    throw new UnsupportedOperationException("BreakIterator is not supported in a browser");
   }
 
-  public void setText(String text) {
-    words = Pattern.compile("[^ ]+ *| +").matcher(text);
-  }
+  public abstract void setText(String text);
 
-  public int first() {
-    words.reset();
-    return 0;
-  }
+  public abstract int first();
 
-  public int next() {
-    return words.find() ? words.end() : BreakIterator.DONE;
-  }
+  public abstract int next();
 }
