@@ -26,14 +26,21 @@ public final class RaftCodec implements WireCodec<RaftEnvelope> {
   @Override
   public void encode(RaftEnvelope envelope, ByteBuf out) {
     if (hasLargeCommands(envelope.message()) || !fastPath.write(envelope, out)) {
-      write(
-          RaftMessages.toWire(envelope.message())
-              .setFrom(envelope.from().value())
-              .setTo(envelope.to().value())
-              .setTerm(envelope.message().term())
-              .build(),
-          out);
+      write(toWire(envelope), out);
     }
+  }
+
+  /** Returns exactly how many bytes {@link #encode} writes. */
+  public static int encodedBytes(RaftEnvelope envelope) {
+    return toWire(envelope).getSerializedSize();
+  }
+
+  private static WireMessage toWire(RaftEnvelope envelope) {
+    return RaftMessages.toWire(envelope.message())
+        .setFrom(envelope.from().value())
+        .setTo(envelope.to().value())
+        .setTerm(envelope.message().term())
+        .build();
   }
 
   /** The fast path saves work for each entry, but copies the commands once more. */

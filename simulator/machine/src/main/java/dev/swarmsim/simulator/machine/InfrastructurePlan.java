@@ -5,9 +5,9 @@ import dev.swarmsim.simulator.net.DatagramMessage;
 import dev.swarmsim.simulator.net.DatagramModel;
 import dev.swarmsim.simulator.net.DatagramWires;
 import dev.swarmsim.simulator.net.DirectWires;
-import dev.swarmsim.simulator.net.NettyWires;
 import dev.swarmsim.simulator.net.ProcessWires;
 import dev.swarmsim.simulator.net.SimNetwork;
+import dev.swarmsim.simulator.net.WiresProvider;
 import dev.swarmsim.simulator.scenario.ClockModel;
 import dev.swarmsim.simulator.scenario.Distribution;
 import dev.swarmsim.simulator.scenario.NetworkModel;
@@ -16,6 +16,7 @@ import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.ServiceLoader;
 
 /**
  * The configuration of an {@link Infrastructure}.
@@ -33,6 +34,11 @@ public record InfrastructurePlan(
     Distribution sync,
     ClockModel clocks,
     Optional<DatagramModel> datagrams) {
+  private static final WiresProvider NETTY_WIRES =
+      ServiceLoader.load(WiresProvider.class, WiresProvider.class.getClassLoader())
+          .findFirst()
+          .orElse(DirectWires::new);
+
   public InfrastructurePlan {
     nodes = List.copyOf(nodes);
   }
@@ -60,16 +66,10 @@ public record InfrastructurePlan(
   ProcessWires wires(SimNetwork network) {
     ProcessWires streams =
         switch (wire) {
-          case NETTY -> new NettyWires(network, LinkConfig.DEFAULT);
+          case NETTY -> NETTY_WIRES.create(network, LinkConfig.DEFAULT);
           case DIRECT -> new DirectWires(network, LinkConfig.DEFAULT);
         };
-    if (datagrams.isEmpty()) {
-      return streams;
-    }
-    return new DatagramWires(
-            streams, datagrams.get(), message -> message instanceof DatagramMessage)
-        .skippingBytesOf(
-            message -> wire == NetworkModel.Wire.DIRECT && ((DatagramMessage) message).isSmall());
+    return datagrams.isEmpty() ? streams : new DatagramWires(streams, datagrams.get());
   }
 
   /** Like {@link #of(ScenarioSpec)}. */

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.net;
 
-/** A message whose protocol tolerates loss, duplication and reordering. */
+/** An immutable message whose protocol tolerates loss, duplication and reordering. */
 public interface DatagramMessage {
-  /** Returns whether the message is immutable and certain to fit into a datagram. */
-  boolean isSmall();
+  /** Returns whether its encoding has at most so many bytes. */
+  boolean fitsInto(int maxBytes);
 }

@@ -2,14 +2,13 @@ package dev.swarmsim.simulator.net;
 
 import dev.swarmsim.raft.transport.Transport;
 import dev.swarmsim.raft.transport.WireCodec;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
- * Decorates {@link Wires} to send selected messages as datagrams, one message each.
+ * Decorates {@link Wires} to send each {@link DatagramMessage} as one datagram.
  *
  * <p>Only Raft is designed to tolerate loss, duplication and reordering, so the simulator selects
  * only Raft messages. Other messages, and any that are too large for a datagram, use the underlying
@@ -19,8 +18,6 @@ public final class DatagramWires implements ProcessWires {
   private final ProcessWires streams;
   private final Datagrams datagrams;
   private final DatagramModel model;
-  private final Predicate<Object> carried;
-  private Predicate<Object> unencoded = message -> false;
 
   /** Looked up only, never iterated. */
   private final Map<String, DatagramTransport<?>> sockets = new HashMap<>();
@@ -29,19 +26,11 @@ public final class DatagramWires implements ProcessWires {
    * Wraps stream-based wires.
    *
    * @param streams carries all other messages
-   * @param carried selects the messages to send as datagrams
    */
-  public DatagramWires(ProcessWires streams, DatagramModel model, Predicate<Object> carried) {
+  public DatagramWires(ProcessWires streams, DatagramModel model) {
     this.streams = streams;
     this.datagrams = new Datagrams(streams.network());
     this.model = model;
-    this.carried = carried;
-  }
-
-  /** Lets the selected messages pass as objects. They must be immutable and fit into a datagram. */
-  public DatagramWires skippingBytesOf(Predicate<Object> small) {
-    unencoded = small;
-    return this;
   }
 
   @Override
@@ -73,6 +62,11 @@ public final class DatagramWires implements ProcessWires {
     return transport;
   }
 
+  @Override
+  public <M> Optional<Supplier<M>> datagram(M message, WireCodec<M> codec) {
+    return streams.datagram(message, codec);
+  }
+
   private final class DatagramTransport<M> implements Transport<M> {
     private final SimAddress address;
     private final Transport<M> stream;
@@ -99,20 +93,12 @@ public final class DatagramWires implements ProcessWires {
 
     @Override
     public void send(String to, M message) {
-      if (!carried.test(message)) {
-        stream.send(to, message);
-        return;
-      }
-      if (unencoded.test(message)) {
-        datagrams.send(link(to), model, () -> arrived(to, message));
-        return;
-      }
-      ByteBuf bytes = Unpooled.buffer();
-      codec.encode(message, bytes);
-      if (bytes.readableBytes() > Datagrams.MAX_BYTES) {
-        stream.send(to, message);
+      Optional<Supplier<M>> packed =
+          message instanceof DatagramMessage ? datagram(message, codec) : Optional.empty();
+      if (packed.isPresent()) {
+        datagrams.send(link(to), model, () -> arrived(to, packed.get()));
       } else {
-        datagrams.send(link(to), model, () -> arrived(to, bytes.duplicate()));
+        stream.send(to, message);
       }
     }
 
@@ -125,7 +111,7 @@ public final class DatagramWires implements ProcessWires {
       return link;
     }
 
-    private void arrived(String to, Object payload) {
+    private void arrived(String to, Supplier<?> payload) {
       DatagramTransport<?> there = sockets.get(to);
       if (there != null) {
         there.take(sender, payload);
@@ -133,12 +119,11 @@ public final class DatagramWires implements ProcessWires {
     }
 
     @SuppressWarnings("unchecked") // Sender and receiver use the same codec.
-    private void take(String from, Object payload) {
+    private void take(String from, Supplier<?> payload) {
       gate.enter(
           () -> {
             if (!closed) {
-              listener.received(
-                  from, payload instanceof ByteBuf bytes ? codec.decode(bytes) : (M) payload);
+              listener.received(from, (M) payload.get());
             }
           });
     }

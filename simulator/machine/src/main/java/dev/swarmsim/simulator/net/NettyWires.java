@@ -5,7 +5,11 @@ import dev.swarmsim.raft.transport.NettyTransport;
 import dev.swarmsim.raft.transport.Transport;
 import dev.swarmsim.raft.transport.WireCodec;
 import dev.swarmsim.raft.transport.Wiring;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Wires that run the production Netty pipelines over the simulated network. */
 public final class NettyWires implements ProcessWires {
@@ -54,6 +58,15 @@ public final class NettyWires implements ProcessWires {
               }
             });
     return transport;
+  }
+
+  @Override
+  public <M> Optional<Supplier<M>> datagram(M message, WireCodec<M> codec) {
+    ByteBuf bytes = Unpooled.buffer();
+    codec.encode(message, bytes);
+    return bytes.readableBytes() <= Datagrams.MAX_BYTES
+        ? Optional.of(() -> codec.decode(bytes.duplicate()))
+        : Optional.empty();
   }
 
   /**

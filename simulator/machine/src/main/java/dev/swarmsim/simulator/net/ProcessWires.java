@@ -3,6 +3,8 @@ package dev.swarmsim.simulator.net;
 import dev.swarmsim.raft.transport.Transport;
 import dev.swarmsim.raft.transport.WireCodec;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * {@link Wires} for hosts that run several processes. Each process has its own executor, ports and
@@ -26,6 +28,13 @@ public interface ProcessWires extends Wires {
       String cluster,
       WireCodec<M> codec,
       Transport.Listener<M> listener);
+
+  /**
+   * Packs a {@link DatagramMessage}.
+   *
+   * @return supplies the message at each arrival; empty if it is too large for a datagram
+   */
+  <M> Optional<Supplier<M>> datagram(M message, WireCodec<M> codec);
 
   /** Kills one process: its connections are reset, and new ones to its ports are rejected. */
   default void killProcess(NodeGate process) {

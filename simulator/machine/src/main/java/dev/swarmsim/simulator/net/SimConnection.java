@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.net;
 
-import io.netty.util.ReferenceCountUtil;
 import java.util.List;
 
 /** A simulated TCP connection between two hosts. */
@@ -85,7 +84,7 @@ final class SimConnection {
   /** Sends the payload of one flush. */
   void send(boolean byDialler, Object payload) {
     if (reset) {
-      ReferenceCountUtil.release(payload);
+      TcpFlow.release(payload);
     } else {
       (byDialler ? towardsAcceptor : towardsDialler).send(payload);
     }

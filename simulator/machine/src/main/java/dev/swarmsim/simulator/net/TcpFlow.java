@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.net;
 
-import io.netty.util.ReferenceCountUtil;
+import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 
 /**
@@ -138,7 +138,14 @@ final class TcpFlow {
   private void lose(Object payload) {
     if (!(payload instanceof Mark)) {
       link.lost++;
-      ReferenceCountUtil.release(payload);
+      release(payload);
+    }
+  }
+
+  /** Frees a payload that is not delivered. The direct wire's objects need nothing of Netty. */
+  static void release(Object payload) {
+    if (payload instanceof ByteBuf bytes) {
+      bytes.release();
     }
   }
 

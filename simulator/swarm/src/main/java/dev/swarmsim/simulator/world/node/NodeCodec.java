@@ -18,6 +18,11 @@ public final class NodeCodec implements WireCodec<NodeMessage> {
 
   private final RaftCodec raft = new RaftCodec();
 
+  /** Returns exactly how many bytes {@link #encode} writes. */
+  static int encodedBytes(NodeMessage.Raft message) {
+    return 1 + RaftCodec.encodedBytes(message.envelope());
+  }
+
   @Override
   public int expectedBytes(NodeMessage message) {
     return 1

@@ -12,17 +12,23 @@ import dev.swarmsim.simulator.net.DatagramMessage;
 public sealed interface NodeMessage {
   /** A message of the Raft group. */
   record Raft(RaftEnvelope envelope) implements NodeMessage, DatagramMessage {
-    private static final int SMALL_BYTES = 60_000;
+    /** An upper bound for a message without its entries, unless it is part of a snapshot. */
+    private static final int HEADER_BYTES = 1_000;
 
     /** An upper bound for the tags, lengths, index and term of a command. */
     private static final int ENTRY_BYTES = 40;
 
     @Override
-    public boolean isSmall() {
+    public boolean fitsInto(int maxBytes) {
+      return upperBoundBytes() <= maxBytes || NodeCodec.encodedBytes(this) <= maxBytes;
+    }
+
+    /** Is much faster than the exact size. */
+    private long upperBoundBytes() {
       if (!(envelope.message() instanceof Message.AppendRequest append)) {
-        return !(envelope.message() instanceof Message.SnapshotChunk);
+        return envelope.message() instanceof Message.SnapshotChunk ? Long.MAX_VALUE : HEADER_BYTES;
       }
-      long bytes = 0;
+      long bytes = HEADER_BYTES;
       for (Entry entry : append.entries()) {
         bytes +=
             ENTRY_BYTES
@@ -30,7 +36,7 @@ public sealed interface NodeMessage {
                     ? data.size()
                     : WireTypes.toWire(entry).getSerializedSize());
       }
-      return bytes < SMALL_BYTES;
+      return bytes;
     }
   }
 
