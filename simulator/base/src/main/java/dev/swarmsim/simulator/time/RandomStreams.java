@@ -74,7 +74,10 @@ public final class RandomStreams {
     return mixed ^ (mixed >>> 31);
   }
 
-  /** SplitMix64 (Steele, Lea, Flood 2014), implemented here so that no JDK update changes a run. */
+  /**
+   * SplitMix64 (Steele, Lea, Flood 2014), with all the draws that the simulator uses, so that a run
+   * is the same with every JDK and in a browser.
+   */
   private final class SplitMix implements RandomGenerator {
     private long state;
 
@@ -86,6 +89,80 @@ public final class RandomStreams {
     public long nextLong() {
       state += 0x9E3779B97F4A7C15L;
       return mix(state ^ salt);
+    }
+
+    @Override
+    public long nextLong(long bound) {
+      return nextLong(0, bound);
+    }
+
+    @Override
+    public long nextLong(long origin, long bound) {
+      return between(origin, bound, Long.SIZE);
+    }
+
+    @Override
+    public int nextInt() {
+      return (int) (nextLong() >> Integer.SIZE);
+    }
+
+    @Override
+    public int nextInt(int bound) {
+      return nextInt(0, bound);
+    }
+
+    @Override
+    public int nextInt(int origin, int bound) {
+      return (int) between(origin, bound, Integer.SIZE);
+    }
+
+    @Override
+    public boolean nextBoolean() {
+      return nextLong() < 0;
+    }
+
+    @Override
+    public double nextDouble() {
+      return (double) (nextLong() >>> 11) * 0x1p-53;
+    }
+
+    @Override
+    public void nextBytes(byte[] bytes) {
+      long draw = 0;
+      for (int i = 0; i < bytes.length; i++) {
+        draw = i % Long.BYTES == 0 ? nextLong() : draw >>> Byte.SIZE;
+        bytes[i] = (byte) draw;
+      }
+    }
+
+    /** Draws evenly from {@code [origin, bound)}, with the upper 32 or 64 bits of each number. */
+    private long between(long origin, long bound, int bits) {
+      if (origin >= bound) {
+        throw new IllegalArgumentException(
+            "the range from " + origin + " to " + bound + " is empty");
+      }
+      int unusedBits = Long.SIZE - bits;
+      long count = bound - origin;
+      if ((count & (count - 1)) == 0) {
+        return origin + ((nextLong() >>> unusedBits) & (count - 1));
+      }
+      long max = Long.MAX_VALUE >>> unusedBits;
+      boolean coversMostNumbers = count < 0 || count > max;
+      while (true) {
+        if (coversMostNumbers) {
+          long draw = nextLong() >> unusedBits;
+          if (draw >= origin && draw < bound) {
+            return draw;
+          }
+        } else {
+          long draw = nextLong() >>> (unusedBits + 1);
+          long remainder = draw % count;
+          // The last, incomplete block of numbers would favour small remainders.
+          if (draw - remainder <= max - (count - 1)) {
+            return origin + remainder;
+          }
+        }
+      }
     }
   }
 }

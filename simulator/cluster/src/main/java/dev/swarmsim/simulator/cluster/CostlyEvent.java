@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.cluster;
 
 import dev.swarmsim.simulator.run.WorldChange;
 import java.lang.reflect.Method;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -34,6 +35,11 @@ public enum CostlyEvent {
     this.parameters = parameters;
   }
 
+  /** Returns the name of the method that receives this event. */
+  public String methodName() {
+    return method;
+  }
+
   /** Returns whether a class of observers has its own method for this event. */
   public boolean isOverriddenBy(Class<?> observer) {
     return READ.get(observer).contains(this);
@@ -41,15 +47,18 @@ public enum CostlyEvent {
 
   /** The interfaces of observers declare each method with an empty body. */
   private static boolean isEmpty(Method method) {
-    return method.isDefault()
-        && method.getDeclaringClass().getPackageName().startsWith("dev.swarmsim.simulator.");
+    return method.getDeclaringClass().isInterface()
+        && method.getDeclaringClass().getName().startsWith("dev.swarmsim.simulator.");
   }
 
+  /** In a browser, {@link Class#getMethod} would return the overridden method. */
   private Method methodOf(Class<?> type) {
-    try {
-      return type.getMethod(method, parameters);
-    } catch (NoSuchMethodException renamed) {
-      throw new IllegalStateException("Observer has no method " + method, renamed);
+    for (Method candidate : type.getMethods()) {
+      if (candidate.getName().equals(method)
+          && Arrays.equals(candidate.getParameterTypes(), parameters)) {
+        return candidate;
+      }
     }
+    throw new IllegalStateException(type.getName() + " has no method " + method);
   }
 }

@@ -44,7 +44,11 @@ final class GoValues {
       throw Errors.invalid("invalid size: '%s'", text);
     }
     int power = size.group(2) == null ? 0 : "kKmMgGtTpP".indexOf(size.group(2)) / 2 + 1;
-    return (long) (Double.parseDouble(size.group(1)) * Math.pow(1000, power));
+    long unitBytes = 1;
+    for (int i = 0; i < power; i++) {
+      unitBytes *= 1000;
+    }
+    return (long) (Double.parseDouble(size.group(1)) * (double) unitBytes);
   }
 
   /** Runs a check, and puts a prefix before its error. */
