@@ -43,6 +43,7 @@ public final class BrowserBuild {
       System.err.print(problems);
       System.exit(1);
     }
+    Files.writeString(output.resolveSibling(Notices.FILE), Notices.text());
     Files.writeString(stamp, inputs);
     System.out.println("wrote " + output + ", " + Files.size(output) / 1000 + " kB");
   }

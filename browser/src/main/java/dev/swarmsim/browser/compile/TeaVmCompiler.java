@@ -53,7 +53,7 @@ public final class TeaVmCompiler {
           text.getText(),
           message -> message + "\n" + callPath(graph, problem.getLocation(), entryClass));
     }
-    return String.join("", problems.values());
+    return String.join("", problems.values()) + Notices.problems(tool.getClasses());
   }
 
   /** Returns a shortest path to the entry class, or else to the most distant known caller. */

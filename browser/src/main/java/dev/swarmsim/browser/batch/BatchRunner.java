@@ -1,0 +1,168 @@
+package dev.swarmsim.browser.batch;
+
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.cluster.stage.StageCommands;
+import dev.swarmsim.simulator.lesson.LessonLibrary;
+import dev.swarmsim.simulator.lesson.page.LessonJson;
+import dev.swarmsim.simulator.lesson.play.LessonPlay;
+import dev.swarmsim.simulator.lesson.play.LessonRehearsal;
+import dev.swarmsim.simulator.machine.CommandClient;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** Executes requests and returns their results as text, which is the same on every platform. */
+public final class BatchRunner {
+  private static final long COMMAND_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  private Optional<SimStage> opened = Optional.empty();
+  private int steps;
+
+  /**
+   * Executes a request, which is a JSON array of strings.
+   *
+   * <ul>
+   *   <li>{@code run SCENARIO [SEED]} returns the log, the verdict and the drawing of a run.
+   *   <li>{@code trace SCENARIO [SEED]} also returns each record of the trace.
+   *   <li>{@code lesson NAME} plays the first and the last combination of a lesson's choices.
+   *   <li>{@code open SCENARIO} forms the cluster for the following requests.
+   *   <li>{@code type PROGRAM NODE LINE [PATH CONTENT]...} runs a command that can read these
+   *       files.
+   *   <li>{@code step YAML} executes a step, and {@code pass MILLISECONDS} advances the time.
+   *   <li>{@code explain SUBJECT} returns an explanation.
+   * </ul>
+   */
+  public String execute(String request) {
+    List<String> words = ((List<?>) Json.parse(request)).stream().map(String.class::cast).toList();
+    String argument = words.get(1);
+    try {
+      return switch (words.getFirst()) {
+        case "run" -> run(words, false);
+        case "trace" -> run(words, true);
+        case "lesson" -> lesson(argument);
+        case "open" -> open(argument);
+        case "type" -> type(argument, words.get(2), words.get(3), words.subList(4, words.size()));
+        case "step" -> step(argument);
+        case "pass" -> pass(Long.parseLong(argument));
+        case "explain" -> String.join("\n", stage().explainer().of(argument));
+        default -> throw new IllegalArgumentException("unknown request " + words.getFirst());
+      };
+    } catch (ScenarioException invalid) {
+      return invalid.problems().stream()
+          .map(problem -> problem.render())
+          .collect(Collectors.joining("\n", "invalid\n", ""));
+    }
+  }
+
+  private static ScenarioSpec parse(String text) throws ScenarioException {
+    return Orchestrators.parser().read("scenario.yaml", text);
+  }
+
+  private static String run(List<String> words, boolean traced) throws ScenarioException {
+    var lines = new ArrayList<String>();
+    var drawing = new DiagramRecorder(0);
+    RunSettings settings =
+        RunSettings.DEFAULT
+            .watchedBy(drawing)
+            .loggedTo(line -> lines.add(line.timeNanos() + " " + line.node() + " " + line.text()));
+    if (words.size() > 2) {
+      settings = settings.withSeed(Long.parseLong(words.get(2)));
+    }
+    RunResult result =
+        ScenarioRun.run(parse(words.get(1)), traced ? settings.withTrace(lines::add) : settings);
+    result.checks().forEach(check -> lines.add(check.toString()));
+    lines.addAll(result.findings());
+    lines.add(
+        "held=" + result.held() + " trace=" + result.traceHash() + " events=" + result.events());
+    lines.add(drawing.json());
+    return String.join("\n", lines);
+  }
+
+  private static String lesson(String name) {
+    var lines = new ArrayList<String>();
+    var listener =
+        new LessonRehearsal.Listener() {
+          @Override
+          public void decided(LessonPlay play, DiagramRecorder drawing) {
+            lines.add(Json.compact(LessonJson.of(play).build()));
+            lines.add(state(play.stages().main()));
+            play.stages().swarm().ifPresent(beside -> lines.add(state(beside)));
+          }
+        };
+    var rehearsal =
+        new LessonRehearsal(
+            LessonLibrary.script(name, Orchestrators.parser()).orElseThrow(), 1, () -> false);
+    List<List<Integer>> paths = rehearsal.paths();
+    for (List<Integer> path :
+        paths.size() == 1 ? paths : List.of(paths.getFirst(), paths.getLast())) {
+      rehearsal.play(path, 0, listener).forEach(problem -> lines.add(problem.message()));
+    }
+    return String.join("\n", lines);
+  }
+
+  private String open(String scenario) throws ScenarioException {
+    opened = Optional.of(Orchestrators.open(parse(scenario), RunSettings.DEFAULT, 0));
+    steps = 0;
+    return state(stage());
+  }
+
+  private String type(String program, String node, String line, List<String> pathsAndContents) {
+    SimStage stage = stage();
+    var files = new TreeMap<String, String>();
+    for (int i = 0; i < pathsAndContents.size(); i += 2) {
+      files.put(pathsAndContents.get(i), pathsAndContents.get(i + 1));
+    }
+    CommandClient client =
+        files.isEmpty()
+            ? stage.commands().client(program)
+            : stage
+                .cluster()
+                .client(new ScenarioFiles(files, Optional.empty()), (path, text) -> {});
+    CommandClient.Running command = client.start(stage.nodeName(node), line);
+    if (!stage.await(command.result(), COMMAND_TIMEOUT_NANOS)) {
+      command.interrupt().run();
+    }
+    CommandClient.Result result =
+        command.result().getNow(new CommandClient.Result(StageCommands.TIMED_OUT, "", ""));
+    return Json.compact(
+        new JsonObject()
+            .put("exit", result.exitCode())
+            .put("out", result.stdout())
+            .put("err", result.stderr())
+            .put("state", state(stage))
+            .build());
+  }
+
+  private String step(String yaml) throws ScenarioException {
+    Step step =
+        Orchestrators.parser().step(stage().scenario().cluster(), yaml, "step" + ++steps, 0);
+    return stage().act(step).orElseGet(() -> state(stage()));
+  }
+
+  private String pass(long millis) {
+    stage().runFor(TimeUnit.MILLISECONDS.toNanos(millis));
+    return state(stage());
+  }
+
+  private SimStage stage() {
+    return opened.orElseThrow(() -> new IllegalStateException("no cluster is open"));
+  }
+
+  private static String state(SimStage stage) {
+    return "trace=" + stage.traceHash() + " events=" + stage.events();
+  }
+}

@@ -1,0 +1,31 @@
+package dev.swarmsim.browser.libraries;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.regex.Pattern;
+import org.teavm.extension.spi.resources.ResourcesPolicy;
+
+/** Embeds our data files, such as lessons and schemas, if a class of their package is compiled. */
+public final class EmbeddedResources implements ResourcesPolicy {
+  private static final Pattern DATA_FILE = Pattern.compile("dev/swarmsim/.*\\.(txt|json|yaml)");
+
+  @Override
+  public String[] supplyResources(Collection<? extends String> classes) {
+    var directories = new HashSet<String>();
+    classes.forEach(name -> directories.add(directory(name.replace('.', '/'))));
+    try {
+      return ClassPathFiles.names().stream()
+          .filter(
+              name -> DATA_FILE.matcher(name).matches() && directories.contains(directory(name)))
+          .toArray(String[]::new);
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  private static String directory(String name) {
+    return name.substring(0, name.lastIndexOf('/') + 1);
+  }
+}
