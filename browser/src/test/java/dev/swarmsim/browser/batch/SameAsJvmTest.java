@@ -1,0 +1,271 @@
+package dev.swarmsim.browser.batch;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.swarmsim.simulator.archive.FileContent;
+import dev.swarmsim.simulator.campaign.DefaultCampaign;
+import dev.swarmsim.simulator.lesson.Course;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
+import dev.swarmsim.simulator.text.json.Json;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.apache.commons.compress.archivers.tar.TarConstants;
+import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Compares the hashes and the output of the compiled simulator with the JVM's. It runs a selection,
+ * or everything with {@code -Dbrowser.compare=all}. To find the first event that differs, replace
+ * the request "run" by "trace".
+ */
+class SameAsJvmTest {
+  private static final boolean ALL = "all".equals(System.getProperty("browser.compare"));
+  private static final Path SCENARIOS = Path.of("../scenarios");
+  private static final String SWARM =
+      "{scenario: 1, name: small, cluster: {managers: 1, workers: 1}}";
+  private static final String KUBERNETES =
+      "{scenario: 1, name: small, cluster: {orchestrator: kubernetes, control-planes: 1, workers:"
+          + " 1}}";
+
+  private static BothPlatforms both;
+
+  @BeforeAll
+  static void start(@TempDir Path directory) throws IOException {
+    both = new BothPlatforms(directory);
+  }
+
+  @AfterEach
+  void compare() {
+    both.assertNoDifference();
+  }
+
+  @AfterAll
+  static void stop() {
+    both.close();
+  }
+
+  static List<String> scenarios() throws IOException {
+    return ALL
+        ? names(SCENARIOS, ".yaml")
+        : List.of("quorum-loss", "k8s-quorum-loss", "raft-over-datagrams");
+  }
+
+  static List<String> lessons() {
+    return ALL ? Course.names() : List.of("first-minute", "one-commit", "lost-quorum-in-both");
+  }
+
+  static List<String> dockerCases() throws IOException {
+    return ALL
+        ? names(DockerCase.CASES, ".jsonl")
+        : List.of("10-service-create", "18-spec", "21-stack");
+  }
+
+  static List<String> kubectlCases() throws IOException {
+    return ALL ? names(KubectlCase.CASES, ".sh") : List.of("02-course", "06-apply-patch");
+  }
+
+  static IntStream swarmSeeds() {
+    return IntStream.rangeClosed(1, ALL ? 200 : 3);
+  }
+
+  static IntStream kubernetesSeeds() {
+    return IntStream.rangeClosed(1, ALL ? 100 : 1);
+  }
+
+  private static List<String> names(Path directory, String extension) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files
+          .map(file -> file.getFileName().toString())
+          .filter(name -> name.endsWith(extension))
+          .map(name -> name.replace(extension, ""))
+          .sorted()
+          .toList();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("scenarios")
+  void shippedScenarioRunsAlike(String name) throws IOException {
+    assertContains(
+        "trace=", both.execute("run", Files.readString(SCENARIOS.resolve(name + ".yaml"))));
+  }
+
+  @ParameterizedTest
+  @MethodSource("lessons")
+  void lessonPlaysAlike(String name) {
+    assertContains("trace=", both.execute("lesson", name));
+  }
+
+  @ParameterizedTest
+  @MethodSource("swarmSeeds")
+  void randomSwarmRunsAlike(int seed) {
+    assertContains("trace=", both.execute("run", DefaultCampaign.text(), Integer.toString(seed)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("kubernetesSeeds")
+  void randomKubernetesRunsAlike(int seed) {
+    assertContains(
+        "trace=", both.execute("run", DefaultCampaign.kubernetesText(), Integer.toString(seed)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("dockerCases")
+  void recordedDockerCommandsPrintAlike(String name) throws IOException {
+    double share = new DockerCase(both).play(name);
+
+    assertTrue(share > 0.8, "the share of recorded exit codes is only " + share);
+  }
+
+  @ParameterizedTest
+  @MethodSource("kubectlCases")
+  void recordedKubectlCommandsPrintAlike(String name, @TempDir Path directory) throws IOException {
+    assertTrue(new KubectlCase(both, directory).play(name) > 0, "no command succeeded");
+  }
+
+  @Test
+  void helpOfEveryDockerCommandPrintsAlike() {
+    both.open(SWARM);
+
+    assertTrue(printHelp("") > 100);
+  }
+
+  /** Returns the number of commands at and below a command. */
+  private static int printHelp(String command) {
+    String list = docker(command + " --help").replaceFirst("(?s).*?(Commands:|$)", "");
+    return 1
+        + Pattern.compile("(?m)^  ([a-z][a-z-]*)  ")
+            .matcher(list)
+            .results()
+            .mapToInt(found -> printHelp(command + " " + found.group(1)))
+            .sum();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"gzip", "bzip2"})
+  void archivesKeepLongNamesAndLinks(String compression) throws IOException {
+    String name = "größe".repeat(30);
+    var bytes = new ByteArrayOutputStream();
+    try (OutputStream out =
+        compression.equals("gzip")
+            ? new GZIPOutputStream(bytes)
+            : new BZip2CompressorOutputStream(bytes)) {
+      writeFileAndLink(name, out);
+    }
+    String archive =
+        FileContent.read(new ByteArrayInputStream(bytes.toByteArray()), Integer.MAX_VALUE);
+    String files =
+        Json.compact(
+            Map.of("data.tar", archive, "Dockerfile", "FROM alpine\nADD data.tar /data/\n"));
+    both.open("{scenario: 1, name: tar, cluster: {managers: 1}, files: " + files + "}");
+
+    docker("build -t app .");
+    docker("save -o image.tar app");
+    docker("rmi app");
+    docker("load -i image.tar");
+    docker("image inspect app");
+
+    assertContains(name, docker("run app ls /data"));
+    assertContains("hello", docker("run app head -n 1 /data/link"));
+  }
+
+  private static void writeFileAndLink(String name, OutputStream out) throws IOException {
+    byte[] content = "hello\n".repeat(20_000).getBytes(StandardCharsets.UTF_8);
+    var file = new TarArchiveEntry(name);
+    file.setSize(content.length);
+    var link = new TarArchiveEntry("link", TarConstants.LF_SYMLINK);
+    link.setLinkName(name);
+    try (var tar = new TarArchiveOutputStream(out, "UTF-8")) {
+      tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+      for (TarArchiveEntry entry : List.of(file, link)) {
+        entry.setModTime(1_500);
+        tar.putArchiveEntry(entry);
+        tar.write(content, 0, (int) entry.getSize());
+        tar.closeArchiveEntry();
+      }
+    }
+  }
+
+  @Test
+  void passwordHashesAreEqual() {
+    both.open(SWARM);
+    assertContains("me:$2y$", docker("run httpd htpasswd -Bbn me secret"));
+  }
+
+  @Test
+  void fileOnDiskIsReportedAsUnavailable() {
+    assertContains(
+        "only a scenario that is read from a file can name other files",
+        both.execute("run", "{scenario: 1, name: copy, cluster: {from: swarm.json}}"));
+    both.open(SWARM);
+    assertContains(
+        "open stack.yml: no such file or directory", docker("stack deploy -c stack.yml shop"));
+    both.open(KUBERNETES);
+    assertContains("does not exist", type("kubectl", "apply -f web.yaml"));
+  }
+
+  @Test
+  void invalidScenariosHaveTheSameErrors() throws IOException {
+    BothPlatforms.files(
+            Path.of(
+                "../simulator/scenario/src/test/resources/dev/swarmsim/simulator/scenario/errors"))
+        .forEach(
+            (name, text) -> {
+              if (name.endsWith(".yaml")) {
+                both.execute("open", text);
+              }
+            });
+  }
+
+  /** A browser has a smaller stack, and no StackOverflowError. */
+  @ParameterizedTest
+  @ValueSource(ints = {95, 5_000})
+  void deepAndLongInputIsTreatedAlike(int depth) {
+    String nested = "[".repeat(depth) + "]".repeat(depth);
+    String word = "a".repeat(depth);
+    assertContains("invalid", both.execute("run", "steps: " + nested));
+    both.open(SWARM);
+    docker("stack deploy -c - shop <<< 'services: " + nested + "'");
+    docker("info -f '{{" + "(".repeat(depth) + ".ID" + ")".repeat(depth) + "}}'");
+    docker("run alpine sh -c '" + "echo $(".repeat(depth) + ")".repeat(depth) + "'");
+    docker("service create -d -e A=" + word + " --constraint node.labels.a==" + word + " nginx");
+    docker("pull " + word);
+    both.open(KUBERNETES);
+    type("kubectl", "apply -f - <<< 'spec: " + nested + "'");
+    type("kubectl", "patch node w1 -p '{\"spec\":" + nested + "}'");
+    type("kubectl", "create configmap long -o yaml --from-literal a=" + word);
+    type("kubectl", "label node w1 a=" + word);
+  }
+
+  private static String docker(String line) {
+    return type("docker", line);
+  }
+
+  private static String type(String program, String line) {
+    return both.type(program, "m1", DockerCommandLine.parse(line), Map.of()).output();
+  }
+
+  private static void assertContains(String part, String text) {
+    assertTrue(text.contains(part), text);
+  }
+}
