@@ -84,7 +84,18 @@ public final class BatchRunner {
     }
     RunResult result =
         ScenarioRun.run(parse(words.get(1)), traced ? settings.withTrace(lines::add) : settings);
-    result.checks().forEach(check -> lines.add(check.toString()));
+    result
+        .checks()
+        .forEach(
+            check ->
+                lines.add(
+                    check.name()
+                        + " "
+                        + check.outcome()
+                        + " "
+                        + check.timeNanos().orElse(-1L)
+                        + " "
+                        + check.detail()));
     lines.addAll(result.findings());
     lines.add(
         "held=" + result.held() + " trace=" + result.traceHash() + " events=" + result.events());

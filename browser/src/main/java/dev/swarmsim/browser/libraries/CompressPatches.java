@@ -2,6 +2,7 @@ package dev.swarmsim.browser.libraries;
 
 import dev.swarmsim.browser.compile.Addition;
 import dev.swarmsim.browser.compile.Cut;
+import dev.swarmsim.browser.compile.Patch;
 import java.nio.channels.FileChannel;
 
 /** Lets Commons Compress read and write tar archives in memory. */
@@ -18,6 +19,18 @@ final class CompressPatches {
   static final class FileChannelAddition {
     public FileChannel getChannel() {
       throw new UnsupportedOperationException("a browser has no files");
+    }
+  }
+
+  /**
+   * TeaVM rejects a replacement that is shorter than the longest character, such as "?" in UTF-8.
+   */
+  @Patch("java.nio.charset.CharsetEncoder")
+  static final class ReplacementPatch {
+    void checkReplacement(byte[] replacement) {
+      if (replacement == null || replacement.length == 0) {
+        throw new IllegalArgumentException("the replacement is empty");
+      }
     }
   }
 }
