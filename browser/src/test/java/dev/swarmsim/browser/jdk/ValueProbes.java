@@ -42,6 +42,12 @@ final class ValueProbes {
     long b = whole(p);
     int i = (int) a;
     int j = (int) b;
+    for (double value : new double[] {real(p), p.random.nextDouble()}) {
+      p.show(
+          "strict functions",
+          value,
+          () -> List.of(StrictMath.log(value), StrictMath.log1p(-value), StrictMath.exp(value)));
+    }
     p.show(
         "longs",
         a + " " + b,
