@@ -10,6 +10,7 @@ import java.nio.CharBuffer;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.zip.Deflater;
+import java.util.zip.InflaterInputStream;
 
 /** Byte streams, buffers and charsets. */
 final class BytePatches {
@@ -166,6 +167,23 @@ final class BytePatches {
         size += Character.toChars(malformed ? 0xfffd : point, chars, size);
       }
       return CharBuffer.wrap(chars, 0, size);
+    }
+  }
+
+  /** TeaVM reads at a negative index when the input ends before the trailer. */
+  @Patch("java.util.zip.GZIPInputStream")
+  abstract static class MissingTrailer extends InflaterInputStream {
+    MissingTrailer() {
+      super(null);
+    }
+
+    native void originalVerifyCrc();
+
+    void verifyCrc() throws EOFException {
+      if (len < 0) {
+        throw new EOFException();
+      }
+      originalVerifyCrc();
     }
   }
 }

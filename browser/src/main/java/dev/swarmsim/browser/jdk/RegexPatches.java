@@ -168,4 +168,17 @@ final class RegexPatches {
       return cache.computeIfAbsent(regex, absent -> Pattern.compile(absent, 0));
     }
   }
+
+  /** In TeaVM, {@code \G} remembers the last match of an earlier region. */
+  @Patch("java.util.regex.Matcher")
+  static class FreshRegion {
+    native Matcher reset();
+
+    native Matcher originalRegion(int start, int end);
+
+    public Matcher region(int start, int end) {
+      reset();
+      return originalRegion(start, end);
+    }
+  }
 }

@@ -74,8 +74,7 @@ class ClassLibraryTest {
         "minified");
 
     var expected = byTopic(ProbeProgram.run(seed, rows));
-    // The optimizing compiler costs this short run more than it saves.
-    var actual = byTopic(run("node", "--no-opt", "--input-type=module", "-e", SCRIPT, "" + seed));
+    var actual = byTopic(run("node", "--input-type=module", "-e", SCRIPT, "" + seed));
 
     return expected.keySet().stream()
         .map(
