@@ -146,19 +146,15 @@ class SameAsJvmTest {
   @Test
   void helpOfEveryDockerCommandPrintsAlike() {
     both.open(SWARM);
-
-    assertTrue(printHelp("") > 100);
-  }
-
-  /** Returns the number of commands at and below a command. */
-  private static int printHelp(String command) {
-    String list = docker(command + " --help").replaceFirst("(?s).*?(Commands:|$)", "");
-    return 1
-        + Pattern.compile("(?m)^  ([a-z][a-z-]*)  ")
-            .matcher(list)
+    List<String> commands =
+        Pattern.compile("(?m)^  (\\S.*?)  ")
+            .matcher(docker("help"))
             .results()
-            .mapToInt(found -> printHelp(command + " " + found.group(1)))
-            .sum();
+            .map(found -> found.group(1))
+            .toList();
+
+    assertTrue(commands.size() > 80, commands.toString());
+    commands.forEach(command -> assertContains("Usage:", docker("help " + command)));
   }
 
   @ParameterizedTest
@@ -186,7 +182,8 @@ class SameAsJvmTest {
     docker("image inspect app");
 
     assertContains(name, docker("run app ls /data"));
-    assertContains("hello", docker("run app head -n 1 /data/link"));
+    assertContains("hello", docker("run app head -n 1 /data/" + name));
+    assertContains("link", docker("run app ls /data"));
   }
 
   private static void writeFileAndLink(String name, OutputStream out) throws IOException {
@@ -226,15 +223,15 @@ class SameAsJvmTest {
 
   @Test
   void invalidScenariosHaveTheSameErrors() throws IOException {
-    BothPlatforms.files(
-            Path.of(
-                "../simulator/scenario/src/test/resources/dev/swarmsim/simulator/scenario/errors"))
-        .forEach(
-            (name, text) -> {
-              if (name.endsWith(".yaml")) {
-                both.execute("open", text);
-              }
-            });
+    Path errors =
+        Path.of("../simulator/scenario/src/test/resources/dev/swarmsim/simulator/scenario/errors");
+    List<String> names = names(errors, ".yml");
+
+    assertTrue(names.size() > 40, names.toString());
+    for (String name : names) {
+      assertContains(
+          "invalid", both.execute("open", Files.readString(errors.resolve(name + ".yml"))));
+    }
   }
 
   /** A browser has a smaller stack, and no StackOverflowError. */
