@@ -17,6 +17,7 @@ final class CompressPatches {
   /** The writer of archives calls this method if its stream is a file. */
   @Addition("java.io.FileOutputStream")
   static final class FileChannelAddition {
+    @SuppressWarnings("DoNotCallSuggester") // Only the library calls it.
     public FileChannel getChannel() {
       throw new UnsupportedOperationException("a browser has no files");
     }

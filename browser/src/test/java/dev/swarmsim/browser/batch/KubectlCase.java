@@ -19,7 +19,7 @@ record KubectlCase(BothPlatforms both, Path directory) {
 
   private static final double COMMAND_SECONDS = 0.25;
 
-  /** Returns the number of commands that succeeded. */
+  /** Returns the number of commands. */
   int play(String name) throws IOException {
     Path script = CASES.resolve(name + ".sh");
     open(Files.readAllLines(script).getFirst());
@@ -31,14 +31,14 @@ record KubectlCase(BothPlatforms both, Path directory) {
                 script.toString())
             .directory(directory.toFile())
             .start();
-    int succeeded = 0;
+    int commands = 0;
     try (var fields =
             new Scanner(bash.getInputStream(), StandardCharsets.UTF_8).useDelimiter("\0");
         Writer responses = bash.outputWriter(StandardCharsets.UTF_8)) {
       while (fields.hasNext()) {
         List<String> request = Stream.generate(fields::next).limit(fields.nextInt()).toList();
         CommandClient.Result result = execute(request);
-        succeeded += result.exitCode() == 0 && request.getFirst().equals("kubectl") ? 1 : 0;
+        commands += request.getFirst().equals("kubectl") ? 1 : 0;
         responses
             .append(result.exitCode() + "\0" + result.stdout() + "\0" + result.stderr() + "\0")
             .flush();
@@ -46,7 +46,7 @@ record KubectlCase(BothPlatforms both, Path directory) {
     } finally {
       bash.destroy();
     }
-    return succeeded;
+    return commands;
   }
 
   private void open(String lab) {

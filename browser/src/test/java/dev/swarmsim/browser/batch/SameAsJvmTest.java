@@ -140,7 +140,7 @@ class SameAsJvmTest {
   @ParameterizedTest
   @MethodSource("kubectlCases")
   void recordedKubectlCommandsPrintAlike(String name, @TempDir Path directory) throws IOException {
-    assertTrue(new KubectlCase(both, directory).play(name) > 0, "no command succeeded");
+    assertTrue(new KubectlCase(both, directory).play(name) >= 5, "the script ended early");
   }
 
   @Test

@@ -11,6 +11,7 @@ class RandomStreamsTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
+  @SuppressWarnings("UnnecessaryMethodReference") // The reference has only the default methods.
   void drawsEqualTheDefaultMethodsOfTheJdk(long seed) {
     var streams = new RandomStreams(seed);
     RandomGenerator own = streams.stream("draws");
