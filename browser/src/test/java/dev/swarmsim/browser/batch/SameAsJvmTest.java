@@ -81,7 +81,7 @@ class SameAsJvmTest {
   }
 
   static List<String> kubectlCases() throws IOException {
-    return ALL ? names(KubectlCase.CASES, ".sh") : List.of("02-course", "06-apply-patch");
+    return ALL ? names(KubectlCase.CASES, ".sh") : List.of("06-apply-patch", "14-quorum-loss");
   }
 
   static IntStream swarmSeeds() {

@@ -51,7 +51,8 @@ class ClassLibraryTest {
           "Character$UnicodeBlock.of/1",
           "Field.toGenericString/0",
           "Method.toGenericString/0",
-          "SecretKeySpec.getEncoded/0");
+          "SecretKeySpec.getEncoded/0",
+          "StreamList.wrap/1");
 
   @TestFactory
   Stream<DynamicTest> compiledProbesPrintWhatTheJvmPrints() throws Exception {

@@ -37,6 +37,14 @@ final class CollectionProbes {
     List<Integer> values =
         Stream.generate(() -> p.below(12)).limit(p.below(p.oneOf(4, 20))).toList();
     int n = p.below(12);
+    List<Integer> copy = List.copyOf(values);
+    p.show(
+        "identity of lists",
+        values,
+        () -> same(copy, values),
+        () -> same(copy, List.copyOf(copy)),
+        () -> same(copy, List.of()),
+        () -> same(values, values.stream().toList()));
     streams(p, values, n);
     lists(p, values, n);
     queues(p, values);
@@ -240,5 +248,10 @@ final class CollectionProbes {
         () -> readOnly.add(n),
         () -> List.of(Collections.emptySortedMap(), Collections.emptySortedSet()),
         () -> Collections.emptyNavigableMap().floorEntry(n));
+  }
+
+  @SuppressWarnings("ReferenceEquality")
+  private static boolean same(Object one, Object other) {
+    return one == other;
   }
 }
