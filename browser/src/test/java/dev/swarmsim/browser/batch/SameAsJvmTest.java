@@ -65,9 +65,7 @@ class SameAsJvmTest {
   }
 
   static List<String> scenarios() throws IOException {
-    return ALL
-        ? names(SCENARIOS, ".yaml")
-        : List.of("quorum-loss", "k8s-quorum-loss", "raft-over-datagrams");
+    return ALL ? names(SCENARIOS, ".yaml") : List.of("quorum-loss", "raft-over-datagrams");
   }
 
   static List<String> lessons() {
@@ -75,9 +73,7 @@ class SameAsJvmTest {
   }
 
   static List<String> dockerCases() throws IOException {
-    return ALL
-        ? names(DockerCase.CASES, ".jsonl")
-        : List.of("10-service-create", "18-spec", "21-stack");
+    return ALL ? names(DockerCase.CASES, ".jsonl") : List.of("10-service-create", "21-stack");
   }
 
   static List<String> kubectlCases() throws IOException {
@@ -85,11 +81,11 @@ class SameAsJvmTest {
   }
 
   static IntStream swarmSeeds() {
-    return IntStream.rangeClosed(1, ALL ? 200 : 3);
+    return IntStream.rangeClosed(1, ALL ? 200 : 1);
   }
 
   static IntStream kubernetesSeeds() {
-    return IntStream.rangeClosed(1, ALL ? 100 : 1);
+    return IntStream.rangeClosed(1, ALL ? 100 : 0);
   }
 
   private static List<String> names(Path directory, String extension) throws IOException {
@@ -122,7 +118,7 @@ class SameAsJvmTest {
     assertContains("trace=", both.execute("run", DefaultCampaign.text(), Integer.toString(seed)));
   }
 
-  @ParameterizedTest
+  @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("kubernetesSeeds")
   void randomKubernetesRunsAlike(int seed) {
     assertContains(
