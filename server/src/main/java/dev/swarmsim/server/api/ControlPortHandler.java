@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Entry point of the control port: guards the {@link ControlRoutes}.
+ * Entry point of the control port: guards the {@link SessionRoutes}.
  *
  * <p>Protects against other sites' pages in a local browser: the Host header must name this
  * machine, and only a link may come from another origin.
@@ -23,22 +23,11 @@ public final class ControlPortHandler implements HttpHandler {
 
   private final HttpHandler routes;
 
-  /** The routes that make new swarms, by path. */
-  private final Map<String, HttpHandler> starters;
-
   /**
    * @param command the command that starts swarmsim on this machine
    */
   public ControlPortHandler(SessionWorld world, ClientNetwork clients, String command) {
-    this.routes = new ClientFaultSteps(clients, new ControlRoutes(world, command));
-    this.starters =
-        Map.of(
-            LessonPickerRoutes.PATH,
-            new LessonPickerRoutes(world.branches()),
-            NewSwarmRoute.PATH,
-            new NewSwarmRoute(world),
-            ScenarioRoute.PATH,
-            new ScenarioRoute(world.branches()));
+    this.routes = new ClientFaultSteps(clients, new SessionRoutes(world, command));
   }
 
   @Override
@@ -48,10 +37,7 @@ public final class ControlPortHandler implements HttpHandler {
       return CompletableFuture.completedFuture(
           HttpResponse.text(FORBIDDEN, rejection.get() + "\n").with(SECURITY_HEADERS));
     }
-    return starters
-        .getOrDefault(request.path(), routes)
-        .handle(request)
-        .thenApply(response -> response.with(SECURITY_HEADERS));
+    return routes.handle(request).thenApply(response -> response.with(SECURITY_HEADERS));
   }
 
   static boolean isRead(HttpRequest request) {

@@ -21,18 +21,20 @@ import java.util.concurrent.CompletableFuture;
 /**
  * {@code GET /lessons} lists the numbered lessons, and {@code GET /lessons?by=chapter} the whole
  * course. {@code POST /lessons?name=NAME} starts one as a branch with its own swarm, in place of
- * the one started before. These routes are apart from {@link ControlRoutes}, because a class
+ * the one started before. With {@code moves}, it continues a recording; see {@link
+ * LessonSessions#resume}. These routes are apart from {@link ControlRoutes}, because a class
  * decides whether its students may use them.
  */
 public final class LessonPickerRoutes implements HttpHandler {
   public static final String PATH = "/lessons";
 
   private final Branches branches;
+  private final ScenarioParser parser = Orchestrators.parser();
 
   /** The shipped lessons, read once for all sessions of a class. */
   private static final class Shipped {
-    static final ScenarioParser READER = Orchestrators.parser();
-    static final List<LessonScript> LESSONS = LessonLibrary.scripts(READER);
+
+    static final List<LessonScript> LESSONS = LessonLibrary.scripts(Orchestrators.parser());
 
     private Shipped() {}
   }
@@ -44,9 +46,7 @@ public final class LessonPickerRoutes implements HttpHandler {
   @Override
   public CompletableFuture<HttpResponse> handle(HttpRequest request) {
     // Forming a swarm takes too long for the HTTP server's event loop.
-    return CompletableFuture.supplyAsync(
-            () -> respond(request),
-            task -> Thread.ofPlatform().daemon().name("swarmsim-lessons").start(task))
+    return CompletableFuture.supplyAsync(() -> respond(request), branches::runInBackground)
         .exceptionally(SimulationControlApi::errorResponse)
         .thenApply(response -> ControlRoutes.forPage(request, response));
   }
@@ -55,10 +55,8 @@ public final class LessonPickerRoutes implements HttpHandler {
     return switch (request.method()) {
       case "GET" -> HttpResponse.json(200, Json.compact(listing(request.parameter("by"))));
       case "POST" ->
-          Shipped.LESSONS.stream()
-              .filter(lesson -> request.parameter("name").equals(Optional.of(lesson.name())))
-              .findFirst()
-              .map(this::start)
+          LessonLibrary.script(request.parameter("name").orElse(""), parser)
+              .map(lesson -> start(lesson, request.parameter("moves")))
               .orElseGet(() -> HttpResponse.text(404, "no such lesson; GET /lessons lists them\n"));
       default -> HttpResponse.text(404, "page not found\n");
     };
@@ -76,7 +74,7 @@ public final class LessonPickerRoutes implements HttpHandler {
             .toList();
   }
 
-  private synchronized HttpResponse start(LessonScript lesson) {
+  private synchronized HttpResponse start(LessonScript lesson, Optional<String> moves) {
 
     branches.all().stream()
         .filter(branch -> Course.names().contains(branch.label()))
@@ -86,9 +84,11 @@ public final class LessonPickerRoutes implements HttpHandler {
             lesson.name(),
             lesson.scenario(),
             Optional.empty(),
-            (live, control) ->
-                new SimulationControlApi(live, lesson.scenario().cluster(), Shipped.READER),
-            world -> LessonSessions.begin(world, lesson));
+            (live, control) -> new SimulationControlApi(live, lesson.scenario().cluster(), parser),
+            world ->
+                moves.ifPresentOrElse(
+                    made -> LessonSessions.resume(world, lesson, made),
+                    () -> LessonSessions.begin(world, lesson)));
     return HttpResponse.json(200, Json.compact(DiagramFeed.json(branch)));
   }
 }

@@ -35,9 +35,7 @@ final class NewSwarmRoute implements HttpHandler {
   @Override
   public CompletableFuture<HttpResponse> handle(HttpRequest request) {
     // Forming a swarm takes too long for the HTTP server's event loop.
-    return CompletableFuture.supplyAsync(
-            () -> respond(request),
-            task -> Thread.ofPlatform().daemon().name("swarmsim-new-swarm").start(task))
+    return CompletableFuture.supplyAsync(() -> respond(request), served.branches()::runInBackground)
         .exceptionally(SimulationControlApi::errorResponse)
         .thenApply(response -> ControlRoutes.forPage(request, response));
   }

@@ -3,26 +3,26 @@ package dev.swarmsim.server.api;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.server.saved.PlayedScenario;
 import dev.swarmsim.server.saved.SessionScenario;
 import dev.swarmsim.server.session.Branches;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
-import dev.swarmsim.simulator.generate.ScenarioGenerator;
+import dev.swarmsim.server.session.Journal;
+import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
-import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
-import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
-import java.util.ArrayList;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * {@code GET /scenario} returns a branch as a scenario. {@code POST /scenario} plays the scenario
- * in its body as a new branch, in place of the one that was opened before.
+ * in its body as a new branch, in place of the one that was opened before. With {@code
+ * paused=true}, its clock stands still.
  */
 final class ScenarioRoute implements HttpHandler {
   static final String PATH = "/scenario";
@@ -31,28 +31,53 @@ final class ScenarioRoute implements HttpHandler {
   private final Branches branches;
   private final ScenarioParser parser = Orchestrators.parser();
 
-  ScenarioRoute(Branches branches) {
-    this.branches = branches;
+  /** Whether the session's clusters have the time to boot before their clocks start. */
+  private final boolean startsAfterBoot;
+
+  ScenarioRoute(SessionWorld world) {
+    this.branches = world.branches();
+    this.startsAfterBoot = world.header().beginsNanos() > 0;
   }
 
   @Override
   public CompletableFuture<HttpResponse> handle(HttpRequest request) {
-    // Both take too long for the HTTP server's event loop.
-    return CompletableFuture.supplyAsync(
-            () -> respond(request),
-            task -> Thread.ofPlatform().daemon().name("swarmsim-scenario").start(task))
+    return CompletableFuture.completedFuture(request)
+        .thenCompose(this::route)
         .exceptionally(SimulationControlApi::errorResponse)
         .thenApply(response -> ControlRoutes.forPage(request, response));
   }
 
-  private synchronized HttpResponse respond(HttpRequest request) {
+  private CompletableFuture<HttpResponse> route(HttpRequest request) {
+    return switch (request.method()) {
+      case "GET" ->
+          branches
+              .select(request)
+              .replay()
+              .thenApplyAsync(
+                  replay -> save(replay, isTrue(request, "secrets")), branches::runInBackground);
+      case "POST" -> CompletableFuture.supplyAsync(() -> open(request), branches::runInBackground);
+      default -> CompletableFuture.completedFuture(HttpResponse.text(404, "page not found\n"));
+    };
+  }
+
+  private static boolean isTrue(HttpRequest request, String name) {
+    String value = request.parameter(name).orElse("false");
+    if (!value.matches("true|false")) {
+      throw new IllegalArgumentException("\"" + name + "\" must be true or false");
+    }
+    return value.equals("true");
+  }
+
+  private synchronized HttpResponse save(Consumer<Journal> replay, boolean withSecrets) {
+    var scenario = new SessionScenario();
+    replay.accept(scenario);
+    return HttpResponse.text(200, scenario.save(parser, withSecrets).text());
+  }
+
+  private synchronized HttpResponse open(HttpRequest request) {
     try {
-      return switch (request.method()) {
-        case "GET" -> save(request);
-        case "POST" ->
-            open(parser.read(request.parameter("file").orElse("scenario"), request.body()));
-        default -> HttpResponse.text(404, "page not found\n");
-      };
+      ScenarioSpec file = parser.read(request.parameter("file").orElse("scenario"), request.body());
+      return play(PlayedScenario.of(file, startsAfterBoot), isTrue(request, "paused"));
     } catch (ScenarioException invalid) {
       return HttpResponse.text(
           400,
@@ -65,41 +90,8 @@ final class ScenarioRoute implements HttpHandler {
     }
   }
 
-  private HttpResponse save(HttpRequest request) {
-    String secrets = request.parameter("secrets").orElse("false");
-    if (!secrets.matches("true|false")) {
-      throw new IllegalArgumentException("\"secrets\" must be true or false");
-    }
-    var scenario = new SessionScenario();
-    branches.select(request).replayTo(scenario);
-    return HttpResponse.text(200, scenario.save(parser, secrets.equals("true")).text());
-  }
-
-  private HttpResponse open(ScenarioSpec file) {
-    ScenarioSpec scenario = ScenarioGenerator.concrete(file, file.seed());
-    var notes = new ArrayList<String>();
-    notes.add("The page plays the steps, and swarmsim run checks the expectations.");
-    if (!scenario.workload().isEmpty() || scenario.liveness().isPresent()) {
-      notes.add("The page leaves out the keys workload and liveness.");
-    }
-
-    // A run boots at 0:00, and a served cluster before it. The steps keep their distance to the
-    // boot.
-    long leadNanos =
-        SimStage.forRun(
-                Orchestrators.plugin(scenario.orchestrator()), scenario, RunSettings.DEFAULT)
-            .cluster()
-            .bootLeadNanos();
-    var steps = new ArrayList<>(scenario.steps());
-    steps.removeIf(step -> step.action() instanceof Action.Skip);
-    if (leadNanos > 0 && steps.stream().allMatch(step -> step.atNanos() >= leadNanos)) {
-      steps.replaceAll(step -> step.at(step.atNanos() - leadNanos));
-      notes.add(
-          "Its clock starts after the boot, at " + Durations.format(leadNanos) + " of the file.");
-    }
-
-    ScenarioSpec played = scenario.but().steps(steps).build();
-
+  private HttpResponse play(PlayedScenario file, boolean paused) {
+    ScenarioSpec played = file.scenario();
     for (Branches.Branch branch : branches.all()) {
       if (branch.label().startsWith(LABEL)) {
         branches.remove(branch.id());
@@ -109,10 +101,21 @@ final class ScenarioRoute implements HttpHandler {
         branches.open(
             LABEL + played.name(),
             played,
-            Optional.of(leadNanos),
+            Optional.of(file.beginsNanos()),
             (live, control) -> new SimulationControlApi(live, played.cluster(), parser),
-            world -> {});
+            world -> {
+              if (paused) {
+                world.pauseBeforeStart();
+              }
+            });
+    long firstNanos = played.steps().stream().mapToLong(Step::atNanos).min().orElse(0);
     return HttpResponse.json(
-        200, Json.compact(new JsonObject().put("id", branch.id()).put("notes", notes).build()));
+        200,
+        Json.compact(
+            new JsonObject()
+                .put("id", branch.id())
+                .put("notes", file.notes())
+                .put("firstStep", firstNanos / 1_000)
+                .build()));
   }
 }

@@ -48,7 +48,8 @@ import java.util.function.Supplier;
  *   <li>{@code POST /play?step=2} starts the second step of the served scenario
  *   <li>{@code POST /pause}, {@code POST /resume}, {@code POST /speed?to=10}
  *   <li>{@code POST /skip?for=30s} (or {@code seconds=30}, or {@code to=next}: the next event, or
- *       {@code to=change}: the next log line)
+ *       {@code to=change}: the next log line, or {@code until=90s}: that time of the page, unless
+ *       it has passed)
  * </ul>
  *
  * <p>The texts of the responses are data and stay as they are: session journals store a hash of
@@ -105,7 +106,8 @@ public final class SimulationControlApi implements HttpHandler {
     };
   }
 
-  static HttpResponse errorResponse(Throwable failure) {
+  /** Returns status 400 for an {@link IllegalArgumentException}, and 500 for any other failure. */
+  public static HttpResponse errorResponse(Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()
@@ -134,9 +136,18 @@ public final class SimulationControlApi implements HttpHandler {
               changed ->
                   text(200, changed ? "advanced to the next change" : "nothing happened for 60 s"));
     }
+    Optional<String> until = request.parameter("until");
+    if (until.isPresent()) {
+      long atNanos = duration(until.get());
+      return world.enterAsync(
+          stage -> skip(Math.max(0, atNanos - (stage.nowNanos() - stage.beganNanos()))));
+    }
     Optional<String> time = request.parameter("for");
-    long nanos =
-        time.isPresent() ? duration(time.get()) : (long) (number(request, "seconds") * NANOS);
+    return skip(
+        time.isPresent() ? duration(time.get()) : (long) (number(request, "seconds") * NANOS));
+  }
+
+  private CompletableFuture<HttpResponse> skip(long nanos) {
     if (nanos < 0 || nanos > MAX_SKIP_NANOS) {
       throw new IllegalArgumentException("the time to skip must be between 0s and 24h");
     }
@@ -302,7 +313,8 @@ public final class SimulationControlApi implements HttpHandler {
                 .build()));
   }
 
-  static long duration(String text) {
+  /** Parses a parameter such as {@code 90s}, to nanoseconds. */
+  public static long duration(String text) {
     try {
       return Durations.parse(text);
     } catch (TextException invalid) {

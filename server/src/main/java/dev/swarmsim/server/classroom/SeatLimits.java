@@ -3,6 +3,7 @@ package dev.swarmsim.server.classroom;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.TextException;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -33,8 +34,13 @@ final class SeatLimits {
     return createsWorld(request) || request.method().equals("DELETE");
   }
 
-  /** Rejects too high a speed and too long a skip. */
-  static void checkTime(HttpRequest request) {
+  /** Rejects too high a speed, too long a skip, and moves that would pass a held question. */
+  static void checkParameters(HttpRequest request) {
+    for (String name : List.of("until", "moves")) {
+      if (request.parameter(name).isPresent()) {
+        throw new ClassroomException(400, "A seat does not take the parameter \"" + name + "\".");
+      }
+    }
     try {
       if (request.path().equals("/speed") && number(request, "to") > MAX_SPEED) {
         throw new ClassroomException(400, "The speed of a seat is at most " + MAX_SPEED + ".");

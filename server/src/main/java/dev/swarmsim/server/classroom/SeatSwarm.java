@@ -226,7 +226,7 @@ final class SeatSwarm {
 
   /** Serves a route of the control port. */
   CompletableFuture<HttpResponse> handle(HttpRequest request) {
-    SeatLimits.checkTime(request);
+    SeatLimits.checkParameters(request);
     if (SeatLimits.isCommand(request.path())
         && pending.stream().filter(open -> SeatLimits.isCommand(open.path())).count()
             >= SeatLimits.MAX_RUNNING_COMMANDS) {

@@ -17,17 +17,22 @@ import java.util.regex.Pattern;
 public record ClientFaultSteps(ClientNetwork network, HttpHandler next) implements HttpHandler {
   private static final Pattern NAME = Pattern.compile("[\\s{\"']*+([A-Za-z-]++)[\"']?\\s*+:?");
 
+  /** Returns the fault that a request asks for, if it is one for clients. */
+  public static Optional<ClientFault> faultIn(HttpRequest request) {
+    Matcher name = NAME.matcher(request.body());
+    return RequestPattern.line(request).equals("POST /step") && name.lookingAt()
+        ? ClientFault.named(name.group(1))
+        : Optional.empty();
+  }
+
   @Override
   public CompletableFuture<HttpResponse> handle(HttpRequest request) {
-    Matcher name = NAME.matcher(request.body());
-    Optional<ClientFault> fault =
-        RequestPattern.line(request).equals("POST /step") && name.lookingAt()
-            ? ClientFault.named(name.group(1))
-            : Optional.empty();
+    Optional<ClientFault> fault = faultIn(request);
     if (fault.isEmpty()) {
       return next.handle(request);
     }
-    String requests = request.body().substring(name.end()).replaceAll("[\"'}]", "").strip();
+    String requests =
+        NAME.matcher(request.body()).replaceFirst("").replaceAll("[\"'}]", "").strip();
     return CompletableFuture.completedFuture(
         request.parameter("branch").orElse("1").equals("1")
             ? inject(fault.get(), requests)

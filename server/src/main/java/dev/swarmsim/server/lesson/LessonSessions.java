@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.lesson.page.LessonJson;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.lesson.play.Rewind;
 import dev.swarmsim.simulator.text.json.Json;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -43,11 +44,45 @@ public final class LessonSessions {
    * @param world a new session of the lesson's scenario, started or not
    */
   public static void begin(SessionWorld world, LessonScript lesson) {
-    world
-        .endpoint("control")
-        .handle(new HttpRequest("POST", BEGIN, Map.of(), Map.of(), lesson.source()))
-        .join();
+    post(world, BEGIN, Map.of(), lesson.source());
     advanceWhile(world.live(), play -> play.stepNumber() == 0).join();
+  }
+
+  /**
+   * Starts a lesson, and repeats a learner's moves at the times that they have in its recording. So
+   * the cluster is the one that the learner has seen there.
+   *
+   * @param world a new session of the lesson's scenario, not started
+   * @param moves as in {@code choose:0,guess:2,do,next}
+   * @throws IllegalArgumentException if a move does not fit the lesson
+   */
+  public static void resume(SessionWorld world, LessonScript lesson, String moves) {
+    post(world, BEGIN, Map.of(), lesson.source());
+    LessonPlay play = world.live().lesson().orElseThrow();
+    play.settle();
+    for (String move : moves.isEmpty() ? new String[0] : moves.split(",", -1)) {
+      if (!move.matches("(choose|guess):[0-9]+|do|next")) {
+        throw new IllegalArgumentException(
+            "a move is choose:N, guess:N, do or next, not \"" + move + "\"");
+      }
+      String[] words = move.split(":", 2);
+      // A replay runs the due events before each request.
+      world.cluster().runFor(0);
+      post(world, "/lesson/" + words[0], Map.of("n", List.of(words[words.length - 1])), "");
+      play.settle();
+    }
+  }
+
+  private static void post(
+      SessionWorld world, String path, Map<String, List<String>> query, String body) {
+    HttpResponse response =
+        world
+            .endpoint("control")
+            .handle(new HttpRequest("POST", path, query, Map.of(), body))
+            .join();
+    if (response instanceof HttpResponse.Complete whole && whole.status() != 200) {
+      throw new IllegalArgumentException(path + ": " + whole.body().strip());
+    }
   }
 
   /** Returns whether a request is for the lesson. */

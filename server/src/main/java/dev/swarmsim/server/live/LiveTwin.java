@@ -60,6 +60,7 @@ public final class LiveTwin {
                     .map(Twin::comparison))
         .thenComposeAsync(
             done ->
-                done.map(CompletableFuture::completedFuture).orElseGet(() -> comparisonAt(nanos)));
+                done.map(CompletableFuture::completedFuture).orElseGet(() -> comparisonAt(nanos)),
+            world.host()::runInBackground);
   }
 }

@@ -26,7 +26,7 @@ import java.util.function.LongSupplier;
  * <p>After that, one thread alternates between due events and posted tasks. A task submitted on
  * that thread runs immediately, so all steps of a request happen at the virtual time of its arrival
  * and can be replayed. A world that cannot keep up falls behind and reports its lag; requests still
- * run between its events.
+ * run between its events. In a browser, "the world's thread" means its turn on the only thread.
  *
  * <p>An internal error stops the world, and every later task fails with that error. A check
  * violation is only recorded, unless {@link #stopAtViolation} was called.
@@ -39,6 +39,7 @@ public final class LiveWorld implements AutoCloseable {
   private static final long MAX_QUIET_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   private final SimStage stage;
+  private final WorldHost host;
   private final Pacer pacer;
   private final WorldLoop loop;
   private final ViolationLog violations = new ViolationLog();
@@ -55,7 +56,7 @@ public final class LiveWorld implements AutoCloseable {
    * @param speed virtual seconds per real second after the start, 0 to 10,000
    */
   public LiveWorld(SimStage stage, double speed) {
-    this(stage, speed, true);
+    this(stage, speed, true, new ThreadedHost());
   }
 
   /**
@@ -64,10 +65,11 @@ public final class LiveWorld implements AutoCloseable {
    * @param drawn whether it has a {@link #recorder}, which a page, a typed command and the metrics
    *     need
    */
-  public LiveWorld(SimStage stage, double speed, boolean drawn) {
+  public LiveWorld(SimStage stage, double speed, boolean drawn, WorldHost host) {
+    this.host = host;
     this.stage = stage;
     this.pacer = new Pacer(stage::nowNanos, speed);
-    this.loop = new WorldLoop(stage, pacer);
+    this.loop = new WorldLoop(stage, pacer, host);
     this.log = new LiveLog(stage.beganNanos());
     stage.watchedBy(log);
 
@@ -124,6 +126,11 @@ public final class LiveWorld implements AutoCloseable {
       loop.runEvents(stage.nowNanos() + Math.max(0, clock.getAsLong() - sinceRealNanos));
     }
     start(clock);
+  }
+
+  /** Returns what runs this world and its branches. */
+  public WorldHost host() {
+    return host;
   }
 
   /** Returns virtual seconds per real second; 0 while paused. */

@@ -5,24 +5,26 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Event loop of a world: one thread alternates between the events that are due and posted tasks.
+ * Event loop of a world: each turn runs the posted tasks and the events that are due. The {@link
+ * WorldHost} decides on which thread.
  *
- * <p>Before {@link #start}, the creating thread owns the world. An internal error stops the world,
- * and every later task fails with that error.
+ * <p>Before {@link #start}, its creator owns the world. An internal error stops the world, and
+ * every later task fails with that error.
  */
 final class WorldLoop {
   /** Maximum virtual time to advance before posted tasks run. */
   private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-  /** Maximum sleep, so that the thread ends soon after {@link #close}. */
+  /** Maximum sleep, so that a jump of the real clock is noticed. */
   private static final long MAX_SLEEP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private record Waiter(BooleanSupplier condition, CompletableFuture<Void> met) {}
@@ -32,26 +34,27 @@ final class WorldLoop {
 
   private final SimStage stage;
   private final Pacer pacer;
-  private final LinkedBlockingQueue<Runnable> posted = new LinkedBlockingQueue<>();
+  private final WorldHost host;
+  private final WorldHost.Driver driver;
+  private final Queue<Runnable> posted = new ConcurrentLinkedQueue<>();
   private final List<Waiter> waiters = new ArrayList<>();
   private final Deque<Demand> demands = new ArrayDeque<>();
   private final CompletableFuture<Void> closing = new CompletableFuture<>();
-  private volatile Thread owner = Thread.currentThread();
+
   private volatile boolean lockstep;
   private volatile boolean closed;
   private volatile Throwable failure;
   private volatile Consumer<SimStage> watcher = stage -> {};
 
-  WorldLoop(SimStage stage, Pacer pacer) {
+  WorldLoop(SimStage stage, Pacer pacer, WorldHost host) {
     this.stage = stage;
     this.pacer = pacer;
+    this.host = host;
+    this.driver = host.newDriver();
   }
 
   void start() {
-    var thread = new Thread(this::eventLoop, "swarmsim-world");
-    thread.setDaemon(true);
-    owner = thread;
-    thread.start();
+    driver.start(this::turn);
   }
 
   /** Returns whether the world has neither failed nor been closed. */
@@ -72,13 +75,19 @@ final class WorldLoop {
   /** Completes when a condition holds or a real time has passed. */
   CompletableFuture<Void> await(BooleanSupplier condition, long timeoutMillis) {
     var met = new CompletableFuture<Void>();
-    posted.add(() -> waiters.add(new Waiter(condition, met)));
-    return met.completeOnTimeout(null, timeoutMillis, TimeUnit.MILLISECONDS);
+    post(() -> waiters.add(new Waiter(condition, met)));
+    host.completeAfter(met, timeoutMillis);
+    return met;
   }
 
-  /** Runs a task on the world's thread; immediately, if that is the calling thread. */
+  private void post(Runnable task) {
+    posted.add(task);
+    driver.wake();
+  }
+
+  /** Runs a task in the world's next turn; immediately, if the caller owns the world. */
   <T> CompletableFuture<T> submit(Function<SimStage, CompletableFuture<T>> task) {
-    if (Thread.currentThread().equals(owner)) {
+    if (driver.isOwner()) {
       return execute(task);
     }
     var future = new CompletableFuture<T>();
@@ -86,10 +95,10 @@ final class WorldLoop {
       future.completeExceptionally(new IllegalStateException("the session has ended"));
       return future;
     }
-    posted.add(
+    post(
         () -> {
           // Run due events first, so that a replay can insert the task at the same position.
-          // The clock rests while the thread sleeps, so it is moved up to the next event.
+          // The clock rests between turns, so it is moved up to the next event.
           runEvents(Math.max(stage.nowNanos(), Math.min(pacer.dueNanos(), stage.nextNanos())));
           CompletableFuture<?> unused =
               execute(task)
@@ -158,18 +167,14 @@ final class WorldLoop {
     }
   }
 
-  private void eventLoop() {
-    while (!closed) {
-      try {
-        runPosted();
-        catchUp();
-        notifyWatcher();
-        notifyWaiters();
-        awaitWork();
-      } catch (InterruptedException ended) {
-        return;
-      }
-    }
+  /** Returns the real nanoseconds until the next turn, unless a task is posted earlier. */
+  private long turn() {
+    runPosted();
+    catchUp();
+    notifyWatcher();
+    notifyWaiters();
+    long next = failure == null ? stage.nextNanos() : Long.MAX_VALUE;
+    return posted.isEmpty() ? Math.min(pacer.realUntil(next), MAX_SLEEP_NANOS) : 0;
   }
 
   /** Runs only the tasks that are already queued, so that busy clients cannot stop the clock. */
@@ -209,7 +214,7 @@ final class WorldLoop {
 
   /**
    * Runs an action unless the world has failed or is closed. An exception stops the world but not
-   * its thread, which must still fail the posted tasks.
+   * its turns, which must still fail the posted tasks.
    */
   private void runGuarded(Runnable action) {
     if (!isRunning()) {
@@ -222,18 +227,6 @@ final class WorldLoop {
     }
   }
 
-  /** Waits for the next event or posted task, whichever comes first. */
-  private void awaitWork() throws InterruptedException {
-    long next = failure == null ? stage.nextNanos() : Long.MAX_VALUE;
-    long wait = Math.min(pacer.realUntil(next), MAX_SLEEP_NANOS);
-    if (wait > 0) {
-      Runnable task = posted.poll(wait, TimeUnit.NANOSECONDS);
-      if (task != null && !closed) {
-        runTask(task);
-      }
-    }
-  }
-
   void onClose(Runnable callback) {
     CompletableFuture<?> unused = closing.thenRun(callback);
   }
@@ -242,8 +235,6 @@ final class WorldLoop {
   void close() {
     closed = true;
     closing.complete(null);
-    if (!Thread.currentThread().equals(owner)) {
-      owner.interrupt();
-    }
+    driver.stop();
   }
 }

@@ -118,12 +118,17 @@ public final class SessionScenario implements Journal {
    * @param withSecrets whether to keep the values of secrets and passwords
    */
   public SavedScenario save(ScenarioParser parser, boolean withSecrets) {
+    return save(parser, withSecrets, true);
+  }
+
+  private SavedScenario save(ScenarioParser parser, boolean withSecrets, boolean rounds) {
     pending.values().forEach(request -> request.accept(Optional.empty()));
     noteSettings();
     ScenarioSpec setup = setup();
     var steps = new SessionSteps(history, setup, parser, withSecrets, omissions);
 
-    ScenarioTrial best = closestTrial(steps, parser);
+    ScenarioTrial best =
+        rounds ? closestTrial(steps, parser) : new ScenarioTrial(steps.exact(), history, parser);
     var notes = new ArrayList<>(omissions.notes());
     best.differences().forEach(difference -> notes.add("differs: " + difference));
     history.violation.ifPresent(
@@ -139,7 +144,8 @@ public final class SessionScenario implements Journal {
               + Durations.format(history.leadNanos())
               + " later than on the page.");
     }
-    if (best.scenario().steps().stream().anyMatch(step -> step.atNanos() % 1_000_000 != 0)) {
+    if (rounds
+        && best.scenario().steps().stream().anyMatch(step -> step.atNanos() % 1_000_000 != 0)) {
       head.add("Some times are not rounded, because the run would then take another course.");
     }
     if (best.scenario().steps().stream()
@@ -160,6 +166,11 @@ public final class SessionScenario implements Journal {
         notes);
   }
 
+  /** Like {@link #save}, but the times are not rounded, so that a run has the same events. */
+  public SavedScenario saveExactly(ScenarioParser parser, boolean withSecrets) {
+    return save(parser, withSecrets, false);
+  }
+
   /** Returns the trial with the roundest times that keep the outcome, or else the closest one. */
   private ScenarioTrial closestTrial(SessionSteps steps, ScenarioParser parser) {
     var trials = new ArrayList<ScenarioTrial>();
@@ -173,6 +184,11 @@ public final class SessionScenario implements Journal {
   }
 
   private void noteSettings() {
+    long nowNanos = history.nowNanos() - history.leadNanos();
+    if (world.header().steps()
+        && world.scenario().steps().stream().anyMatch(step -> step.atNanos() > nowNanos)) {
+      omissions.add("the steps of the opened scenario that are still to come");
+    }
     if (world.header().kubernetes().filter(settings -> !settings.cloud()).isPresent()) {
       omissions.add("the option --no-cloud, so load balancers get an address");
     }

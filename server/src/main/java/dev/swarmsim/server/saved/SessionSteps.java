@@ -170,8 +170,13 @@ final class SessionSteps {
                       || (step.action() instanceof NodeFault && step.forNanos().isPresent()))
           .ifPresent(roundings::add);
     }
-    rounded(1, step -> true).ifPresent(roundings::add);
+    roundings.add(exact());
     return roundings;
+  }
+
+  /** Returns the scenario with the times of the session. */
+  ScenarioSpec exact() {
+    return rounded(1, step -> true).orElseThrow();
   }
 
   /**

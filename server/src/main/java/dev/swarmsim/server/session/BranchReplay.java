@@ -1,13 +1,11 @@
 package dev.swarmsim.server.session;
 
-import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 
@@ -87,11 +85,8 @@ final class BranchReplay implements JournalReplayer.Comparison {
           slow);
     }
     replayer.disconnectAll();
-    // As a request, so that the branch's recording reaches this time and replays the same speed.
-    world
-        .endpoint("control")
-        .handle(new HttpRequest("POST", "/pause", Map.of(), Map.of(), ""))
-        .join();
+
+    world.pauseBeforeStart();
   }
 
   @Override

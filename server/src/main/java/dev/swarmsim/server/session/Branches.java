@@ -16,14 +16,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
  * The worlds of one page: the served world, which is branch 1, and those made from its past.
  *
- * <p>A branch is a world of its own, with its own thread and recording. It has no Engine ports, so
+ * <p>A branch is a world of its own, with its own clock and recording. It has no Engine ports, so
  * going back never changes what API clients see. Thread-safe.
  */
 public final class Branches {
@@ -118,7 +117,7 @@ public final class Branches {
                 .filter(settings -> scenario.orchestrator().has(Capability.KUBERNETES_API)));
     return build(
         header,
-        (options, journal) -> SessionWorld.open(header, scenario, options, handlerFactory, journal),
+        factory(header, scenario, handlerFactory),
         setup,
         (id, world) -> new Branch(id, label, 0, 0, world));
   }
@@ -140,15 +139,11 @@ public final class Branches {
     synchronized (this) {
       lastId = Math.max(lastId, id - 1);
     }
-    build(
-        header,
-        (options, journal) -> SessionWorld.open(header, scenario, options, handlerFactory, journal),
-        setup,
-        naming);
+    build(header, factory(header, scenario, handlerFactory), setup, naming);
   }
 
   /**
-   * Creates a paused branch on another thread.
+   * Creates a paused branch in the background.
    *
    * @param atNanos virtual time since the start of the session; input at that time is included
    * @return fails with {@link IllegalArgumentException} if a limit is reached
@@ -161,7 +156,7 @@ public final class Branches {
             stage ->
                 new BranchReplay(
                     parent.world(), atNanos, Long.MAX_VALUE, BranchReplay.Purpose.BRANCH))
-        .thenApplyAsync(replay -> buildChild(parent, atNanos, replay::into), Branches::onOwnThread);
+        .thenApplyAsync(replay -> buildChild(parent, atNanos, replay::into), this::runInBackground);
   }
 
   /**
@@ -192,11 +187,21 @@ public final class Branches {
                   ? buildChild(branch, atNanos, setup)
                   : replace(branch, setup);
             },
-            Branches::onOwnThread);
+            this::runInBackground);
   }
 
-  private static void onOwnThread(Runnable task) {
-    Thread.ofPlatform().daemon().name("swarmsim-branch").start(task);
+  /** Runs work that takes too long for a world's turn or a server's event loop. */
+  public void runInBackground(Runnable task) {
+    main.live().host().runInBackground(task);
+  }
+
+  private WorldFactory factory(
+      SessionHeader header,
+      ScenarioSpec scenario,
+      BiFunction<LiveWorld, String, HttpHandler> handlerFactory) {
+    return (options, journal) ->
+        SessionWorld.open(
+            header, scenario, options, handlerFactory, journal, true, main.live().host());
   }
 
   private Branch buildChild(Branch parent, long atNanos, Consumer<SessionWorld> setup) {
@@ -268,7 +273,7 @@ public final class Branches {
 
   private SessionWorld recorded(SessionHeader header, WorldFactory factory, int id)
       throws IOException {
-    Optional<SessionJournal> journal = main.journal().beginBranch(id, header);
+    Optional<StoredJournal> journal = main.journal().beginBranch(id, header);
     if (journal.isEmpty()) {
       return factory.open(RunSettings.DEFAULT, Journal.NONE);
     }
@@ -326,19 +331,9 @@ public final class Branches {
     }
   }
 
-  /** Ends the recording on the world's thread, but waits at most a second for a busy world. */
   private static void stop(SessionWorld world) {
-    if (world.journal() instanceof SessionJournal journal) {
-      world
-          .live()
-          .enter(
-              stage -> {
-                journal.end(stage);
-                return true;
-              })
-          .exceptionally(failed -> false)
-          .completeOnTimeout(false, 1, TimeUnit.SECONDS)
-          .join();
+    if (world.journal() instanceof StoredJournal journal) {
+      journal.end(world.live());
     }
     world.live().close();
   }

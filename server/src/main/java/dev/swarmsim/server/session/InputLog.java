@@ -43,6 +43,10 @@ final class InputLog implements Journal {
     return completeToNanos;
   }
 
+  boolean isEmpty() {
+    return bytes == 0;
+  }
+
   List<SessionLine> until(long nanos) {
     return lines.stream().takeWhile(line -> SessionFile.atNanos(line) <= nanos).toList();
   }

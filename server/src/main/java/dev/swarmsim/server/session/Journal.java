@@ -64,7 +64,7 @@ public interface Journal {
    *
    * @throws IOException if it cannot be written
    */
-  default Optional<SessionJournal> beginBranch(int id, SessionHeader header) throws IOException {
+  default Optional<StoredJournal> beginBranch(int id, SessionHeader header) throws IOException {
     return Optional.empty();
   }
 }

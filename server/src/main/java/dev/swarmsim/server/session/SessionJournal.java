@@ -2,7 +2,7 @@ package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.machine.TraceHash;
 import dev.swarmsim.simulator.record.Track;
@@ -12,7 +12,6 @@ import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Checksum;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
-import java.io.Closeable;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -27,6 +26,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Writes a journal to a file, in the format described in {@link SessionLine}.
@@ -40,7 +40,7 @@ import java.util.TreeMap;
  * the owner can read the file, because request bodies contain the secrets that clients create.
  * Credentials are omitted, except those for simulated registries.
  */
-public final class SessionJournal implements Journal, ClusterObserver, Closeable {
+public final class SessionJournal implements StoredJournal {
 
   /** Offset of the locked byte: beyond the data, so that the lock does not block readers. */
   private static final long LOCKED = Long.MAX_VALUE - 1;
@@ -129,7 +129,7 @@ public final class SessionJournal implements Journal, ClusterObserver, Closeable
 
   /** Records in {@code branch-ID} beside this journal; after a resume, in the next free number. */
   @Override
-  public synchronized Optional<SessionJournal> beginBranch(int id, SessionHeader header)
+  public synchronized Optional<StoredJournal> beginBranch(int id, SessionHeader header)
       throws IOException {
     int free = id;
     while (Files.exists(file.resolveSibling("branch-" + free))) {
@@ -237,6 +237,20 @@ public final class SessionJournal implements Journal, ClusterObserver, Closeable
   public void end(SimStage stage) {
     put(TracePosition.of(stage).into(new JsonObject().put("closed", true)).build());
     stop("the session has ended");
+  }
+
+  /** Ends the recording on the world's thread, but waits at most a second for a busy world. */
+  @Override
+  public void end(LiveWorld world) {
+    world
+        .enter(
+            stage -> {
+              end(stage);
+              return true;
+            })
+        .exceptionally(failed -> false)
+        .completeOnTimeout(false, 1, TimeUnit.SECONDS)
+        .join();
   }
 
   /** Records the error that stopped the world and stops recording. */

@@ -1,7 +1,10 @@
 package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpHandler;
+import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.server.live.ThreadedHost;
+import dev.swarmsim.server.live.WorldHost;
 import dev.swarmsim.simulator.cluster.ClusterOption;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
@@ -10,10 +13,12 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * World of a session, with the endpoints through which all input enters it. Each endpoint is
@@ -68,7 +73,7 @@ public final class SessionWorld {
       RunSettings options,
       BiFunction<LiveWorld, String, HttpHandler> handlerFactory,
       Journal journal) {
-    return open(header, scenario, options, handlerFactory, journal, true);
+    return open(header, scenario, options, handlerFactory, journal, true, new ThreadedHost());
   }
 
   /**
@@ -82,7 +87,8 @@ public final class SessionWorld {
       RunSettings options,
       BiFunction<LiveWorld, String, HttpHandler> handlerFactory,
       Journal journal,
-      boolean drawn) {
+      boolean drawn,
+      WorldHost host) {
     RunSettings seeded = options.withSeed(header.seed());
     SimStage stage =
         Orchestrators.open(
@@ -91,7 +97,7 @@ public final class SessionWorld {
                 ? seeded.with(ClusterOption.NO_CLOUD)
                 : seeded,
             header.beginsNanos());
-    var live = new LiveWorld(stage, header.speed(), drawn);
+    var live = new LiveWorld(stage, header.speed(), drawn, host);
     live.allowTwin(scenario.but().seed(header.seed()).build());
     if (header.steps()) {
       stage.scheduleScenario();
@@ -121,26 +127,40 @@ public final class SessionWorld {
   }
 
   /**
-   * Repeats all input so far in a copy of this world, on the caller's thread.
+   * Copies all input so far.
    *
-   * @throws IllegalArgumentException if there was too much input, or the replay takes too long
+   * @return a function that repeats it in a copy of this world, on the caller's thread. Both fail
+   *     with {@link IllegalArgumentException} if there was too much input, or the replay takes too
+   *     long
    */
-  public void replayTo(Journal observer) {
-    BranchReplay replay =
-        live.enter(
-                now ->
-                    new BranchReplay(
-                        this,
-                        now.nowNanos() - now.beganNanos(),
-                        Long.MAX_VALUE,
-                        BranchReplay.Purpose.SAVE))
-            .join();
-    SessionWorld copy = reopen(RunSettings.DEFAULT, observer);
-    try {
-      replay.into(copy);
-    } finally {
-      copy.live().close();
-    }
+  public CompletableFuture<Consumer<Journal>> replay() {
+    return live.enter(
+        now -> {
+          var replay =
+              new BranchReplay(
+                  this,
+                  now.nowNanos() - now.beganNanos(),
+                  Long.MAX_VALUE,
+                  BranchReplay.Purpose.SAVE);
+          return observer -> {
+            SessionWorld copy = reopen(RunSettings.DEFAULT, observer);
+            try {
+              replay.into(copy);
+            } finally {
+              copy.live().close();
+            }
+          };
+        });
+  }
+
+  /** Returns whether a request has done more than move the clock. Call it on the world's thread. */
+  public boolean hasInput() {
+    return !input.isEmpty();
+  }
+
+  /** Pauses by a request, so that the recording reaches this time and replays the same speed. */
+  public void pauseBeforeStart() {
+    endpoint("control").handle(new HttpRequest("POST", "/pause", Map.of(), Map.of(), "")).join();
   }
 
   /** Returns the world's event loop. */
@@ -199,6 +219,6 @@ public final class SessionWorld {
 
   /** Creates this world again in its initial state, not yet started. */
   SessionWorld reopen(RunSettings options, Journal other) {
-    return open(header, scenario, options, handlerFactory, other);
+    return open(header, scenario, options, handlerFactory, other, true, live.host());
   }
 }

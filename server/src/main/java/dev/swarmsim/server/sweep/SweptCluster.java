@@ -18,6 +18,7 @@ import dev.swarmsim.server.kube.KubeCredentials;
 import dev.swarmsim.server.kube.KubeDialect;
 import dev.swarmsim.server.kube.Kubeconfig;
 import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.server.live.ThreadedHost;
 import dev.swarmsim.server.observed.ApiObserver;
 import dev.swarmsim.server.observed.ObjectName;
 import dev.swarmsim.server.session.SessionHeader;
@@ -96,7 +97,8 @@ final class SweptCluster implements AutoCloseable {
               RunSettings.DEFAULT.watchedBy(journal),
               EngineServer.handlers(scenario.cluster(), Orchestrators.parser()),
               journal,
-              /* drawn= */ false);
+              /* drawn= */ false,
+              new ThreadedHost());
     } catch (RuntimeException invalid) {
       journal.close();
       throw invalid;

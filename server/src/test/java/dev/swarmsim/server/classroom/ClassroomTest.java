@@ -209,6 +209,7 @@ class ClassroomTest {
   void speedSkipAndRequestRateAreLimited() {
     assertContains("at most 100", first.post("speed?to=10000", "").body());
     assertContains("at most 600 s", first.post("skip?for=1h&seconds=x", "").body());
+    assertContains("does not take", first.post("skip?until=1h", "").body());
     assertContains("at most 600 s", first.post("skip?seconds=601", "").body());
     assertContains("must be a number", first.post("speed?to=fast", "").body());
     for (int i = 0; i < Seat.REQUEST_BURST; i++) {

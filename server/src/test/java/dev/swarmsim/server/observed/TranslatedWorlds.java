@@ -9,6 +9,7 @@ import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.server.live.ThreadedHost;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kubectl.text.ManifestYaml;
@@ -50,7 +51,7 @@ final class TranslatedWorlds {
     node = served.names().getFirst();
     api =
         EngineServer.handlers(scenario.cluster(), Orchestrators.parser())
-            .apply(new LiveWorld(served, 0, false), endpoint.apply(node));
+            .apply(new LiveWorld(served, 0, false, new ThreadedHost()), endpoint.apply(node));
     translator = translators.apply(served);
   }
 

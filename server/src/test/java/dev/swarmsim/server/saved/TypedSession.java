@@ -72,7 +72,7 @@ final class TypedSession {
 
   SavedScenario save(boolean withSecrets) {
     var scenario = new SessionScenario();
-    world.replayTo(scenario);
+    world.replay().join().accept(scenario);
     return scenario.save(PARSER, withSecrets);
   }
 }
