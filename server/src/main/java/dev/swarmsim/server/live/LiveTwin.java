@@ -58,9 +58,11 @@ public final class LiveTwin {
                 Optional.of(advanced())
                     .filter(one -> one.nowNanos() >= nanos)
                     .map(Twin::comparison))
-        .thenComposeAsync(
+
+        // Leaves the world's turn, so that its clients are served between two slices.
+        .thenApplyAsync(done -> done, world.host()::runInBackground)
+        .thenCompose(
             done ->
-                done.map(CompletableFuture::completedFuture).orElseGet(() -> comparisonAt(nanos)),
-            world.host()::runInBackground);
+                done.map(CompletableFuture::completedFuture).orElseGet(() -> comparisonAt(nanos)));
   }
 }

@@ -11,7 +11,7 @@ import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.Map;
-import java.util.UUID;
+import java.util.Random;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,7 +28,8 @@ public final class SessionWorld {
   /** Virtual time for which a client counts as present after a request. */
   private static final long CLIENT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  private final String id = UUID.randomUUID().toString();
+  // Not a UUID: a browser makes those only on sites with HTTPS.
+  private final String id = Long.toHexString(new Random().nextLong());
   private final SessionHeader header;
   private final ScenarioSpec scenario;
   private final InputLog input;
