@@ -31,6 +31,7 @@ public final class BatchRunner {
 
   private Optional<SimStage> opened = Optional.empty();
   private int steps;
+  private Optional<ScriptedSession> served = Optional.empty();
 
   /**
    * Executes a request, which is a JSON array of strings.
@@ -44,6 +45,9 @@ public final class BatchRunner {
    *       files.
    *   <li>{@code step YAML} executes a step, and {@code pass MILLISECONDS} advances the time.
    *   <li>{@code explain SUBJECT} returns an explanation.
+   *   <li>{@code serve SCENARIO} starts a {@link ScriptedSession}. {@code request JSON
+   *       MILLISECONDS} sends it a request, lets that much real time pass, and returns the
+   *       responses.
    * </ul>
    */
   public String execute(String request) {
@@ -59,6 +63,11 @@ public final class BatchRunner {
         case "step" -> step(argument);
         case "pass" -> pass(Long.parseLong(argument));
         case "explain" -> String.join("\n", stage().explainer().of(argument));
+        case "serve" -> {
+          served = Optional.of(new ScriptedSession(argument));
+          yield "served";
+        }
+        case "request" -> served.orElseThrow().request(argument, Long.parseLong(words.get(2)));
         default -> throw new IllegalArgumentException("unknown request " + words.getFirst());
       };
     } catch (ScenarioException invalid) {

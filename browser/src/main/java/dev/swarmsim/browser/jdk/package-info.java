@@ -18,6 +18,8 @@
  *       unscaled value {@code Long.MIN_VALUE} or a division by {@code MathContext}, {@code
  *       BigInteger.xor} of negative numbers, the text of a negative {@code Duration}, reversing or
  *       splitting a surrogate pair, and the equality of records with NaN or -0.0.
+ *   <li>Edge cases: an empty text past the end in {@code indexOf} and {@code substring}, the text
+ *       of a reversed deque or list, and random numbers from a range that overflows.
  * </ul>
  *
  * <p>Internal: not a supported API.

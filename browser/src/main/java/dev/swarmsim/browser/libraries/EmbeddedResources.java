@@ -5,14 +5,15 @@ import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.regex.Pattern;
-import org.teavm.extension.spi.resources.ResourcesPolicy;
 
-/** Embeds our data files, such as lessons and schemas, if a class of their package is compiled. */
-public final class EmbeddedResources implements ResourcesPolicy {
+/** Selects our data files, such as lessons and schemas, if a class of their package is compiled. */
+public final class EmbeddedResources {
   private static final Pattern DATA_FILE = Pattern.compile("dev/swarmsim/.*\\.(txt|json|yaml)");
 
-  @Override
-  public String[] supplyResources(Collection<? extends String> classes) {
+  private EmbeddedResources() {}
+
+  /** Returns the names of the files for these classes. */
+  public static String[] of(Collection<? extends String> classes) {
     var directories = new HashSet<String>();
     classes.forEach(name -> directories.add(directory(name.replace('.', '/'))));
     try {

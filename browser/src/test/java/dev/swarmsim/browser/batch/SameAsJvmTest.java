@@ -200,6 +200,19 @@ class SameAsJvmTest {
   }
 
   @Test
+  void cronJobsKnowTheSameTimeZones() {
+    both.open(KUBERNETES);
+    type("kubectl", "create cronjob report --image busybox --schedule '1 1 * * *' -- true");
+    for (String zone :
+        List.of("Mars/Olympus", "Etc/UTC", "Asia/Kolkata", "America/New_York", "Europe/Berlin")) {
+      type("kubectl", "patch cronjob report -p '{\"spec\":{\"timeZone\":\"" + zone + "\"}}'");
+    }
+    both.pass(70);
+
+    assertContains("report-", type("kubectl", "get jobs"));
+  }
+
+  @Test
   void passwordHashesAreEqual() {
     both.open(SWARM);
     assertContains("me:$2y$", docker("run httpd htpasswd -Bbn me secret"));

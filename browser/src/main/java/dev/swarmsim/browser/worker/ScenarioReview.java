@@ -1,0 +1,98 @@
+package dev.swarmsim.browser.worker;
+
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.generate.ScenarioGenerator;
+import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.scenario.Problem;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.text.VirtualTimes;
+import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** What the editor shows about the text of a scenario: its errors, and the verdict of its run. */
+final class ScenarioReview {
+  /** A browser ends a tab that runs out of memory, and the page cannot say why then. */
+  static final int MAX_MACHINES = 500;
+
+  private static final String FILE = "scenario";
+
+  private final ScenarioParser parser;
+
+  ScenarioReview(ScenarioParser parser) {
+    this.parser = parser;
+  }
+
+  /**
+   * Reads a scenario.
+   *
+   * @throws IllegalArgumentException if it is invalid, or too large for a browser
+   */
+  ScenarioSpec requireRunnable(String file, String text) {
+    try {
+      ScenarioSpec scenario = parser.read(file, text);
+      int machines = ScenarioGenerator.concrete(scenario, scenario.seed()).cluster().names().size();
+      if (machines > MAX_MACHINES) {
+        throw new IllegalArgumentException(
+            "the cluster has %s machines, and the page runs at most %s; download the scenario for the installed program: swarmsim serve FILE --steps"
+                .formatted(machines, MAX_MACHINES));
+      }
+      return scenario;
+    } catch (ScenarioException invalid) {
+      throw new IllegalArgumentException(invalid.getMessage(), invalid);
+    }
+  }
+
+  /** Returns the parser's errors as JSON. */
+  List<Map<String, Object>> problems(String text) {
+    try {
+      parser.read(FILE, text);
+      return List.of();
+    } catch (ScenarioException invalid) {
+      return invalid.problems().stream().map(ScenarioReview::json).toList();
+    }
+  }
+
+  /** Runs a scenario as {@code swarmsim run} does, and returns the result as JSON. */
+  Map<String, Object> verdict(String text) {
+    RunResult result = ScenarioRun.run(requireRunnable(FILE, text), RunSettings.DEFAULT);
+    var remarks = new ArrayList<Map<String, Object>>();
+    for (CheckResult check : result.checks()) {
+      if (check.outcome() != CheckResult.Outcome.HELD) {
+        remarks.add(remark(check.line(), describe(check)).build());
+      }
+    }
+    int passed = result.checks().size() - remarks.size();
+    result.findings().forEach(finding -> remarks.add(remark(0, finding).build()));
+    return new JsonObject()
+        .put("held", result.held())
+        .put("passed", passed)
+        .put("checks", result.checks().size())
+        .put("hash", result.traceHash())
+        .put("remarks", remarks)
+        .build();
+  }
+
+  private static String describe(CheckResult check) {
+    String outcome = check.outcome() == CheckResult.Outcome.BROKEN ? "failed" : "undecided";
+    String time = check.timeNanos().map(nanos -> " at " + VirtualTimes.clock(nanos)).orElse("");
+    return (outcome + time + ": " + check.name() + "\n" + check.detail()).strip();
+  }
+
+  private static Map<String, Object> json(Problem problem) {
+    String hint = problem.suggestion().map(meant -> "; did you mean: " + meant).orElse("");
+    return remark(problem.line(), problem.message() + hint)
+        .put("column", problem.column())
+        .put("length", problem.length())
+        .build();
+  }
+
+  private static JsonObject remark(int line, String text) {
+    return new JsonObject().put("line", line).put("text", text);
+  }
+}

@@ -1,0 +1,116 @@
+package dev.swarmsim.browser.worker;
+
+import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.server.saved.PlayedScenario;
+import dev.swarmsim.server.saved.SavedScenario;
+import dev.swarmsim.server.saved.SessionScenario;
+import dev.swarmsim.server.session.Journal;
+import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.machine.TraceHash;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.text.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * The content of a link. Its scenario is played before it is shared, as the receiver's page will
+ * play it.
+ *
+ * @param traceHash the hash that the receiver must get at the link's time
+ * @param notes what the scenario leaves out, and how it differs from the sender's session
+ * @param verbatim whether the text is that of an opened file, with any secrets that it has
+ */
+record SharedRun(String scenario, String traceHash, List<String> notes, boolean verbatim) {
+  /** Shares a scenario that has been played without further input. */
+  static SharedRun ofFile(String text, long atNanos, ScenarioReview review) {
+    return new SharedRun(text, play(text, new EventDigest(atNanos), review), List.of(), true);
+  }
+
+  /** Shares all input of a session, also that after the link's time. */
+  static SharedRun ofSession(
+      Consumer<Journal> replay, long atNanos, boolean withSecrets, ScenarioParser parser) {
+    var seen = new EventDigest(atNanos);
+    var session = new SessionScenario();
+    replay.accept(
+        new Journal() {
+          @Override
+          public String about() {
+            return session.about();
+          }
+
+          @Override
+          public void began(SessionWorld world) {
+            session.began(world);
+            world.cluster().watchedBy(seen);
+          }
+
+          @Override
+          public long called(SimStage stage, String endpoint, HttpRequest request) {
+            return session.called(stage, endpoint, request);
+          }
+        });
+    SavedScenario saved = session.saveExactly(parser, withSecrets);
+
+    var played = new EventDigest(atNanos);
+    String traceHash = play(saved.text(), played, new ScenarioReview(parser));
+    var notes = new ArrayList<>(saved.notes());
+    if (played.hash != seen.hash) {
+      notes.add(
+          "differs: not all messages are the same as in this session; open the link to see its"
+              + " run");
+    }
+    return new SharedRun(saved.text(), traceHash, notes, false);
+  }
+
+  private static String play(String text, EventDigest digest, ScenarioReview review) {
+    ScenarioSpec scenario =
+        PlayedScenario.of(review.requireRunnable("the link", text), false).scenario();
+    SimStage stage = Orchestrators.open(scenario, RunSettings.DEFAULT, 0);
+    // A violation is part of the run that is shared.
+    stage.violations().listen(violation -> {});
+    stage.watchedBy(digest);
+    stage.scheduleScenario();
+    stage.runTo(Math.max(stage.nowNanos(), digest.untilNanos));
+    return stage.traceHash();
+  }
+
+  Map<String, Object> json() {
+    return new JsonObject()
+        .put("scenario", scenario)
+        .put("hash", traceHash)
+        .put("notes", notes)
+        .put("verbatim", verbatim)
+        .build();
+  }
+
+  /**
+   * Hashes a trace without the output of commands, which it has for steps but not for typed lines.
+   */
+  private static final class EventDigest implements ClusterObserver {
+    private static final List<String> CLIENTS =
+        Orchestrators.profiles().stream().map(OrchestratorProfile::client).toList();
+
+    private final long untilNanos;
+    private long hash = TraceHash.START;
+
+    EventDigest(long untilNanos) {
+      this.untilNanos = untilNanos;
+    }
+
+    @Override
+    public void recorded(
+        long number, long timeNanos, String node, String what, long detail, long traceHash) {
+      if (timeNanos <= untilNanos && !CLIENTS.contains(what)) {
+        hash = TraceHash.next(hash, timeNanos, node, what, detail);
+      }
+    }
+  }
+}

@@ -1,0 +1,107 @@
+package dev.swarmsim.browser.batch;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.swarmsim.browser.worker.PageStandIn;
+import dev.swarmsim.simulator.lesson.page.LiveSite;
+import dev.swarmsim.simulator.scenario.FaultCatalogue;
+import dev.swarmsim.simulator.scenario.FaultKind;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Compares the responses that the live page gets from the compiled worker with the JVM's. */
+class RoutesSameAsJvmTest {
+  private static BothPlatforms both;
+  private int branch = 1;
+
+  @BeforeAll
+  static void start(@TempDir Path directory) throws IOException {
+    both = new BothPlatforms(directory);
+  }
+
+  @BeforeEach
+  void serve() {
+    both.execute("serve", LiveSite.MAIN);
+  }
+
+  @AfterEach
+  void compare() {
+    both.assertNoDifference();
+  }
+
+  @AfterAll
+  static void stop() {
+    both.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "swarm | docker | service create --name web --replicas 3 -p 80:80 -e DB_PASSWORD=hunter2"
+            + " nginx | secret create key - <<< hunter2",
+        "kubernetes | kubectl | create deployment web --image nginx --replicas 3 | apply -f - <<<"
+            + " '{apiVersion: v1, kind: Secret, metadata: {name: key}, stringData: {a: hunter2}}'"
+      })
+  void everyFaultIsDrawnExplainedAndSharedAlike(
+      String orchestrator, String client, String workload, String secret) {
+    open("POST swarms?managers=3&workers=3&orchestrator=" + orchestrator);
+    assertTrue(send("POST " + client, workload, 15_000).contains("\"exit\":0"));
+    assertTrue(send("POST " + client, secret, 1_234).contains("\"exit\":0"));
+    send("POST step", "{crash: leader, for: 5s}", 20_000);
+    succeed("GET beside");
+    assertFalse(succeed("GET link?at=30s").contains("hunter2"));
+    succeed("GET scenario?secrets=true");
+
+    int injected = 0;
+    for (FaultKind<?> fault : FaultCatalogue.kinds()) {
+      injected += send("POST step", fault.example(), 1_500).startsWith("200") ? 1 : 0;
+      succeed("GET explain?what=elections");
+      send("GET explain?what=web", "", 0);
+      send("POST step", "heal all", 0);
+      send("POST step", "restart all", 1_500);
+    }
+    assertTrue(injected > 15, injected + " faults had an effect");
+    List.of("GET reasons?of=service:web", "GET stage", "GET state", "GET nodes", "GET link?at=1m")
+        .forEach(this::succeed);
+    open("POST branches?at=18s");
+    succeed("GET stage");
+  }
+
+  @Test
+  void aLessonIsResumedLeftAndUndoneAlike() {
+    open("POST lessons?name=quorum-loss&moves=guess:0,do,next,guess:1");
+    send("POST step", "crash w1", 2_000);
+    assertTrue(succeed("GET lesson").contains("mistake"));
+    List.of("POST lesson/undo", "POST lesson/do", "POST lesson/skip", "GET lesson", "GET stage")
+        .forEach(this::succeed);
+  }
+
+  private void open(String line) {
+    succeed(line);
+    branch++;
+  }
+
+  private String succeed(String line) {
+    String response = send(line, "", 0);
+    assertTrue(response.startsWith("200"), line + ": " + response);
+    return response;
+  }
+
+  private String send(String line, String body, long millis) {
+    return both.execute(
+        "request",
+        PageStandIn.request(line, Integer.toString(branch), body),
+        Long.toString(millis));
+  }
+}
