@@ -9,7 +9,6 @@ import dev.swarmsim.cli.input.LessonLoader;
 import dev.swarmsim.cli.output.ReportSink;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.cli.text.ShellQuoting;
-import dev.swarmsim.simulator.lesson.Course;
 import dev.swarmsim.simulator.lesson.LessonLibrary;
 import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.page.CoursePage;
@@ -54,6 +53,14 @@ public final class LessonCommand extends CliCommand {
   @Option(names = "--all", description = "Use all shipped lessons.")
   private boolean all;
 
+  @Option(
+      names = "--simulator",
+      paramLabel = "DIR",
+      description =
+          "With --all and -o: add the live page, with the simulator.js and NOTICES.txt in this"
+              + " directory. scripts/lessons builds them.")
+  private Optional<Path> compiled = Optional.empty();
+
   @Option(names = "--source", description = "Print the lesson's file instead.")
   private boolean source;
 
@@ -76,6 +83,7 @@ public final class LessonCommand extends CliCommand {
   public Integer call() throws ScenarioException {
     reject(all && name.isPresent(), "give either a lesson or --all");
     reject(source && (name.isEmpty() || output.isPresent()), "--source takes one lesson and no -o");
+    reject(compiled.isPresent() && (!all || output.isEmpty()), "--simulator needs --all and -o");
     if (all) {
       return buildAll();
     }
@@ -100,7 +108,8 @@ public final class LessonCommand extends CliCommand {
     return exitCode;
   }
 
-  private int buildAll() {
+  private int buildAll() throws ScenarioException {
+    Optional<LiveSiteWriter> live = compiled.map(LiveSiteWriter::new);
     List<LessonScript> lessons = LessonLibrary.scripts(simulator.reader());
     for (LessonScript lesson : lessons) {
       int exitCode =
@@ -113,15 +122,15 @@ public final class LessonCommand extends CliCommand {
         return exitCode;
       }
     }
-    output.ifPresent(
-        directory ->
-            write(
-                directory.resolve("index.html"),
-                CoursePage.html(
-                    lessons,
-                    rehearsal(
-                        LessonLibrary.script(Course.names().getFirst(), simulator.reader())
-                            .orElseThrow()))));
+    if (output.isPresent()) {
+      write(
+          output.get().resolve("index.html"),
+          CoursePage.html(lessons, rehearsal(lessons.getFirst()), live.isPresent()));
+    }
+    if (live.isPresent()) {
+      live.get().write(output.orElseThrow(), lessons);
+      print("wrote " + output.orElseThrow().resolve("live.html"));
+    }
     return ExitCode.SUCCESS;
   }
 
@@ -150,7 +159,7 @@ public final class LessonCommand extends CliCommand {
           file
               + ": the simulation confirms every step"
               + (paths == 1 ? "" : ", for all " + paths + " combinations of choices"));
-      page.ifPresent(path -> write(path, LessonPage.html(rehearsal, course)));
+      page.ifPresent(path -> write(path, LessonPage.html(rehearsal, course, compiled.isPresent())));
       return ExitCode.SUCCESS;
     } catch (CancellationException interrupted) {
       printError("interrupted");

@@ -8,7 +8,10 @@ import java.util.HashSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +32,11 @@ public final class WebFiles {
   private static final Pattern STYLE_IMPORT = Pattern.compile("(?m)^@import " + RELATIVE_PATH);
   private static final Pattern EXPORT =
       Pattern.compile("(?m)^export ((?:async function|function|class|const) (\\w+))");
+
+  /** A path in quotes: relative to its own file, or to a page. */
+  private static final Pattern REFERENCE =
+      Pattern.compile(
+          "\"(?:\\.|(?:\\.\\.|web)/(?<directory>[a-z]+))/(?<name>[a-z-]+\\.(?:js|css))\"");
 
   /** Comments that fill whole lines, which are mostly types. */
   private static final Pattern DOC_COMMENT =
@@ -79,6 +87,23 @@ public final class WebFiles {
     var linker = new WebFiles();
     String main = linker.resolveImports(path, text(path));
     return "const modules = {};\n" + linker.linked + main;
+  }
+
+  /** Returns the scripts and style sheets that a page names, and all that those may load. */
+  public static SortedSet<String> neededBy(String html) {
+    var paths = new TreeSet<String>();
+    addNeeded("/", html, paths);
+    return paths;
+  }
+
+  private static void addNeeded(String path, String source, Set<String> paths) {
+    Matcher reference = REFERENCE.matcher(DOC_COMMENT.matcher(source).replaceAll(""));
+    while (reference.find()) {
+      String needed = resolve(path, reference);
+      if (paths.add(needed)) {
+        addNeeded(needed, text(needed), paths);
+      }
+    }
   }
 
   private void includeStyle(String path) {

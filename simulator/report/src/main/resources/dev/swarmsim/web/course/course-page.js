@@ -2,6 +2,7 @@
 /** @import {Chapter} from "./map.js" */
 /** @import {Runs} from "../lesson/recorded-lesson.js" */
 import {Player} from "../player/player.js";
+import {keepOffline} from "../site/offline.js";
 import {html, setChildren, toggleTheme} from "../ui/dom.js";
 import {SECOND} from "../ui/format.js";
 import {courseMap, lessonsOf, suggestedLesson} from "./map.js";
@@ -14,8 +15,8 @@ const SHOWCASE = 5 * SECOND;
 /** @param {string} id */
 const element = id => /** @type {HTMLElement} */ (document.getElementById(id));
 
-/** @type {Runs & {course: Chapter[]}} */
-const {course, steps} = JSON.parse(element("data").textContent ?? "");
+/** @type {Runs & {course: Chapter[], live: boolean}} */
+const {course, steps, live} = JSON.parse(element("data").textContent ?? "");
 
 function draw() {
   const lessons = lessonsOf(course), next = suggestedLesson(course);
@@ -23,7 +24,8 @@ function draw() {
   const minutes = lessons.reduce((sum, lesson) => sum + lesson.minutes, 0);
   setChildren(element("start"),
     next ? html("a", {class: "button primary", href: `${next.name}.html`}, label) : html("b", {}, "You have finished the course."),
-    html("small", {}, `${lessons.filter(({number}) => number).length} lessons, about ${minutes} minutes in all`));
+    html("small", {}, `${lessons.filter(({number}) => number).length} lessons, about ${minutes} minutes in all`),
+    live && html("a", {class: "button", href: "live.html"}, "Or break a cluster your own way"));
   setChildren(element("course"), courseMap(course, name => html("a", {href: `${name}.html`})), courseReview(course));
 }
 
@@ -48,3 +50,4 @@ element("forget").onclick = () => {
 addEventListener("pageshow", draw);
 draw();
 showcase();
+if (live) keepOffline();

@@ -22,6 +22,8 @@ import {isDerailed, isWaiting, outcomeOf} from "./state.js";
  * @property {number} [bestPoints] the highest score that any choices reach
  */
 
+/** @typedef {{beats: number, stops: number, outcome: number}} Position */
+
 /** Real time from one stop to the next. Milliseconds become slow motion, and minutes pass quickly. */
 const LEG = {min: 1.6 * SECOND, max: 4.5 * SECOND};
 
@@ -77,6 +79,14 @@ export class Director {
     if (state.name !== before?.name || state.number !== before.number) this.restartStep();
     if (!untouched || (state.task && !isWaiting(state))) this.#read.beats = state.beats.length;
     if (isWaiting(state)) this.#read.stops = this.#read.outcome = 0;
+    this.#draw();
+  }
+
+  /** @returns {Position} how far the learner has read this step */
+  get position() { return {...this.#read}; }
+
+  set position(read) {
+    this.#read = {...read};
     this.#draw();
   }
 

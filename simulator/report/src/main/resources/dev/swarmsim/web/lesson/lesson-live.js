@@ -4,6 +4,7 @@
 /** @import {State} from "./state.js" */
 /** @import {Button} from "./lesson-panel.js" */
 import {lessonAfter} from "../course/map.js";
+import {host} from "../live/host.js";
 import {Director} from "./director.js";
 import {LessonPicker} from "./lesson-picker.js";
 
@@ -79,6 +80,8 @@ class LiveLesson {
     this.#state = state;
     const paused = this.#feed.speed === 0 && state?.phase === "task" && !!state.task?.goal && !state.mistake;
     this.#director.show(state, paused ? "Time is paused. Press Play to let the cluster react." : "");
+    if (host.lessonPosition) this.#director.position = host.lessonPosition;
+    host.lessonPosition = null;
     // The branch bar follows the panel.
     this.#page.player.draw();
   }

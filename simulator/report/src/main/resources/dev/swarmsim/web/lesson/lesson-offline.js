@@ -7,6 +7,7 @@
 import {lessonAfter} from "../course/map.js";
 import {factsOf} from "../model/facts.js";
 import {Player, titleOf} from "../player/player.js";
+import {LiveHandover} from "../site/handover.js";
 import {html, toggleTheme} from "../ui/dom.js";
 import {withTerms} from "../ui/glossary.js";
 import {openMenu} from "../ui/menu.js";
@@ -17,7 +18,7 @@ import {RecordedLesson} from "./recorded-lesson.js";
 /** @param {string} id */
 const element = id => /** @type {HTMLElement} */ (document.getElementById(id));
 
-/** @type {Runs & {course: Chapter[]}} */
+/** @type {Runs & {course: Chapter[], live: boolean}} */
 const data = JSON.parse(element("data").textContent ?? "");
 const lesson = new RecordedLesson(data);
 const player = new Player(element("player"));
@@ -33,6 +34,8 @@ const director = new Director(player, element("panel"), {
   leavePresent: () => {},
   endButtons,
 });
+
+const handover = data.live ? new LiveHandover(() => [lesson.state.name, lesson.moves, director.position]) : null;
 
 /** @param {number} number */
 function enter(number) {
@@ -107,7 +110,7 @@ function itemsFor(picked) {
 
 player.onPick((/** @type {Picked} */ picked, /** @type {HTMLElement} */ anchor) => {
   const facts = player.stage.frame ? factsOf(player.stage.frame, picked).map(withTerms) : [];
-  openMenu(anchor, /** @type {any} */ ({title: titleOf(picked, player.stage.frame), facts, items: itemsFor(picked)}));
+  openMenu(anchor, /** @type {any} */ ({title: titleOf(picked, player.stage.frame), facts, items: [...itemsFor(picked), ...handover?.menuItems ?? []]}));
 });
 player.otherStage.onPick = (/** @type {Picked} */ picked, /** @type {HTMLElement} */ anchor) => {
   const {frame} = player.otherStage, index = frame?.machines.findIndex(({name}) => picked.kind === "node" && name === picked.name) ?? -1;
@@ -115,5 +118,6 @@ player.otherStage.onPick = (/** @type {Picked} */ picked, /** @type {HTMLElement
   openMenu(anchor, /** @type {any} */ ({title: titleOf(picked, frame), facts, items: same ? itemsFor({kind: "node", name: same.name}) : []}));
 };
 element("theme").onclick = toggleTheme;
+if (handover) element("theme").before(handover.button);
 if (data.course.length) element("theme").before(html("a", {class: "button", href: "index.html"}, "All lessons"));
 move("");

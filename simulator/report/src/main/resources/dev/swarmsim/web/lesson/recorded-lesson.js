@@ -44,6 +44,12 @@ export class RecordedLesson {
     return this.#moves.findLastIndex(({chosen}) => chosen >= 0) + 1;
   }
 
+  /** All moves so far, as LessonSessions.java repeats them. */
+  get moves() {
+    const steps = this.#moves.map(({chosen, guessed, solved}) => [chosen >= 0 && `choose:${chosen}`, guessed >= 0 && `guess:${guessed}`, solved && "do", "next"]);
+    return steps.flat().filter(Boolean).slice(0, this.#ended ? undefined : -1).join(",");
+  }
+
   get #path() {
     return this.#paths.find(path => this.#moves.every(({chosen}, index) => chosen < 0 || path[index].chosen === chosen)) ?? [];
   }

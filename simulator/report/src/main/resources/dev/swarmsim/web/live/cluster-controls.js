@@ -5,6 +5,7 @@ import {ORCHESTRATORS} from "../orchestrators/table.js";
 import {setText, toggleTheme} from "../ui/dom.js";
 import {capital} from "../ui/format.js";
 import {openMenu} from "../ui/menu.js";
+import {host} from "./host.js";
 import {openScenario, saveScenario} from "./scenario-files.js";
 
 /** @param {string} id */
@@ -33,14 +34,13 @@ export function installClusterControls(page) {
     const frame = /** @type {Frame} */ (page.player.stage.frame), {addManager, clients} = frame.orchestrator;
     const items = [
       addManager && {label: "Add a manager", run: () => addManager(frame, {run: (machine, line) => page.run(clients[0].program, machine, line), notify: text => page.notify(text)})},
-      // A seat of a class starts over from its own menu.
-      location.pathname === "/" && {label: "Start over…", hint: "another size or orchestrator", run() {
+      host.startsClusters && {label: "Start over…", hint: "another size or orchestrator", run() {
         choice.selectedIndex = Math.max(0, ORCHESTRATORS.indexOf(frame.orchestrator));
         nameManagers();
         dialog.showModal();
       }},
-      location.pathname === "/" && {label: "Save as scenario…", hint: "to run, fuzz or shrink it", run: () => saveScenario(page)},
-      location.pathname === "/" && {label: "Open a scenario…", hint: "as a new branch", run: () => openScenario(page)},
+      host.startsClusters && {label: "Save as scenario…", hint: "to run, fuzz or shrink it", run: () => saveScenario(page)},
+      host.startsClusters && {label: "Open a scenario…", hint: "as a new branch", run: () => openScenario(page)},
       {label: "Light or dark", run: toggleTheme},
       element("invitation").hidden && !page.panel?.hasChildNodes() && {label: "Suggest what to try", run: () => page.panels.choose("invitation", true)},
     ];

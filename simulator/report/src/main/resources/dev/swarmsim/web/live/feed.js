@@ -1,5 +1,6 @@
 // The connection to one branch: requests to it, and its growing recording.
 import {Recording} from "../model/recording.js";
+import {host} from "./host.js";
 
 const MIN_POLL_MILLIS = 80;
 const HIDDEN_MILLIS = 500;
@@ -22,9 +23,8 @@ const delay = millis => new Promise(resolve => setTimeout(resolve, millis));
 export async function request(method, path, branch, body, signal) {
   const url = branch === 1 ? path : `${path}${path.includes("?") ? "&" : "?"}branch=${branch}`;
   try {
-    const response = await fetch(url, {method, body, signal, headers: {"X-Status": "body"}});
-    const status = Number(response.headers.get("X-Status") ?? response.status);
-    return {ok: status < 400, status, text: (await response.text()).trimEnd()};
+    const {status, text} = await host.send(method, url, body, signal);
+    return {ok: status < 400, status, text: text.trimEnd()};
   } catch {
     return {ok: false, status: 0, text: LOST};
   }

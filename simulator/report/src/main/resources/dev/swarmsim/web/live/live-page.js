@@ -8,6 +8,7 @@ import {withTerms} from "../ui/glossary.js";
 import {Actions, faultArguments} from "./actions.js";
 import {FastForward} from "./fast-forward.js";
 import {Feed, request} from "./feed.js";
+import {host} from "./host.js";
 import {LivePlayer} from "./live-player.js";
 import {Panels} from "./panels.js";
 import {PartitionPicker} from "./partition-picker.js";
@@ -112,7 +113,7 @@ export class LivePage {
   /** Returns the equivalent command. The command line reaches only the main branch at the root URL. */
   #describe(step) {
     const {state} = this.player.feed, words = step.startsWith("{") ? faultArguments(step) : step;
-    if (this.branch !== MAIN || location.pathname !== "/" || words === step) return `$ ${words}`;
+    if (!host.isServer || this.branch !== MAIN || location.pathname !== "/" || words === step) return `$ ${words}`;
     return `$ ${state.command} fault ${words}${location.port === DEFAULT_PORT ? "" : " --control " + location.host}`;
   }
 
@@ -212,6 +213,7 @@ export class LivePage {
     player.other = null;
     player.update(true);
     if (twin) this.split(true); else this.compare(swapped ? previous : null);
+    if (!host.isServer) return;
     const url = new URL(location);
     if (feed.branch === MAIN) url.searchParams.delete("view"); else url.searchParams.set("view", feed.branch);
     history.replaceState(null, "", url);

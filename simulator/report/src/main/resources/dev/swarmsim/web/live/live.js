@@ -2,6 +2,7 @@
 import {installBranchBar} from "./branch-bar.js";
 import {installClusterControls} from "./cluster-controls.js";
 import {EXTENSIONS} from "./extensions.js";
+import {host} from "./host.js";
 import {installInvitation} from "./invitation.js";
 import {LivePage} from "./live-page.js";
 import {installStory} from "./story-panel.js";
@@ -55,7 +56,7 @@ installClusterControls(page);
 installBranchBar(page);
 await new Promise(loaded => {
   page.onChange(loaded);
-  page.showBranch(Number(new URLSearchParams(location.search).get("view")) || 1);
+  page.showBranch(host.firstBranch);
 });
 document.addEventListener("keydown", onKey);
 document.getElementById("help-button").onclick = showHelp;

@@ -19,12 +19,15 @@ function show(title, text, isScenario) {
   setText(/** @type {HTMLElement} */ (dialog.querySelector("h2")), title);
   setText(/** @type {HTMLElement} */ (dialog.querySelector("pre")), text);
   secrets.disabled = download.disabled = !isScenario;
-  download.onclick = () => {
-    const href = URL.createObjectURL(new Blob([text + "\n"], {type: "application/yaml"}));
-    html("a", {href, download: "experiment.yaml"}).click();
-    URL.revokeObjectURL(href);
-  };
+  download.onclick = () => downloadScenario(text);
   if (!dialog.open) dialog.showModal();
+}
+
+/** @param {string} text without its last line feed */
+export function downloadScenario(text) {
+  const href = URL.createObjectURL(new Blob([text + "\n"], {type: "application/yaml"}));
+  html("a", {href, download: `${/^name: ([\w-]{1,80})$/m.exec(text)?.[1] ?? "scenario"}.yaml`}).click();
+  URL.revokeObjectURL(href);
 }
 
 /** Counts the requests, so that a late response with secrets cannot replace a newer one. */

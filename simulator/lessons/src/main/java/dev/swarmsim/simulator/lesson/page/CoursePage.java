@@ -22,13 +22,19 @@ public final class CoursePage {
    * @param showcase plays the lesson whose recording runs beside the heading
    */
   public static String html(List<LessonScript> lessons, LessonRehearsal showcase) {
+    return html(lessons, showcase, false);
+  }
+
+  /** Returns the front page of a site that may have the files of {@link LiveSite}. */
+  public static String html(List<LessonScript> lessons, LessonRehearsal showcase, boolean live) {
     return page(
         "Docker Swarm and Raft: a course in which you break things",
         "Guess what a cluster will do, break it, and watch. Every picture is a run of a simulator.",
         "course/course-page.css",
         WebFiles.text("course/course-page.html"),
         LessonPage.recorded(showcase, true).put("course", chapters(lessons)),
-        "course/course-page.js");
+        "course/course-page.js",
+        live);
   }
 
   /**
@@ -66,16 +72,22 @@ public final class CoursePage {
         .build();
   }
 
-  /** Returns a page that loads nothing else. Its script finds the data in the element "data". */
+  /** Returns a page that needs no other file. Its script finds the data in the element "data". */
   static String page(
-      String title, String about, String style, String body, JsonObject data, String script) {
+      String title,
+      String about,
+      String style,
+      String body,
+      JsonObject data,
+      String script,
+      boolean live) {
     return """
     <!doctype html>
     <html lang="en">
     <meta charset="utf-8">
     <meta name="viewport" content="width=device-width, initial-scale=1">
     <meta name="color-scheme" content="light dark">
-    <meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; img-src data:">
+    <meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; img-src data:%s">
     <link rel="icon" href="data:,">
     <title>%s</title>
     <meta name="description" content="%s">
@@ -87,11 +99,12 @@ public final class CoursePage {
     </html>
     """
         .formatted(
+            live ? "; frame-src 'self'; worker-src 'self'" : "",
             Html.text(title),
             Html.text(about),
             WebFiles.style(style),
             body,
-            Json.escaped(data.build()),
+            Json.escaped(data.put("live", live).build()),
             WebFiles.script(script));
   }
 }

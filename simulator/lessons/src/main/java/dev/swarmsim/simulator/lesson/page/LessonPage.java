@@ -32,6 +32,11 @@ public final class LessonPage {
    * @param course all lessons of the site
    */
   public static String html(LessonRehearsal rehearsal, List<LessonScript> course) {
+    return html(rehearsal, course, false);
+  }
+
+  /** Returns the page of a lesson on a site that may have the files of {@link LiveSite}. */
+  public static String html(LessonRehearsal rehearsal, List<LessonScript> course, boolean live) {
     LessonScript lesson = rehearsal.lesson();
     boolean drawsRaft = lesson.steps().stream().anyMatch(step -> step.draws(DiagramLayer.RAFT));
     JsonObject data = recorded(rehearsal, drawsRaft).put("course", CoursePage.chapters(course));
@@ -41,7 +46,8 @@ public final class LessonPage {
         "lesson/lesson-page.css",
         WebFiles.text("lesson/lesson-page.html").formatted(Html.text(lesson.title())),
         data,
-        "lesson/lesson-offline.js");
+        "lesson/lesson-offline.js",
+        live);
   }
 
   /**

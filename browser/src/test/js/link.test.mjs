@@ -1,0 +1,61 @@
+// The format of links, without a browser.
+import assert from "node:assert/strict";
+import {readFileSync} from "node:fs";
+import {test} from "node:test";
+import {deflateSync} from "node:zlib";
+
+const source = readFileSync(new URL("../../../../simulator/report/src/main/resources/dev/swarmsim/web/site/link.js", import.meta.url));
+const {MAX_BYTES, MAX_CHARACTERS, readLink, writeLink} = await import(`data:text/javascript;base64,${source.toString("base64")}`);
+
+const LINK = {scenario: "scenario: 1\nname: stored\nabout: Größe ✓\ncluster: {managers: 3}\n", at: 90_000_001, hash: "0123456789abcdef"};
+/** Never change this text: others have stored such links. */
+const VERSION_1 = "v=1&at=90.000001s&hash=0123456789abcdef&scenario=eJwrTk7NSyzKzLdSMOTKS8xNtVIoLskvSk3hSkzKLy2xUnAvOrzt8PxUhUdzJnMl55QWl6QWWSlU5ybmJaanFhVbKRjXcgEAXCIZYg";
+const SHIPPED = [{name: "drain", text: "its text"}];
+
+/** @param {string | Buffer} content */
+const linkOf = content => `v=1&scenario=${deflateSync(content).toString("base64url")}`;
+
+test("a link of version 1 opens whole", async () => {
+  assert.deepEqual(await readLink(VERSION_1, []), LINK);
+});
+
+test("a link keeps its text, and its time to the microsecond", async () => {
+  for (const at of [0, 1, 1_100_000, 86_399_999_999]) assert.deepEqual(await readLink(await writeLink({...LINK, at}), []), {...LINK, at});
+});
+
+test("a link opens after a mail program has escaped or wrapped it", async () => {
+  for (const changed of [VERSION_1.replaceAll("&", "&amp;"), encodeURIComponent(VERSION_1), VERSION_1.replace(/.{72}/g, "$&%0D%0A")]) {
+    assert.deepEqual(await readLink(changed, []), LINK);
+  }
+});
+
+test("a link that is cut off anywhere is rejected", async () => {
+  for (let length = 0; length < VERSION_1.length; length++) {
+    await assert.rejects(readLink(VERSION_1.slice(0, length), []), /cut off|no version/, `at ${length}`);
+  }
+});
+
+test("a link may name a shipped scenario", async () => {
+  assert.deepEqual(await readLink("v=1&name=drain&at=1m30s", SHIPPED), {scenario: "its text", at: 90e6, hash: undefined});
+});
+
+test("the size is limited before and after unpacking", async () => {
+  assert.equal((await readLink(linkOf("#".repeat(MAX_BYTES)), [])).scenario.length, MAX_BYTES);
+  for (const link of [linkOf("#".repeat(MAX_BYTES + 1)), linkOf(Buffer.alloc(64 << 20)), "v=1&scenario=".padEnd(MAX_CHARACTERS + 1, "A")]) {
+    await assert.rejects(readLink(link, []), /at most 100,000 characters/);
+  }
+  await assert.rejects(writeLink({...LINK, scenario: "#".repeat(MAX_BYTES + 1)}), /at most 1 MiB/);
+});
+
+for (const [fragment, message] of [
+  ["v=2&other=1", /version 2/],
+  ["v=1&name=drain&time=5s", /unknown key "time"/],
+  ["v=1&name=drain&at=5s&at=6s", /twice/],
+  ["v=1&name=drain&at=90", /not a duration/],
+  ["v=1&name=drain&at=25h", /24 hours/],
+  ["v=1&name=constructor", /no scenario/],
+  [`${linkOf("text")}&name=drain`, /both/],
+  [linkOf(Buffer.from([0xff])), /damaged/],
+]) {
+  test(`${fragment} is rejected with its reason`, () => assert.rejects(readLink(fragment, SHIPPED), message));
+}

@@ -1,0 +1,159 @@
+// The site as a student uses it, in a real browser. scripts/test-site runs this file.
+/* global document */
+import assert from "node:assert/strict";
+import {after, test} from "node:test";
+import {deflateSync, gzipSync} from "node:zlib";
+import {DrivenBrowser, ENTER} from "./driven-browser.mjs";
+import {readSite, serve} from "./static-server.mjs";
+
+const {SWARMSIM_SITE, SWARMSIM_BROWSER, SWARMSIM_SCREENSHOTS} = process.env;
+const files = readSite(SWARMSIM_SITE), site = await serve(files), browser = await DrivenBrowser.open(SWARMSIM_BROWSER);
+const {click, find, read, run, type} = browser;
+
+after(async () => {
+  site.close();
+  await browser.close();
+});
+
+/** @param {string} name */
+const picture = name => SWARMSIM_SCREENSHOTS && browser.screenshot(`${SWARMSIM_SCREENSHOTS}/${SWARMSIM_BROWSER}-${name}.png`);
+
+/** @type {(scenario: string, fields?: string) => string} */
+const linkTo = (scenario, fields = "") => `${site.url}live.html#v=1${fields}&scenario=${deflateSync(scenario).toString("base64url")}`;
+
+/** @type {(line: string, output?: string) => Promise<void>} */
+async function command(line, output = line) {
+  await type("#docker-line", line + ENTER);
+  await find("#output", output);
+}
+
+/** Makes the first move that each scene offers, up to a scene. @param {string} goal a selector */
+async function learnUntil(goal) {
+  const MOVE = ".lesson-list button, .lesson-buttons > :first-child";
+  do await Promise.all([find(`${goal}, ${MOVE}`), run(() => new Promise(globalThis.requestAnimationFrame))]);
+  while (await run((goal, move) => {
+    if (document.querySelector(goal)) return false;
+    // A move takes a while, and must not be made twice.
+    const button = document.querySelector(move), scene = document.querySelector(".lesson").outerHTML;
+    if (scene !== document.body.dataset.leftScene || button?.dataset.move === "skip") button?.click();
+    document.body.dataset.leftScene = scene;
+    return true;
+  }, goal, MOVE));
+}
+
+test("a lesson continues on a running cluster where its recording stands, and the student can leave its path", async () => {
+  await browser.go(`${site.url}quorum-loss.html`);
+  await learnUntil('.lesson[data-step="2"][data-scene="result"]');
+  const sentence = await read(".lesson-remark");
+  await find("#go-live");
+  await picture("recorded");
+  await click("#go-live");
+  await browser.enterFrame("#live-lesson");
+  await find('.lesson[data-step="2"][data-scene="result"] .lesson-remark', sentence);
+
+  await learnUntil('.lesson[data-step="4"][data-scene="task"]');
+  await type("#docker-line", `crash w1${ENTER}`);
+  await find('.lesson[data-scene="mistake"]');
+  await picture("left-path");
+  await learnUntil('.lesson[data-scene="end"]');
+  await find(".lesson-summary", "Right guesses");
+});
+
+test("an experiment becomes a link, whose receiver sees the same run in a frame of another site and goes on", async t => {
+  await browser.go(`${site.url}live.html`);
+  await find("#share");
+  await click("button", "Start a website");
+  await find("#output", "converged");
+  await command("crash m2");
+  await command("crash m3");
+  await find(".stage-room", "candidate");
+  await command("node ls", "Error response from daemon");
+  await picture("experiment");
+  await click("#share");
+  const frame = await read(".copyable + .copyable input");
+  assert.doesNotMatch(await read("#share-dialog"), /differs|left out/);
+  await picture("share");
+
+  const teacher = await serve(new Map([["index.html", gzipSync(`<!doctype html><link rel="icon" href="data:,"><h1>Homework</h1>${frame}`)]]));
+  t.after(teacher.close);
+  await browser.go(teacher.url);
+  await browser.enterFrame("iframe");
+  await find("#link-banner", "This is the shared run");
+  await find(".stage-sentence", "uorum");
+  await picture("embedded");
+  await click('[data-time="toggle"]');
+  await click('[data-panel="terminal"][aria-pressed="false"]');
+  await command("restart all");
+  await find(".stage-sentence", "is the leader");
+  await command("service ls", "replicated");
+  assert.deepEqual(site.missing, []);
+});
+
+test("Kubernetes runs from a link, takes commands, and goes back in time", async () => {
+  await browser.go(`${site.url}live.html#v=1&name=k8s-leader-lost&at=60s`);
+  await find("#link-banner", "This is the scenario at 1:00");
+  await click('[data-time="back"]');
+  await click("#branch-here");
+  await find("#branches [aria-pressed=true]", "Branch 3");
+  await click('[data-time="toggle"]');
+  await type("body", "/");
+  await command("get nodes", "control-plane");
+  await picture("kubernetes");
+});
+
+test("the editor marks an error at its line as plain text, and checks a scenario as the program does", async () => {
+  await browser.go(linkTo("scenario: 1\nname: wrong\ncluster: {managers: 3}\nsteps:\n  - {at: 5s, crash: <img src=x>}\n"));
+  await click("#editor li button", "Line 5");
+  assert.equal(await read("#editor mark"), "5");
+  assert.equal(await run(() => document.images.length), 0);
+  await picture("editor");
+
+  await run(select => {
+    select.value = "quorum-loss";
+    select.dispatchEvent(new Event("change"));
+  }, await find("#editor select"));
+  await click("#editor button", "Check");
+  await find("#editor", "passes: 15 of 15 checks held. Trace hash: bd039c0dd47a505c");
+  await click("#editor button", "Play");
+  await find("#log", "web");
+});
+
+test("a link of another run says so, and a long run can be stopped", async () => {
+  const follow = url => run(url => { document.location = url; }, url);
+  await browser.go(`${site.url}live.html#v=1&name=drain&at=5s&hash=0123456789abcdef`);
+  await find("#link-banner", "not exactly the run that was shared");
+  await follow(linkTo("some text").slice(0, -3));
+  await find("#link-banner", "cut off");
+
+  await follow(`${site.url}live.html#v=1&name=drain&at=24h`);
+  await click("#link-banner button", "Stop");
+  await find("#link-banner", "Stopped before");
+
+  await follow(linkTo("{scenario: 1, name: huge, cluster: {managers: 3, workers: 400}, steps: [{at: 1s, docker: service create --replicas 50000 nginx}]}", "&at=1h"));
+  await click("#worker-banner button", "End the simulation");
+  await find("#worker-banner button", "Start over");
+  await picture("ended");
+});
+
+test("without the simulator the recording stays, and the page says why", async t => {
+  const broken = await serve(new Map([...files].filter(([path]) => path !== "simulator.js")));
+  t.after(broken.close);
+  await browser.go(`${broken.url}first-minute.html`);
+  await find("#recording-only", "The simulator cannot run");
+  await learnUntil('.lesson[data-scene="result"]');
+  await picture("fallback");
+});
+
+test("after one visit to the front page, the site works without its server", async t => {
+  const once = await serve(files);
+  t.after(once.close);
+  await browser.go(once.url);
+  await find("html[data-offline]");
+  once.close();
+
+  await browser.go(once.url);
+  await click("a", "Start with the first minute");
+  await click("#go-live");
+  await browser.enterFrame("#live-lesson");
+  await find(".lesson");
+});

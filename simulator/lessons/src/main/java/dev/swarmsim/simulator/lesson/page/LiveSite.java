@@ -1,0 +1,122 @@
+package dev.swarmsim.simulator.lesson.page;
+
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.lesson.LessonScript;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.report.WebFiles;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.text.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Builds what the course's site needs around the compiled simulator: the live page with its
+ * modules, and the service worker that keeps the site for offline use. All addresses in them are
+ * relative.
+ */
+public final class LiveSite {
+  /** The cluster that the live page starts with. */
+  public static final String MAIN = "{scenario: 1, name: main, cluster: {managers: 3, workers: 2}}";
+
+  private static final String POLICY =
+      "default-src 'none'; script-src 'self'; style-src 'self'; img-src data:; base-uri 'none';"
+          + " form-action 'none'";
+
+  private LiveSite() {}
+
+  /**
+   * Returns {@code live.html} and the files that it loads, by their paths.
+   *
+   * @param scenarios the texts of the shipped scenarios, by name
+   */
+  public static SortedMap<String, String> files(
+      List<LessonScript> lessons, Map<String, String> scenarios) throws ScenarioException {
+    var files = new TreeMap<String, String>();
+    var head = new StringBuilder("<link rel=\"stylesheet\" href=\"web/site/live-site.css\">\n");
+    head.append(script("site/connection.js")).append(script("site/site.js"));
+    for (String path : WebFiles.neededBy(head + WebFiles.text("live/live.html"))) {
+      files.put("web/" + path, WebFiles.text(path));
+    }
+    files.put("web/site/worker.js", WebFiles.text("site/worker.js"));
+    // site.js imports the server's entry point late, and its imports would be found level by level.
+    for (String path : files.keySet()) {
+      if (path.matches("web/(live|lesson)/.*\\.js")) {
+        head.append("<link rel=\"modulepreload\" href=\"").append(path).append("\">\n");
+      }
+    }
+
+    String page = WebFiles.text("live/live.html");
+    page =
+        replace(
+            page,
+            "<title>",
+            "<meta http-equiv=\"Content-Security-Policy\" content=\"" + POLICY + "\">\n<title>");
+    page = replace(page, script("live/live.js"), head.toString());
+    page =
+        replace(
+            page,
+            "Connecting…",
+            "Loading the simulator…<br><small>It needs a web server, and a recent"
+                + " browser.</small>");
+    page =
+        replace(
+            page,
+            "</body>",
+            "<script id=\"data\" type=\"application/json\">"
+                + data(lessons, scenarios)
+                + "</script>\n</body>");
+    files.put("live.html", page);
+    return files;
+  }
+
+  /**
+   * Returns {@code service-worker.js}.
+   *
+   * @param files the texts of all other files of the site, by their paths
+   */
+  public static String serviceWorker(Map<String, String> files) {
+    // A browser stores the site again when this script changes.
+    Map<String, Object> site =
+        new JsonObject()
+            .put("version", Integer.toHexString(files.hashCode()))
+            .put("files", List.copyOf(files.keySet()))
+            .build();
+    return replace(
+        WebFiles.text("site/service-worker.js"), "{version: \"\", files: []}", Json.compact(site));
+  }
+
+  private static String data(List<LessonScript> lessons, Map<String, String> scenarios)
+      throws ScenarioException {
+    SimStage stage =
+        Orchestrators.open(Orchestrators.parser().read("main", MAIN), RunSettings.DEFAULT, 0);
+    var preview = new DiagramRecorder(0);
+    stage.watchedBy(preview);
+    var shipped = new ArrayList<Object>();
+    scenarios.forEach(
+        (name, text) -> shipped.add(new JsonObject().put("name", name).put("text", text).build()));
+    return Json.escaped(
+        new JsonObject()
+            .put("main", MAIN)
+            .put("preview", preview.after(0).build())
+            .put("course", CoursePage.chapters(lessons))
+            .put("scenarios", shipped)
+            .build());
+  }
+
+  private static String script(String path) {
+    return "<script type=\"module\" src=\"web/" + path + "\"></script>\n";
+  }
+
+  private static String replace(String text, String part, String replacement) {
+    if (!text.contains(part)) {
+      throw new IllegalStateException("a file of the live page lacks " + part);
+    }
+    return text.replace(part, replacement);
+  }
+}

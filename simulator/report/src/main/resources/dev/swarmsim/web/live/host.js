@@ -1,0 +1,35 @@
+// What runs the worlds of the live page: a server, unless site/site.js puts its Web Worker here.
+
+/** @typedef {{status: number, text: string}} HostReply */
+
+export const host = {
+  /** Whether the worlds outlast the page, and the command line can reach them. */
+  isServer: true,
+
+  /** Whether the user may start other clusters. A seat of a class starts over from its own menu. */
+  startsClusters: location.pathname === "/",
+
+  /**
+   * Rejects without a connection.
+   *
+   * @param {string} method
+   * @param {string} url relative to the page
+   * @param {string} [body]
+   * @param {AbortSignal} [signal]
+   * @returns {Promise<HostReply>}
+   */
+  async send(method, url, body, signal) {
+    const response = await fetch(url, {method, body, signal, headers: {"X-Status": "body"}});
+    return {status: Number(response.headers.get("X-Status") ?? response.status), text: await response.text()};
+  },
+
+  /** The branch that the page shows first. */
+  firstBranch: Number(new URLSearchParams(location.search).get("view")) || 1,
+
+  /**
+   * How far the learner has read the first lesson's step already, in its recording.
+   *
+   * @type {import("../lesson/director.js").Position | null}
+   */
+  lessonPosition: null,
+};

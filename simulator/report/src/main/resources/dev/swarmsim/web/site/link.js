@@ -1,0 +1,110 @@
+// The format of a link: a scenario and a time in the fragment of an address. docs/reference/links.md describes it.
+// Links are stored by others, so every version must stay readable. They are also untrusted input.
+
+/**
+ * @typedef {object} Link
+ * @property {string} scenario its text
+ * @property {number} [at] virtual microseconds
+ * @property {string} [hash] the trace hash at that time
+ */
+
+const VERSION = 1;
+const KEYS = ["v", "at", "hash", "name", "scenario"];
+export const MAX_CHARACTERS = 100_000;
+export const MAX_BYTES = 1 << 20;
+const MAX_MICROS = 24 * 3600e6;
+const UNITS = {us: 1, ms: 1e3, s: 1e6, m: 60e6, h: 3600e6};
+/** Deflate grows by about 1,000 times at most, so one piece cannot go far past the limit. */
+const PIECE_BYTES = 1024;
+
+const TOO_LONG = "A link has at most 100,000 characters, and its scenario at most 1 MiB. Share the scenario as a file instead.";
+const TOO_LATE = "The time of a link is at most 24 hours.";
+const DAMAGED = "It is cut off or damaged. Some programs shorten long addresses, so ask for it again, or for the scenario as a file.";
+
+/**
+ * Returns the fragment, without its "#". The scenario comes last, so that its checksum reveals a link that was cut off.
+ *
+ * @param {Required<Link>} link
+ */
+export async function writeLink({scenario, at, hash}) {
+  const plain = new Blob([scenario]);
+  const packed = new Uint8Array(await new Response(plain.stream().pipeThrough(new CompressionStream("deflate"))).arrayBuffer());
+  const base64 = btoa(Array.from(packed, byte => String.fromCharCode(byte)).join(""));
+  const fragment = `v=${VERSION}&at=${at / UNITS.s}s&hash=${hash}&scenario=${base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
+  if (plain.size > MAX_BYTES || fragment.length > MAX_CHARACTERS) throw new Error(TOO_LONG);
+  if (at > MAX_MICROS) throw new Error(TOO_LATE);
+  return fragment;
+}
+
+/**
+ * Throws an error for the user if the link is not valid.
+ *
+ * @param {string} fragment without its "#"
+ * @param {{name: string, text: string}[]} shipped the scenarios that a link may name
+ * @returns {Promise<Link>}
+ */
+export async function readLink(fragment, shipped) {
+  if (fragment.length > MAX_CHARACTERS) throw new Error(TOO_LONG);
+  const {at, hash, name, scenario} = fieldsOf(fragment);
+  if (name !== undefined && scenario !== undefined) throw new Error("It has both a name and a scenario. Keep one of them.");
+  if (hash !== undefined && (at === undefined || !/^[0-9a-f]{16}$/.test(hash))) throw new Error(DAMAGED);
+  const text = name === undefined ? await unpack(scenario ?? "") : shipped.find(one => one.name === name)?.text;
+  if (text === undefined) throw new Error(`This site has no scenario ${quoted(name)}.`);
+  return {scenario: text, at: at === undefined ? undefined : microsOf(at), hash};
+}
+
+const quoted = (text = "") => JSON.stringify(text.slice(0, 40));
+
+/**
+ * @param {string} fragment
+ * @returns {Record<string, string | undefined>}
+ */
+function fieldsOf(fragment) {
+  // Mail programs and learning platforms escape the separators, and wrap long lines.
+  const fields = new URLSearchParams(fragment.replace(/&amp;|%26/gi, "&").replace(/%3D/gi, "=").replace(/\s|%20|%0A|%0D/gi, ""));
+  const version = fields.get("v") ?? "";
+  if (!/^[1-9]\d{0,5}$/.test(version)) throw new Error(`It has no version. A link begins with #v=${VERSION}.`);
+  if (Number(version) > VERSION) throw new Error(`It has version ${version}, and this site reads up to version ${VERSION}. Open it on a site with a newer swarmsim.`);
+  for (const key of fields.keys()) {
+    if (!KEYS.includes(key)) throw new Error(`It has the unknown key ${quoted(key)}, and may be cut off. The keys are ${KEYS.join(", ")}.`);
+    if (fields.getAll(key).length > 1) throw new Error(`It has the key "${key}" twice.`);
+  }
+  return Object.fromEntries(fields);
+}
+
+/** @param {string} time as in 1m30.5s */
+function microsOf(time) {
+  const parts = [...time.matchAll(/(\d+(?:\.\d+)?)(us|ms|s|m|h)/gy)];
+  if (!time || parts.map(([whole]) => whole).join("") !== time) throw new Error(`Its time ${quoted(time)} is not a duration such as 90s or 1m30s.`);
+  const micros = Math.round(parts.reduce((sum, [, count, unit]) => sum + Number(count) * UNITS[/** @type {keyof UNITS} */ (unit)], 0));
+  if (micros > MAX_MICROS) throw new Error(TOO_LATE);
+  return micros;
+}
+
+/** @param {string} base64 */
+async function unpack(base64) {
+  const decoder = new TextDecoder("utf-8", {fatal: true});
+  let text = "", bytes = 0;
+  try {
+    const packed = Uint8Array.from(atob(base64.replaceAll("-", "+").replaceAll("_", "/")), character => character.charCodeAt(0));
+    const reader = inPieces(packed).pipeThrough(new DecompressionStream("deflate")).getReader();
+    while (bytes <= MAX_BYTES) {
+      const {done, value} = await reader.read();
+      text += decoder.decode(value, {stream: !done});
+      if (done) break;
+      bytes += value.length;
+    }
+  } catch {
+    throw new Error(DAMAGED);
+  }
+  if (bytes > MAX_BYTES || !text) throw new Error(text ? TOO_LONG : DAMAGED);
+  return text;
+}
+
+/** @param {Uint8Array} bytes */
+function inPieces(bytes) {
+  let offset = 0;
+  return new ReadableStream({pull(stream) {
+    if (offset < bytes.length) stream.enqueue(bytes.slice(offset, offset += PIECE_BYTES)); else stream.close();
+  }});
+}
