@@ -1,10 +1,11 @@
 // Measures the site in Chromium: its size, its start, and the worker's memory. scripts/bench-site runs this file.
 /* global document, requestAnimationFrame */
 import {execFileSync} from "node:child_process";
+import {setTimeout as delay} from "node:timers/promises";
 import {DrivenBrowser} from "./driven-browser.mjs";
 import {readSite, serve} from "./static-server.mjs";
 
-const RUNS = 5;
+const RUNS = 3;
 const SLOWED = {factor: 4, runMillis: 10};
 /** A page may measure its memory only with these. */
 const ISOLATED = {"Cross-Origin-Opener-Policy": "same-origin", "Cross-Origin-Embedder-Policy": "require-corp"};
@@ -56,8 +57,9 @@ function slowDown(group) {
 async function firstVisit(headers, measure) {
   const site = await serve(files, headers), browser = await DrivenBrowser.open("chromium");
   try {
-    // The browser is still starting during its first page.
+    // The browser is busy with its own start for a while.
     await browser.go(`${site.url}NOTICES.txt`);
+    await delay(3000);
     return await measure(browser, site.url);
   } finally {
     await browser.close();

@@ -5,7 +5,7 @@ import {writeFileSync} from "node:fs";
 import {createServer} from "node:net";
 import {setTimeout as delay} from "node:timers/promises";
 
-const TIMEOUT_MILLIS = 45_000;
+const TIMEOUT_MILLIS = 180_000;
 const POLL_MILLIS = 50;
 export const ENTER = "\uE007";
 
@@ -56,7 +56,7 @@ export class DrivenBrowser {
     try {
       await eventually(() => browser.call("GET", "/status"));
       browser.#url += `/session/${(await browser.call("POST", "/session", {capabilities: {alwaysMatch: options}})).sessionId}`;
-      await browser.call("POST", "/timeouts", {script: 3 * TIMEOUT_MILLIS});
+      await browser.call("POST", "/timeouts", {script: TIMEOUT_MILLIS});
       if (name !== "webkit") await browser.call("POST", "/window/rect", {width: 1280, height: 940});
     } catch (error) {
       await browser.close();

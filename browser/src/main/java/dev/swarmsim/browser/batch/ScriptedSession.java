@@ -6,9 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A worker's session whose real clock moves only between requests, so that its responses repeat.
- */
+/** A worker's session with a scripted real clock, so that its responses repeat. */
 final class ScriptedSession {
   private final WorkerSession session;
   private final List<String> responses = new ArrayList<>();
@@ -30,7 +28,8 @@ final class ScriptedSession {
 
   private void takeTurns() {
     while (session.turn() == 0) {
-      // More work is due.
+      // An event at the present time runs only once the clock has moved.
+      realNanos++;
     }
   }
 }

@@ -4,8 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.archive.FileContent;
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
+import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.lesson.Course;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.text.json.Json;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -81,11 +85,15 @@ class SameAsJvmTest {
   }
 
   static IntStream swarmSeeds() {
-    return IntStream.rangeClosed(1, ALL ? 200 : 1);
+    return IntStream.rangeClosed(1, ALL ? 200 : 2);
   }
 
   static IntStream kubernetesSeeds() {
-    return IntStream.rangeClosed(1, ALL ? 100 : 0);
+    return IntStream.rangeClosed(1, ALL ? 100 : 1);
+  }
+
+  static IntStream campaignSeeds() {
+    return IntStream.rangeClosed(1, ALL ? 3 : 0);
   }
 
   private static List<String> names(Path directory, String extension) throws IOException {
@@ -114,15 +122,36 @@ class SameAsJvmTest {
 
   @ParameterizedTest
   @MethodSource("swarmSeeds")
-  void randomSwarmRunsAlike(int seed) {
-    assertContains("trace=", both.execute("run", DefaultCampaign.text(), Integer.toString(seed)));
+  void randomSwarmRunsAlike(int seed) throws ScenarioException {
+    assertContains("trace=", both.execute("run", shortRun(DefaultCampaign.text(), seed)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("kubernetesSeeds")
+  void randomKubernetesRunsAlike(int seed) throws ScenarioException {
+    assertContains("trace=", both.execute("run", shortRun(DefaultCampaign.kubernetesText(), seed)));
+  }
+
+  /**
+   * Draws a campaign's faults and commands for 35 seconds, since its whole runs would take an hour.
+   */
+  private static String shortRun(String campaign, int seed) throws ScenarioException {
+    String text =
+        campaign
+            .replaceFirst("during: .*", "during: 8s..22s")
+            .replaceFirst("operations: .*", "operations: 2..8")
+            .replaceAll("for: (log:)?\\w+\\.\\.\\w+", "for: 1s..12s")
+            .replaceFirst("(?s)liveness: .*", "ends: 35s");
+    return ScenarioWriter.write(
+        ScenarioGenerator.concrete(Orchestrators.parser().read("short", text), seed));
   }
 
   @ParameterizedTest(allowZeroInvocations = true)
-  @MethodSource("kubernetesSeeds")
-  void randomKubernetesRunsAlike(int seed) {
-    assertContains(
-        "trace=", both.execute("run", DefaultCampaign.kubernetesText(), Integer.toString(seed)));
+  @MethodSource("campaignSeeds")
+  void wholeCampaignsDrawAndRunAlike(int seed) {
+    for (String campaign : List.of(DefaultCampaign.text(), DefaultCampaign.kubernetesText())) {
+      assertContains("trace=", both.execute("run", campaign, Integer.toString(seed)));
+    }
   }
 
   @ParameterizedTest

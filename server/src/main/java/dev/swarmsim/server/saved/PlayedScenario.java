@@ -28,11 +28,15 @@ public record PlayedScenario(ScenarioSpec scenario, long beginsNanos, List<Strin
     var notes = new ArrayList<String>();
     notes.add("The page plays the steps, and swarmsim run checks the expectations.");
     if (!scenario.workload().isEmpty() || scenario.liveness().isPresent()) {
-      notes.add("The page leaves out the keys workload and liveness.");
+      notes.add(
+          "The page leaves out the keys workload and liveness, so its events differ from those of a"
+              + " run.");
     }
 
     var steps = new ArrayList<>(scenario.steps());
-    steps.removeIf(step -> step.action() instanceof Action.Skip);
+    if (steps.removeIf(step -> step.action() instanceof Action.Skip)) {
+      notes.add("The page plays the time that the step skip leaves out.");
+    }
     long leadNanos = afterBoot ? bootLeadNanos(scenario) : 0;
     boolean shifts = leadNanos > 0 && steps.stream().allMatch(step -> step.atNanos() >= leadNanos);
     if (shifts) {

@@ -21,6 +21,7 @@ import {ShareDialog} from "./share.js";
  * @property {string} main the scenario of the main cluster
  * @property {any} preview a recording of its first frame
  * @property {Chapter[]} course
+ * @property {string[]} lateModules those that the page needs only once the simulator has loaded
  * @property {{name: string, text: string}[]} scenarios
  */
 
@@ -125,3 +126,4 @@ const handover = {
 };
 
 if (inLesson) Object.assign(window, {handover}); else openAlone();
+document.head.append(...site.lateModules.map(href => html("link", {rel: "modulepreload", href})));

@@ -38,18 +38,18 @@ public final class LiveSite {
   public static SortedMap<String, String> files(
       List<LessonScript> lessons, Map<String, String> scenarios) throws ScenarioException {
     var files = new TreeMap<String, String>();
-    var head = new StringBuilder("<link rel=\"stylesheet\" href=\"web/site/live-site.css\">\n");
-    head.append(script("site/connection.js")).append(script("site/site.js"));
+    String head =
+        "<link rel=\"stylesheet\" href=\"web/site/live-site.css\">\n"
+            + script("site/connection.js")
+            + script("site/site.js");
     for (String path : WebFiles.neededBy(head + WebFiles.text("live/live.html"))) {
       files.put("web/" + path, WebFiles.text(path));
     }
     files.put("web/site/worker.js", WebFiles.text("site/worker.js"));
-    // site.js imports the server's entry point late, and its imports would be found level by level.
-    for (String path : files.keySet()) {
-      if (path.matches("web/(live|lesson)/.*\\.js")) {
-        head.append("<link rel=\"modulepreload\" href=\"").append(path).append("\">\n");
-      }
-    }
+    List<String> late =
+        files.keySet().stream()
+            .filter(path -> path.matches("web/(live|lesson|course|class)/.*\\.js"))
+            .toList();
 
     String page = WebFiles.text("live/live.html");
     page =
@@ -57,7 +57,7 @@ public final class LiveSite {
             page,
             "<title>",
             "<meta http-equiv=\"Content-Security-Policy\" content=\"" + POLICY + "\">\n<title>");
-    page = replace(page, script("live/live.js"), head.toString());
+    page = replace(page, script("live/live.js"), head);
     page =
         replace(
             page,
@@ -69,7 +69,7 @@ public final class LiveSite {
             page,
             "</body>",
             "<script id=\"data\" type=\"application/json\">"
-                + data(lessons, scenarios)
+                + data(lessons, scenarios, late)
                 + "</script>\n</body>");
     files.put("live.html", page);
     return files;
@@ -91,7 +91,8 @@ public final class LiveSite {
         WebFiles.text("site/service-worker.js"), "{version: \"\", files: []}", Json.compact(site));
   }
 
-  private static String data(List<LessonScript> lessons, Map<String, String> scenarios)
+  private static String data(
+      List<LessonScript> lessons, Map<String, String> scenarios, List<String> lateModules)
       throws ScenarioException {
     SimStage stage =
         Orchestrators.open(Orchestrators.parser().read("main", MAIN), RunSettings.DEFAULT, 0);
@@ -103,6 +104,7 @@ public final class LiveSite {
     return Json.escaped(
         new JsonObject()
             .put("main", MAIN)
+            .put("lateModules", lateModules)
             .put("preview", preview.after(0).build())
             .put("course", CoursePage.chapters(lessons))
             .put("scenarios", shipped)
