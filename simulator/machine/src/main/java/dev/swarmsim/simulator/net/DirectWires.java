@@ -3,8 +3,6 @@ package dev.swarmsim.simulator.net;
 import dev.swarmsim.raft.transport.LinkConfig;
 import dev.swarmsim.raft.transport.Transport;
 import dev.swarmsim.raft.transport.WireCodec;
-import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Fast wires for campaigns over many seeds, which pass messages as objects without Netty or
@@ -51,12 +49,5 @@ public final class DirectWires implements ProcessWires {
       process.execute(transport::listen);
     }
     return transport;
-  }
-
-  @Override
-  public <M> Optional<Supplier<M>> datagram(M message, WireCodec<M> codec) {
-    return ((DatagramMessage) message).fitsInto(Datagrams.MAX_BYTES)
-        ? Optional.of(() -> message)
-        : Optional.empty();
   }
 }

@@ -30,11 +30,15 @@ public interface ProcessWires extends Wires {
       Transport.Listener<M> listener);
 
   /**
-   * Packs a {@link DatagramMessage}.
+   * Packs a {@link DatagramMessage}. By default, it passes as an object.
    *
    * @return supplies the message at each arrival; empty if it is too large for a datagram
    */
-  <M> Optional<Supplier<M>> datagram(M message, WireCodec<M> codec);
+  default <M> Optional<Supplier<M>> datagram(M message, WireCodec<M> codec) {
+    return ((DatagramMessage) message).fitsInto(Datagrams.MAX_BYTES)
+        ? Optional.of(() -> message)
+        : Optional.empty();
+  }
 
   /** Kills one process: its connections are reset, and new ones to its ports are rejected. */
   default void killProcess(NodeGate process) {
