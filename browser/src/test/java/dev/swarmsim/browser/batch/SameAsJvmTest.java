@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * the request "run" by "trace".
  */
 class SameAsJvmTest {
-  private static final boolean ALL = "all".equals(System.getProperty("browser.compare"));
+  static final boolean ALL = "all".equals(System.getProperty("browser.compare"));
   private static final Path SCENARIOS = Path.of("../scenarios");
   private static final String SWARM =
       "{scenario: 1, name: small, cluster: {managers: 1, workers: 1}}";
@@ -73,7 +73,7 @@ class SameAsJvmTest {
   }
 
   static List<String> lessons() {
-    return ALL ? Course.names() : List.of("first-minute", "one-commit", "lost-quorum-in-both");
+    return ALL ? Course.names() : List.of("first-minute", "one-commit");
   }
 
   static List<String> dockerCases() throws IOException {

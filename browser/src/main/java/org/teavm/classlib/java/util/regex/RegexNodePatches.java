@@ -51,18 +51,24 @@ final class RegexNodePatches {
     }
   }
 
-  /** TeaVM's {@code (?<!x)} looks before the region. */
+  /**
+   * TeaVM's {@code (?<!x)} looks before the region, and tries every earlier position, which takes
+   * quadratic time.
+   */
   @Patch("java.util.regex.NegativeLookBehind")
   abstract static class BoundedLookBehind extends TJointSet {
     @Override
     public int matches(int index, CharSequence text, TMatchResultImpl match) {
-      match.setConsumed(groupIndex, index);
-      for (TAbstractSet child : children) {
-        if (child.findBack(match.getLeftBound(), index, text, match) >= 0) {
-          return -1;
-        }
-      }
-      return next.matches(index, text, match);
+      return TLookBehind.endsAt(this, index, text, match) ? -1 : next.matches(index, text, match);
+    }
+  }
+
+  /** TeaVM's {@code (?<=x)} takes quadratic time too. */
+  @Patch("java.util.regex.PositiveLookBehind")
+  abstract static class BoundedPositiveLookBehind extends TJointSet {
+    @Override
+    public int matches(int index, CharSequence text, TMatchResultImpl match) {
+      return TLookBehind.endsAt(this, index, text, match) ? next.matches(index, text, match) : -1;
     }
   }
 
