@@ -68,6 +68,7 @@ test("an experiment becomes a link, whose receiver sees the same run in a frame 
   await command("crash m3");
   await find(".stage-room", "candidate");
   await command("node ls", "Error response from daemon");
+  await command("explain elections", "term 3");
   await picture("experiment");
   await click("#share");
   const frame = await read(".copyable + .copyable input");

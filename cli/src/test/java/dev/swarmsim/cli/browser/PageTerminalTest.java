@@ -60,6 +60,21 @@ class PageTerminalTest {
   }
 
   @Test
+  void itExplainsASubjectUnlessTheLineNamesAProgram() throws Exception {
+    try (var page = new ServedPage(THREE, SEED, Browser.WIDE)) {
+      page.createService(2);
+      run(page, "./swarmsim live explain web.1");
+      page.browser.awaitText("#output", "Why? web.1");
+      assertEquals(List.of(), texts(page.browser, "#output .error"));
+
+      run(page, "explain");
+      page.browser.awaitText("#output", "Say what to explain");
+      run(page, "docker explain web.1");
+      page.browser.awaitText("#output", "unknown command");
+    }
+  }
+
+  @Test
   void itKnowsEveryFault() throws Exception {
     try (var page = new ServedPage("managers: 1", SEED, Browser.WIDE)) {
       List<String> faults = FaultCatalogue.kinds().stream().map(FaultKind::name).toList();

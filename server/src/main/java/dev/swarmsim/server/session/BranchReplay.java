@@ -80,7 +80,7 @@ final class BranchReplay implements JournalReplayer.Comparison {
       replayer.replay(() -> System.nanoTime() - started > TimeUnit.SECONDS.toNanos(MAX_SECONDS));
     } catch (CancellationException slow) {
       throw new IllegalArgumentException(
-          "cannot %s: the replay takes more than %s s; use %s"
+          "cannot %s: the replay takes more than %s s; with the installed program, use %s"
               .formatted(purpose.verb, MAX_SECONDS, purpose.alternative),
           slow);
     }

@@ -19,6 +19,13 @@ export function classify(typed, usual) {
 }
 
 /**
+ * Returns what a line such as "explain web.1" asks about, or undefined for another line.
+ *
+ * @param {string} typed
+ */
+export const explainedBy = typed => /^(?:\$ +)?(?:(?:\.\/)?swarmsim +)?(?:live +)?explain(?: +|$)(.*)/i.exec(typed)?.[1];
+
+/**
  * Returns the words that can follow some others.
  *
  * @param {string[]} words
@@ -28,9 +35,10 @@ function nextWords(words, state) {
   const {machines, workloads, orchestrator: {clients}} = state, [first] = words, usual = clients.at(0);
   const named = clients.find(({program}) => program === first);
   if (named) return named.nextWords(words.slice(1), state);
-  if (!first) return usual ? [...usual.nextWords([], state), usual.program, ...FAULTS] : FAULTS;
-  if (!FAULTS.includes(first)) return usual?.nextWords(words, state) ?? [];
+  if (!first) return usual ? [...usual.nextWords([], state), usual.program, ...FAULTS, "explain"] : FAULTS;
   const units = machines.flatMap(machine => machine.units);
+  if (first === "explain") return ["elections", ...[...workloads, ...units].map(({name}) => name)];
+  if (!FAULTS.includes(first)) return usual?.nextWords(words, state) ?? [];
   const targets = ["die", "unhealthy", "hang"].includes(first) ? [...workloads, ...units] : [...machines, {name: "leader"}, ...first === "kill" ? units : []];
   return targets.map(({name}) => name);
 }

@@ -24,7 +24,7 @@ export class LivePage {
   panel = document.getElementById("panel");
   header = document.getElementById("header-slot");
   player = new LivePlayer(document.getElementById("player"), text => this.notify(text));
-  terminal = new Terminal((node, line, program) => this.run(program, node, line), line => this.step(line), () => this.player.draw());
+  terminal = new Terminal((node, line, program) => this.run(program, node, line), line => this.step(line), subject => this.explain(subject), () => this.player.draw());
   partition = new PartitionPicker(this);
   panels = new Panels(this);
   #fastForward = new FastForward(this.player, this.terminal);

@@ -3,7 +3,7 @@
 import {ensure} from "../model/recording.js";
 import {outputView} from "../ui/docker-output.js";
 import {differs, html, setChildren, setText} from "../ui/dom.js";
-import {classify, complete} from "./completion.js";
+import {classify, complete, explainedBy} from "./completion.js";
 
 /** @typedef {{ok: boolean, status: number, text: string}} Reply */
 
@@ -35,9 +35,10 @@ export class Terminal {
   /**
    * @param {(node: string, line: string, program: string) => unknown} command runs a command
    * @param {(line: string) => unknown} fault runs a fault
+   * @param {(subject: string) => unknown} explain prints an explanation
    * @param {() => void} onOutput called before output is scrolled into view
    */
-  constructor(command, fault, onOutput) {
+  constructor(command, fault, explain, onOutput) {
     this.#onOutput = onOutput;
     this.#command = command;
     this.#node.onchange = () => { this.#nodeChosen = true; };
@@ -50,7 +51,10 @@ export class Terminal {
       this.#drawSuggestions();
       if (!line) return;
       this.#remember(typed);
+      const subject = explainedBy(typed);
       if (line === "clear") this.#transcript.replaceChildren();
+      else if (subject === "") this.print(typed, "", "Say what to explain, as in: explain elections");
+      else if (subject) explain(subject);
       else if (isFault) fault(line);
       else command(this.#node.value, line, program);
     };

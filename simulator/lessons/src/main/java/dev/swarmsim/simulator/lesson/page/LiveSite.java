@@ -62,8 +62,8 @@ public final class LiveSite {
         replace(
             page,
             "Connecting…",
-            "Loading the simulator…<br><small>It needs a web server, and a recent"
-                + " browser.</small>");
+            "Loading the simulator…<br><small>It needs a web server, and a recent browser. A frame"
+                + " with a sandbox must allow scripts and the same origin.</small>");
     page =
         replace(
             page,
