@@ -100,7 +100,41 @@ final class TextProbes {
     return IntStream.rangeClosed(0, match.groupCount()).mapToObj(match::group).toList();
   }
 
+  /** Counts how often a pattern reads a character of a long text. */
+  private static final class CountingText implements CharSequence {
+    private final String text = "some words ".repeat(200);
+    private int reads;
+
+    boolean isSearchedInLinearTimeBy(String regex) {
+      return !Pattern.compile(regex).matcher(this).find() && reads < 30 * length();
+    }
+
+    @Override
+    public char charAt(int index) {
+      reads++;
+      return text.charAt(index);
+    }
+
+    @Override
+    public int length() {
+      return text.length();
+    }
+
+    @Override
+    public CharSequence subSequence(int start, int end) {
+      return text.substring(start, end);
+    }
+
+    @Override
+    public String toString() {
+      return text;
+    }
+  }
+
   static void fixed(ProbeProgram p) {
+    for (String regex : new String[] {"(?<![\\p{L}'])\\d", "(?<=^x|[,;]|file://)\\w"}) {
+      p.show("look-behind", regex, () -> new CountingText().isSearchedInLinearTimeBy(regex));
+    }
     for (int i = 0; i < 0x180; i++) {
       char c = (char) i;
       p.show(
