@@ -38,7 +38,11 @@ final class CapabilityPageTest {
           Map.entry(Capability.IMPORT, "`from` in `cluster`"),
           Map.entry(Capability.PLATFORMS, "`platform`, `platforms`"),
           Map.entry(Capability.DATAGRAMS, "`model` in `network`"),
-          Map.entry(Capability.TIMING_SETTINGS, "`settings` other than `snapshot-every`"),
+          Map.entry(
+              Capability.TIMING_SETTINGS,
+              "`settings` other than `snapshot-every`, `pre-vote` and those of etcd"),
+          Map.entry(
+              Capability.ETCD_TOOLS, "`heartbeat-interval` and `election-timeout` in `settings`"),
           Map.entry(Capability.TWIN, "the split view of the page"));
 
   private final List<OrchestratorProfile> orchestrators = Orchestrators.profiles();
@@ -62,7 +66,7 @@ final class CapabilityPageTest {
         """
             .formatted(
                 OrchestratorProfile.KUBERNETES
-                    .refusal(Capability.BACKUPS, "\"backup\"")
+                    .refusal(Capability.REMOTE_SERVERS, "\"nfs\"")
                     .orElseThrow()));
     table(
         "Commands",

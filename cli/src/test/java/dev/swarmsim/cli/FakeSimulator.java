@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioReader;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
@@ -98,7 +99,7 @@ public final class FakeSimulator implements Simulator {
   }
 
   @Override
-  public QuorumExperiment quorumExperiment() {
+  public QuorumExperiment quorumExperiment(OrchestratorProfile orchestrator) {
     throw new UnsupportedOperationException("no experiment in this world");
   }
 

@@ -113,7 +113,7 @@ class SchemaTest {
               steps: [{at: 0s, on: m1, docker: service create --name web nginx}, %s]
               """
                   .formatted(
-                      action.name().matches("kubectl|etcd.*")
+                      action.name().matches("kube.*|etcd.*")
                           ? "cluster: {orchestrator: kubernetes, managers: 4}"
                           : "cluster: {managers: 4, workers: 2}\nnetwork: {model: datagram}",
                       action.example()));

@@ -1,5 +1,6 @@
 package dev.swarmsim.server;
 
+import dev.swarmsim.server.api.SimulationControlApi;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.kube.KubectlRequest;
@@ -25,11 +26,16 @@ record TypedCommand(long startNanos, String node, String program, String line, b
   static Optional<TypedCommand> of(SimStage stage, String endpoint, HttpRequest request) {
     if (!endpoint.equals(EndpointName.CONTROL)
         || !request.method().equals("POST")
-        || !request.path().matches("/docker|/kubectl")) {
+        || !(request.path().matches("/docker|/kubectl")
+            || SimulationControlApi.isTool(request.path()))) {
       return Optional.empty();
     }
     boolean docker = request.path().equals("/docker");
-    String typed = docker ? request.body().strip().replaceFirst("^docker ", "") : kubectl(request);
+    String program = request.path().substring(1);
+    String typed =
+        program.equals("kubectl")
+            ? kubectl(request)
+            : request.body().strip().replaceFirst("^" + program + " ", "");
     String line =
         Passwords.hide(typed.substring(DockerCommandLine.commandStart(typed)))
             .replaceFirst("(?s)<<<.*", "<<< ...");
@@ -47,9 +53,9 @@ record TypedCommand(long startNanos, String node, String program, String line, b
                 new TypedCommand(
                     stage.nowNanos(),
                     node,
-                    request.path().substring(1),
+                    program,
                     line,
-                    !docker && SecretErrors.isAboutSecret(request)));
+                    program.equals("kubectl") && SecretErrors.isAboutSecret(request)));
   }
 
   private static String kubectl(HttpRequest request) {

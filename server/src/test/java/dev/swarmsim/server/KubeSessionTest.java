@@ -82,6 +82,37 @@ class KubeSessionTest {
   }
 
   @Test
+  void restoredSessionHasTheSameMembersOfEtcd(@TempDir Path directory)
+      throws IOException, ScenarioException, SessionException {
+    Path file = directory.resolve("session.jsonl");
+    SessionJournal journal = SessionJournal.begin(file, HEADER, Long.MAX_VALUE);
+    SessionWorld first = open(RunSettings.DEFAULT.watchedBy(journal), journal);
+    String members;
+    try (LiveWorld live = first.live()) {
+      live.runInLockstep();
+      live.start(System::nanoTime);
+      assertTrue(tool(first, "cp3", "/kubeadm", "reset --force").startsWith("{\"exit\":0,"));
+      tool(first, "cp2", "/etcd", "--force-new-cluster");
+      members = tool(first, "cp2", "/etcdctl", "member list");
+    }
+    journal.close();
+
+    SessionWorld second = open(RunSettings.DEFAULT, Journal.NONE);
+    try (LiveWorld live = second.live()) {
+      assertTrue(second.restore(SessionFile.read(file), Long.MAX_VALUE, () -> false).same());
+      live.runInLockstep();
+      live.start(System::nanoTime);
+      assertTrue(members.contains("started, cp2") && !members.contains("cp1"), members);
+      assertEquals(members, tool(second, "cp2", "/etcdctl", "member list"));
+    }
+  }
+
+  private static String tool(SessionWorld world, String node, String path, String line) {
+    var request = new HttpRequest("POST", path, Map.of("on", List.of(node)), Map.of(), line);
+    return ((HttpResponse.Complete) world.endpoint("control").handle(request).join()).body();
+  }
+
+  @Test
   void killedSessionReplaysItsLastResponse(@TempDir Path directory)
       throws IOException, ScenarioException, SessionException {
     Path file = directory.resolve("session.jsonl");

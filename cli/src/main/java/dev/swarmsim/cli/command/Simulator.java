@@ -4,6 +4,7 @@ import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
@@ -40,5 +41,5 @@ public interface Simulator {
   SimStage stage(ScenarioSpec scenario, long seed, Consumer<RunLogLine> log);
 
   /** Returns the experiment that crashes subsets of managers and attempts a write. */
-  QuorumExperiment quorumExperiment();
+  QuorumExperiment quorumExperiment(OrchestratorProfile orchestrator);
 }

@@ -53,7 +53,7 @@ public final class WorldSimulator implements Simulator {
   }
 
   @Override
-  public QuorumExperiment quorumExperiment() {
-    return new SubsetExperiment(ScenarioSpec.DEFAULT_SEED);
+  public QuorumExperiment quorumExperiment(OrchestratorProfile orchestrator) {
+    return new SubsetExperiment(ScenarioSpec.DEFAULT_SEED, orchestrator);
   }
 }

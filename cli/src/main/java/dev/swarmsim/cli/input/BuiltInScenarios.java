@@ -25,10 +25,8 @@ public final class BuiltInScenarios {
 
   /** Returns the YAML source of the scenario with this name, if there is one. */
   public static Optional<String> text(String name) {
-    if (name.equals(DefaultCampaign.NAME)) {
-      return Optional.of(DefaultCampaign.text());
-    } else if (name.equals(DefaultCampaign.KUBERNETES)) {
-      return Optional.of(DefaultCampaign.kubernetesText());
+    if (DefaultCampaign.NAMES.contains(name)) {
+      return DefaultCampaign.named(name);
     }
     if (!name.matches("[a-z0-9-]+")) {
       return Optional.empty();
@@ -49,9 +47,7 @@ public final class BuiltInScenarios {
           fileNames().stream()
               .filter(file -> file.endsWith(SUFFIX))
               .map(file -> file.substring(0, file.length() - SUFFIX.length()));
-      return Stream.concat(shipped, Stream.of(DefaultCampaign.NAME, DefaultCampaign.KUBERNETES))
-          .sorted()
-          .toList();
+      return Stream.concat(shipped, DefaultCampaign.NAMES.stream()).sorted().toList();
     } catch (IOException | URISyntaxException unreadable) {
       throw new IllegalStateException("cannot list the built-in scenarios", unreadable);
     }

@@ -9,12 +9,14 @@ import dev.swarmsim.cli.learn.quorum.QuorumNumbers;
 import dev.swarmsim.cli.learn.quorum.QuorumReport;
 import dev.swarmsim.cli.learn.quorum.SubsetResults;
 import dev.swarmsim.cli.text.ShellQuoting;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.Capability;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Prints the quorum numbers and verifies them on simulated swarms. */
+/** Prints the quorum numbers and verifies them on simulated clusters. */
 @picocli.CommandLine.Command(
     header = "Shows how many managers form a quorum and how many can fail.",
     description = {
@@ -26,7 +28,8 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  swarmsim quorum  show the table for 1 to 9 managers",
       "  swarmsim quorum 5  show five managers in detail",
-      "  swarmsim quorum --simulate 7  simulate all sizes up to seven"
+      "  swarmsim quorum --simulate 7  simulate all sizes up to seven",
+      "  swarmsim quorum 3 --orchestrator k8s  try three members of etcd"
     })
 public final class QuorumCommand extends CliCommand {
   private static final int MAX_MANAGERS = 9;
@@ -43,6 +46,13 @@ public final class QuorumCommand extends CliCommand {
               + " the time.")
   private int simulate;
 
+  @Option(
+      names = "--orchestrator",
+      paramLabel = "NAME",
+      description =
+          "swarm, or kubernetes or k8s, whose managers are the members of etcd (default: swarm).")
+  private Optional<String> orchestrator = Optional.empty();
+
   private final Simulator simulator;
   private final CliContext context;
 
@@ -51,15 +61,23 @@ public final class QuorumCommand extends CliCommand {
     this.context = context;
   }
 
-  /** Its experiment creates a service. */
-  @Override
-  public Optional<Capability> needs() {
-    return Optional.of(Capability.SWARM_API);
+  private OrchestratorProfile orchestrator() {
+    if (orchestrator.isEmpty()) {
+      return Orchestrators.profiles().getFirst();
+    }
+    return Orchestrators.named(orchestrator.get())
+        .filter(one -> one.has(Capability.SWARM_API) || one.has(Capability.KUBERNETES_API))
+        .orElseThrow(
+            () ->
+                new UserErrorException(
+                    ExitCode.USAGE,
+                    "unknown orchestrator \"%s\"; use swarm or kubernetes"
+                        .formatted(orchestrator.get())));
   }
 
   @Override
   public Integer call() {
-    var report = new QuorumReport(paint(context), this::print);
+    var report = new QuorumReport(paint(context), orchestrator().words(), this::print);
     if (managers.isPresent()) {
       requireRange("N", managers.get(), 1);
       SubsetResults tally = tally(managers.get());
@@ -86,7 +104,7 @@ public final class QuorumCommand extends CliCommand {
     if (n > 6) {
       printError("simulating %d subsets of %d managers ...".formatted(1 << n, n));
     }
-    return SubsetResults.of(n, simulator.quorumExperiment().run(n));
+    return SubsetResults.of(n, simulator.quorumExperiment(orchestrator()).run(n));
   }
 
   private static void requireRange(String what, int value, int least) {

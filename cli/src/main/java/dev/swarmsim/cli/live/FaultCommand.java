@@ -9,10 +9,13 @@ import dev.swarmsim.server.client.ClientFault;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKey;
 import dev.swarmsim.simulator.scenario.FaultKind;
+import dev.swarmsim.simulator.scenario.StoreFault;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue.ActionEntry;
 import dev.swarmsim.simulator.scenario.write.TypedStep;
 import dev.swarmsim.simulator.text.Suggestions;
+import dev.swarmsim.simulator.text.json.Json;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -20,8 +23,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Stack;
 import java.util.stream.Stream;
+import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -30,6 +36,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code swarmsim fault}: injects or heals a fault in a served cluster. */
 @picocli.CommandLine.Command(
+    preprocessor = FaultCommand.ToolWords.class,
     header = "Injects or heals a fault in the cluster that swarmsim serve runs.",
     footer = {
       "  swarmsim fault crash m2  cut the machine's power",
@@ -39,6 +46,8 @@ import picocli.CommandLine.Spec;
       "  swarmsim fault partition m1,w1 m2,m3,w2  block traffic between the groups",
       "  swarmsim fault delay m1 --by 300ms  delay the node's traffic",
       "  swarmsim fault heal  end all link faults and slowdowns",
+      "  swarmsim fault etcdctl member list -w table --on cp1  on Kubernetes: run a tool of etcd,"
+          + " or kubeadm",
       "  swarmsim fault lose-response POST /services/create  hit a client's next such request",
       "  swarmsim list faults  describe every fault",
       "",
@@ -105,8 +114,34 @@ public final class FaultCommand extends CliCommand {
       throw error("unknown fault \"" + fault + "\"" + hint);
     }
 
+    if (isCommand()) {
+      return command();
+    }
     control.step(step()).forEach(line -> print(InertText.of(line)));
     return ExitCode.SUCCESS;
+  }
+
+  /** Returns whether it runs a tool. With one of its three words, etcdctl is a fault. */
+  private boolean isCommand() {
+    return ScenarioCatalogue.isTool(fault)
+        && !(FaultCatalogue.named(fault).isPresent()
+            && StoreFault.Command.isNamed(String.join(" ", targets)));
+  }
+
+  /** Runs a tool, and ends with its exit code. */
+  private int command() throws InterruptedException {
+    if (targets.isEmpty() || targets.getFirst().isBlank()) {
+      throw error(fault + " needs a command, as in: swarmsim fault etcdctl member list --on cp1");
+    }
+    String node = keys.get("on").getValue();
+    String on = node == null ? "" : "?on=" + ControlPortClient.urlEncode(node);
+    Map<?, ?> result =
+        (Map<?, ?>)
+            Json.parse(
+                control.command("/" + fault + on, String.join(" ", targets), this::printError));
+    result.get("out").toString().lines().forEach(line -> print(InertText.of(line)));
+    result.get("err").toString().lines().forEach(line -> printError(InertText.of(line)));
+    return ((Number) result.get("exit")).intValue();
   }
 
   /** Returns the step in scenario syntax. */
@@ -129,7 +164,7 @@ public final class FaultCommand extends CliCommand {
       return fault + " " + String.join(" ", targets);
     }
     try {
-      return TypedStep.yaml(fault, targets, options);
+      return TypedStep.yaml(fault, targets.stream().map(String::strip).toList(), options);
     } catch (IllegalArgumentException invalid) {
       throw error(invalid.getMessage());
     }
@@ -160,11 +195,53 @@ public final class FaultCommand extends CliCommand {
     return new UserErrorException(ExitCode.USAGE, message);
   }
 
+  /** Joins the command line of a tool into one argument, so that picocli leaves its flags alone. */
+  static final class ToolWords implements IParameterPreprocessor {
+    private static final List<String> OWN_WITH_VALUE =
+        List.of("--on", "--control", "--color", "--colour");
+
+    @Override
+    @SuppressWarnings(
+        "JdkObsolete") // picocli's interface has a stack, with the next argument last.
+    public boolean preprocess(
+        Stack<String> rest, CommandSpec spec, ArgSpec argument, Map<String, Object> info) {
+      var words = new ArrayDeque<>(rest.reversed());
+      var kept = new ArrayList<String>();
+      var line = new ArrayList<String>();
+      while (!words.isEmpty()) {
+        String word = words.remove();
+        boolean own = OWN_WITH_VALUE.contains(word.split("=", 2)[0]) || word.matches("-h|--help");
+        (own ? kept : line).add(word);
+        if (OWN_WITH_VALUE.contains(word) && !words.isEmpty()) {
+          kept.add(words.remove());
+        }
+      }
+      if (line.size() < 2 || !ScenarioCatalogue.isTool(line.getFirst())) {
+        return false;
+      }
+      kept.addFirst(line.removeFirst());
+      // A single word may be a quoted line. The blank keeps it from being an option.
+      kept.add(
+          1,
+          " "
+              + (line.size() == 1
+                  ? line.getFirst()
+                  : String.join(" ", line.stream().map(DockerCommandLine::quote).toList())));
+      rest.clear();
+      rest.addAll(kept.reversed());
+      return false;
+    }
+  }
+
   /** The names of all faults, for the help. */
   static final class Names implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
-      return withClientFaults(FaultCatalogue.kinds().stream().map(FaultKind::name)).iterator();
+      Stream<String> tools =
+          ScenarioCatalogue.actionNames().stream().filter(ScenarioCatalogue::isTool);
+      return withClientFaults(
+              Stream.concat(FaultCatalogue.kinds().stream().map(FaultKind::name), tools).distinct())
+          .iterator();
     }
   }
 }

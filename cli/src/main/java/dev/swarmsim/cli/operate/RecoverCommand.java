@@ -4,9 +4,12 @@ import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.simulator.advice.Advice;
+import dev.swarmsim.simulator.advisor.Advisor;
+import dev.swarmsim.simulator.assumption.UserAssumptions;
+import dev.swarmsim.simulator.rehearsal.SteppedRun;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.swarm.recovery.QuorumRecovery;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,13 +22,15 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
     header = "Finds the ways to restore a lost quorum, and what each loses.",
     description = {
-      "Tries restarting managers and --force-new-cluster on simulated copies of the swarm. The run"
-          + " behind the result is that of the last way.",
-      "Exit codes: 0 the swarm has a quorum, 7 there are steps to take, 8 no way works."
+      "Tries restarting managers and --force-new-cluster on simulated copies of the cluster, and on"
+          + " Kubernetes also the restore of a snapshot of etcd. The run behind the result is that"
+          + " of the last way.",
+      "Exit codes: 0 the cluster has a quorum, 7 there are steps to take, 8 no way works."
     },
     footer = {
       "  swarmsim recover broken.swarm",
-      "  swarmsim recover shop.swarm --down manager-1,manager-2"
+      "  swarmsim recover shop.swarm --down manager-1,manager-2",
+      "  swarmsim recover prod.cluster --down cp2,cp3"
     })
 public final class RecoverCommand extends AdviceCommand {
   @Parameters(paramLabel = "SWARM", description = SWARM_HELP)
@@ -41,7 +46,9 @@ public final class RecoverCommand extends AdviceCommand {
   @Option(
       names = "--from",
       paramLabel = "NODE",
-      description = "Manager on which to force a new cluster (default: the first that is up).")
+      description =
+          "Manager on which to force a new cluster (default: the first that is up; on Kubernetes"
+              + " the one with the newest data).")
   private Optional<String> from = Optional.empty();
 
   @Mixin private RunsOption runs;
@@ -57,12 +64,18 @@ public final class RecoverCommand extends AdviceCommand {
 
   @Override
   int advise() throws ScenarioException {
-    Advice advice = QuorumRecovery.of(rehearse(swarm), down, from, runs.count());
+    ScenarioSpec cluster = swarm(swarm);
+    Advice advice = ask(Advisors.of(cluster.orchestrator()), cluster);
     present(advice);
     return switch (advice.tone()) {
       case GOOD, PLAIN -> ExitCode.SUCCESS;
       case WARNING -> ExitCode.CHANGES;
       case BAD -> ExitCode.BLOCKED;
     };
+  }
+
+  private <R extends SteppedRun<R>> Advice ask(Advisor<R, ?> advisor, ScenarioSpec cluster) {
+    return advisor.recover(
+        open(advisor, cluster, UserAssumptions.none(), swarm), down, from, runs.count());
   }
 }

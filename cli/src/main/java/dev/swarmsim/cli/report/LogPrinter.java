@@ -5,6 +5,7 @@ import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.simulator.cluster.WorkloadStatus;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.function.Consumer;
 
@@ -84,7 +85,8 @@ public final class LogPrinter {
 
   /** Puts "docker" between the variables and the command, if it runs on a node. */
   private static String typed(RunLogLine line) {
-    if (line.node().isEmpty() || line.text().startsWith("kubectl ")) {
+    String program = line.text().split(" ", 2)[0];
+    if (line.node().isEmpty() || program.equals("kubectl") || ScenarioCatalogue.isTool(program)) {
       return line.text();
     }
     String command = line.text().replaceFirst("^docker ", "");

@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
@@ -41,7 +42,7 @@ public abstract class ForwardingSimulator implements Simulator {
   }
 
   @Override
-  public QuorumExperiment quorumExperiment() {
-    return delegate.quorumExperiment();
+  public QuorumExperiment quorumExperiment(OrchestratorProfile orchestrator) {
+    return delegate.quorumExperiment(orchestrator);
   }
 }

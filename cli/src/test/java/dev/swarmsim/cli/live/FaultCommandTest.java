@@ -8,6 +8,8 @@ import dev.swarmsim.cli.command.WorldSimulator;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.function.BinaryOperator;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,12 +29,42 @@ final class FaultCommandTest {
         "heal | {heal: all}"
       })
   void argumentsAreSentAsAStep(String arguments, String step) throws IOException {
+    assertEquals(step + "\n", typed(arguments, (uri, body) -> body));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "kubeadm join --control-plane --on cp3 | /kubeadm?on=cp3 join --control-plane",
+        "--on=cp1 etcd --force-new-cluster | /etcd?on=cp1 --force-new-cluster",
+        "etcdctl member list -w table | /etcdctl member list -w table"
+      })
+  void flagsOfAToolGoToTheTool(String arguments, String request) throws IOException {
+    assertEquals(
+        request + "\n",
+        typed(
+            arguments,
+            (uri, body) ->
+                "{\"exit\": 0, \"err\": \"\", \"out\": \"%s %s\"}".formatted(uri, body.strip())));
+  }
+
+  /**
+   * Returns what the command prints if the control port responds with a function of URI and body.
+   */
+  private static String typed(String arguments, BinaryOperator<String> response)
+      throws IOException {
     var echo = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     echo.createContext(
-        "/step",
+        "/",
         exchange -> {
           try (exchange) {
-            byte[] body = exchange.getRequestBody().readAllBytes();
+            String request =
+                new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            byte[] body =
+                response
+                    .apply(exchange.getRequestURI().toString(), request)
+                    .getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
           }
@@ -40,8 +72,7 @@ final class FaultCommandTest {
     echo.start();
     try {
       String line = "fault " + arguments + " --control 127.0.0.1:" + echo.getAddress().getPort();
-
-      assertEquals(step + "\n", new TestTerminal(new WorldSimulator()).type(line.split(" ")).out());
+      return new TestTerminal(new WorldSimulator()).type(line.split(" ")).out();
     } finally {
       echo.stop(0);
     }

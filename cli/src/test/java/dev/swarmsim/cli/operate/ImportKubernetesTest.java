@@ -169,7 +169,9 @@ class ImportKubernetesTest {
           2 | plan --on F -k ~/ | there is no kubectl on the PATH
           2 | plan --on ../docs/examples/shop.swarm -f ~/a.yaml | need a Kubernetes cluster
           2 | rebalance F | plan a kubectl rollout restart instead
-          2 | recover F | restore etcd from a snapshot
+          0 | recover F | The cluster has a quorum
+          7 | recover F --down cp1 --runs 1 | Only if that is impossible, restore etcd on cp1
+          2 | recover F --down cp1 --from w1 | must be a surviving control plane
           """)
   void adviceHasTheExitCodesOfASwarm(int exitCode, String line, String text) {
     var result = type(line.replace(" F", " " + EXAMPLE));

@@ -19,7 +19,10 @@ public interface ApiClient {
 
     void changed(WatchEvent event);
 
-    /** Called when events may be missed. The watch is opened again. */
+    /**
+     * Called when events may be missed. The watch is opened again. After a restore of etcd it may
+     * continue without a list, and what it has missed then stays missing.
+     */
     void broken();
   }
 

@@ -47,7 +47,7 @@ public final class ApiServer {
   private final Timers timers;
   private final RandomGenerator random;
   private final Patterns patterns;
-  private final WatchCache cache = new WatchCache();
+
   private final List<Runnable> untilLoaded = new ArrayList<>();
 
   /** The writes that wait for a quota of their namespace, which they would all conflict on. */
@@ -55,6 +55,8 @@ public final class ApiServer {
 
   private BiFunction<ApiRequest, Consumer<ApiResult>, Consumer<ApiResult>> audit =
       (request, result) -> result;
+  private WatchCache cache = new WatchCache();
+  private WatchCache watchCache = cache;
   private boolean loaded;
   private long compactTo;
 
@@ -73,8 +75,38 @@ public final class ApiServer {
     return cache;
   }
 
+  /** Returns the cache for lists and watches. It is {@link #cache}, unless it {@link #isStale}. */
+  public WatchCache watchCache() {
+    return watchCache;
+  }
+
+  /** Returns whether its lists and watches still show a history that etcd has given up. */
+  public boolean isStale() {
+    return watchCache != cache;
+  }
+
+  /**
+   * Receives all keys of an etcd that was restored under its open watch.
+   *
+   * <p>A real server does not notice that. Its watch waits until etcd has passed the revision that
+   * it knows, so lists and watches keep what was given up, and miss all changes until then. Other
+   * requests go to etcd, and see the restored objects.
+   *
+   * @param later etcd's changes after the revision of the {@link #watchCache}
+   */
+  public void loadUnnoticed(long revision, List<StoreChange> entries, List<StoreChange> later) {
+    cache = new WatchCache();
+    cache.startedWith(watchCache.imported());
+    cache.replace(revision, entries);
+    compactTo = 0;
+    later.stream()
+        .filter(change -> change.revision() > watchCache.revision())
+        .forEach(watchCache::apply);
+  }
+
   /** Receives all of etcd's keys: at the start, and if changes were missed. */
   public void load(long revision, List<StoreChange> entries) {
+    cache = watchCache;
     cache.replace(revision, entries);
     if (!loaded) {
       loaded = true;
@@ -87,6 +119,9 @@ public final class ApiServer {
   /** Receives the next change from etcd. */
   public void changed(StoreChange change) {
     cache.apply(change);
+    if (change.revision() > watchCache.revision()) {
+      watchCache.apply(change);
+    }
   }
 
   /** Sets a function that sees each request as it begins, and wraps the receiver of its result. */
@@ -189,7 +224,7 @@ public final class ApiServer {
           deadline,
           failed,
           () -> {
-            if (request.numberOption("resourceVersion") <= cache.revision()) {
+            if (request.numberOption("resourceVersion") <= watchCache.revision()) {
               task.run();
             } else {
               failed.accept(
@@ -239,7 +274,7 @@ public final class ApiServer {
 
   private ApiResult read(ApiRequest request) {
     try {
-      return ObjectLists.read(cache, request);
+      return ObjectLists.read(request.verb() == ApiRequest.Verb.LIST ? watchCache : cache, request);
     } catch (ApiError rejected) {
       return rejected.result();
     }

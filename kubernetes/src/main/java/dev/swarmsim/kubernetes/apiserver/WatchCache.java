@@ -46,8 +46,12 @@ public final class WatchCache {
   /** One change of an object; a missing version is null. */
   private record Change(long revision, Tree before, Tree after) {}
 
-  private record Watch(ObjectFilter filter, Subscriber subscriber) {
+  /** A watch; {@code after} is in the future if its client has seen a history that was given up. */
+  private record Watch(ObjectFilter filter, long after, Subscriber subscriber) {
     void offer(Change change) {
+      if (change.revision() <= after) {
+        return;
+      }
       boolean was = change.before() != null && filter.matches(change.before());
       boolean is = change.after() != null && filter.matches(change.after());
       if (is) {
@@ -82,6 +86,11 @@ public final class WatchCache {
   /** Declares that the cluster is a copy. */
   public void startedWith(ImportedObjects objects) {
     imported = objects;
+  }
+
+  /** Returns whether a watch can begin after a revision. That may be in the future. */
+  public boolean canResume(ApiKind kind, long after) {
+    return after >= kinds.get(kind).completeSince;
   }
 
   ImportedObjects imported() {
@@ -146,7 +155,8 @@ public final class WatchCache {
     var change = new Change(revision, objects.put(kind, key, object), object);
     storedBytes.changed(kind, change.before(), object);
     OfKind known = kinds.get(kind);
-    if (known == null) {
+    // After a restore, etcd may delete an object whose creation this cache has missed.
+    if (known == null || (object == null && change.before() == null)) {
       return;
     }
     remember(known, change);
@@ -192,7 +202,7 @@ public final class WatchCache {
     if (after < known.completeSince) {
       throw tooOld(after, known.completeSince);
     }
-    var watch = new Watch(filter, subscriber);
+    var watch = new Watch(filter, after, subscriber);
     changesAfter(known, after).reversed().forEach(watch::offer);
     String group =
         filter

@@ -63,6 +63,7 @@ public final class CachingWatcher implements ApiClient.Watcher {
 
   @Override
   public void changed(WatchEvent event) {
+    current = true;
     put(kind.key(event.object()), event.type() == WatchEvent.Type.DELETED ? null : event.object());
   }
 

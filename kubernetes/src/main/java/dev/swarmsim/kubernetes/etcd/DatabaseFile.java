@@ -46,6 +46,12 @@ public final class DatabaseFile {
     }
   }
 
+  /** Forgets its size and its entries, because the member has another data directory. */
+  public void clear() {
+    sizeBytes = 0;
+    index = 0;
+  }
+
   public void defragment(RevisionStore store) {
     sizeBytes = inPages(store);
   }

@@ -38,6 +38,11 @@ public final class RevisionStore {
     return revision;
   }
 
+  /** Returns a copy with a higher revision and no history, as {@code --bump-revision} makes it. */
+  public RevisionStore bumped(long amount) {
+    return new RevisionStore(revision + amount, entries(), List.of(), alarmed);
+  }
+
   public int size() {
     return current.size();
   }

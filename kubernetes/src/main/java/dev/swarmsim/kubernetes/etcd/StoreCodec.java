@@ -72,7 +72,7 @@ public final class StoreCodec {
   }
 
   public static byte[] encode(RevisionStore store) {
-    return encode(
+    return encodeValue(
         List.of(
             store.revision(),
             store.entries().stream()
@@ -82,7 +82,20 @@ public final class StoreCodec {
             store.isAlarmed()));
   }
 
-  private static byte[] encode(List<?> value) {
+  static byte[] encode(Tree tree) {
+    return encodeValue(tree);
+  }
+
+  static Tree tree(byte[] bytes) {
+    return (Tree) new StoreCodec(bytes).read(null);
+  }
+
+  /** Returns whether a tree begins with this byte. A transaction begins with a text. */
+  static boolean isTree(byte first) {
+    return first == TREE;
+  }
+
+  private static byte[] encodeValue(Object value) {
     var codec = new StoreCodec(new byte[1024]);
     codec.write(value, null);
     return Arrays.copyOf(codec.bytes, codec.at);

@@ -56,6 +56,10 @@ final class NodeReporter {
 
   private boolean memoryPressure;
   private boolean reporting;
+
+  /** The revision of the cached node, if that has caused a conflict and has not been replaced. */
+  private long outdatedRevision = -1;
+
   private boolean heartbeatDue;
   private Runnable cancelHeartbeat = () -> {};
 
@@ -190,21 +194,28 @@ final class NodeReporter {
     }
     reporting = true;
     List<State> sent = states();
+    // A real kubelet sends a patch, so a cache that a restore of etcd has left behind does not stop
+    // it.
+    boolean blind = stored.revision() == outdatedRevision;
+    Tree status = withHeartbeat(blind ? updated.without("metadata.resourceVersion") : updated);
     context
         .client()
         .send(
-            ApiRequest.updateStatus(ApiKind.NODE, withHeartbeat(updated)),
+            ApiRequest.updateStatus(ApiKind.NODE, status),
             result -> {
               if (result.succeeded()) {
                 heartbeatDue = false;
                 scheduleHeartbeat(changed);
                 sent.forEach(state -> recordTransition(stored, state));
               }
+              if (result.code() == 409 && context.self().revision() == stored.revision()) {
+                outdatedRevision = stored.revision();
+              }
               boolean missedHeartbeat = !changed && result.isServerError();
               Timers timers =
                   missedHeartbeat ? context.timers().routine() : context.timersAfter(result);
               timers.after(
-                  result.succeeded() || result.code() == 409 ? 0 : RETRY_NANOS,
+                  !blind && (result.succeeded() || result.code() == 409) ? 0 : RETRY_NANOS,
                   () -> {
                     reporting = false;
                     reportIfChanged();

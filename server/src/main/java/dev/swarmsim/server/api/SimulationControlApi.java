@@ -19,6 +19,7 @@ import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.TextException;
@@ -45,6 +46,8 @@ import java.util.function.Supplier;
  *       responds in JSON when it exits, {@code {"exit": 0, "out": "...", "err": ""}}
  *   <li>{@code POST /kubectl?on=cp1} likewise (default: the first API server that runs). A body in
  *       JSON also has files: {@code {"line": "...", "files": {"web.yaml": "..."}}}
+ *   <li>{@code POST /etcdctl?on=cp1} likewise, and {@code /etcdutl}, {@code /etcd} and {@code
+ *       /kubeadm}
  *   <li>{@code POST /play?step=2} starts the second step of the served scenario
  *   <li>{@code POST /pause}, {@code POST /resume}, {@code POST /speed?to=10}
  *   <li>{@code POST /skip?for=30s} (or {@code seconds=30}, or {@code to=next}: the next event, or
@@ -66,6 +69,9 @@ public final class SimulationControlApi implements HttpHandler {
   private static final double NANOS = 1e9;
 
   private static final long MAX_SKIP_NANOS = 86_400_000_000_000L;
+
+  /** Longer than the timeouts of all phases of kubeadm together. */
+  private static final long TOOL_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(20);
 
   private final LiveWorld world;
   private final ClusterLayout cluster;
@@ -91,6 +97,9 @@ public final class SimulationControlApi implements HttpHandler {
   private CompletableFuture<HttpResponse> act(HttpRequest request) {
     if (LessonSessions.handles(request)) {
       return new LessonMoves(world, reader).handle(request);
+    }
+    if (request.method().equals("POST") && isTool(request.path())) {
+      return tool(request.path().substring(1), request);
     }
     return switch (request.method() + " " + request.path()) {
       case "POST /step" -> step(request.body());
@@ -241,14 +250,7 @@ public final class SimulationControlApi implements HttpHandler {
     return world.enterAsync(
         stage -> {
           stage.orchestrator().require(Capability.KUBERNETES_API, "kubectl");
-          String node =
-              node(
-                  request,
-                  stage,
-                  stage.names().stream()
-                      .filter(stage.cluster()::acceptsCommands)
-                      .findFirst()
-                      .orElse(stage.names().getFirst()));
+          String node = node(request, stage, firstServer(stage));
           return run(
               world.recorder(),
               node,
@@ -260,6 +262,33 @@ public final class SimulationControlApi implements HttpHandler {
                       .orElse(stage.commands())
                       .type("kubectl", node, typed.line(), StageCommands.TYPED_TIMEOUT_NANOS));
         });
+  }
+
+  /** Returns whether a path runs a tool such as etcdctl. */
+  public static boolean isTool(String path) {
+    return path.startsWith("/") && ScenarioCatalogue.isTool(path.substring(1));
+  }
+
+  private CompletableFuture<HttpResponse> tool(String program, HttpRequest request) {
+    String line = request.body().strip().replaceFirst("^" + program + " ", "");
+    return world.enterAsync(
+        stage -> {
+          stage.orchestrator().require(Capability.ETCD_TOOLS, program);
+          String node = node(request, stage, firstServer(stage));
+          return run(
+              world.recorder(),
+              node,
+              program + " " + line,
+              TOOL_TIMEOUT_NANOS,
+              () -> stage.commands().type(program, node, line, TOOL_TIMEOUT_NANOS));
+        });
+  }
+
+  private static String firstServer(SimStage stage) {
+    return stage.names().stream()
+        .filter(stage.cluster()::acceptsCommands)
+        .findFirst()
+        .orElse(stage.names().getFirst());
   }
 
   private static String node(HttpRequest request, SimStage stage, String usual) {
@@ -276,10 +305,19 @@ public final class SimulationControlApi implements HttpHandler {
       String node,
       String line,
       Supplier<CompletableFuture<Printed>> start) {
+    return run(recorder, node, line, StageCommands.TYPED_TIMEOUT_NANOS, start);
+  }
+
+  private CompletableFuture<HttpResponse> run(
+      DiagramRecorder recorder,
+      String node,
+      String line,
+      long timeoutNanos,
+      Supplier<CompletableFuture<Printed>> start) {
     ObjIntConsumer<String> ended = commandStarted(recorder, node, line);
     try {
       CompletableFuture<Printed> result = start.get();
-      world.demand(result::isDone, StageCommands.TYPED_TIMEOUT_NANOS);
+      world.demand(result::isDone, timeoutNanos);
       return result.thenApply(
           printed -> {
             ended.accept(printed.stdout() + printed.stderr(), printed.exitCode());

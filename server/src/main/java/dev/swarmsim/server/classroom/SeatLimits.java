@@ -1,5 +1,6 @@
 package dev.swarmsim.server.classroom;
 
+import dev.swarmsim.server.api.SimulationControlApi;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.TextException;
@@ -27,7 +28,7 @@ final class SeatLimits {
   }
 
   static boolean isCommand(String path) {
-    return path.equals("/docker") || path.equals("/kubectl");
+    return path.equals("/docker") || path.equals("/kubectl") || SimulationControlApi.isTool(path);
   }
 
   static boolean changesBranches(HttpRequest request) {

@@ -26,6 +26,7 @@ import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.TextException;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -104,6 +105,11 @@ public final class KubeApi implements HttpHandler {
       ApiServer server,
       HttpRequest http,
       CompletableFuture<HttpResponse> response) {
+    Optional<String> expired = process.certificateError();
+    if (expired.isPresent()) {
+      // The simulated certificates have no keys, so a real handshake cannot fail on them.
+      throw new ApiError(401, "Unauthorized", expired.get());
+    }
     if (HEALTH.matcher(http.path()).matches()) {
       checkHealth(process, server, http.path(), response);
       return;

@@ -65,7 +65,7 @@ final class WatchStream implements WatchCache.Subscriber {
                         .after(
                             Times.seconds(seconds == 0 ? DEFAULT_SECONDS : seconds), stream::end));
                 stream.start(
-                    server.cache(),
+                    server.watchCache(),
                     filter,
                     after,
                     http.parameter("sendInitialEvents").isPresent()

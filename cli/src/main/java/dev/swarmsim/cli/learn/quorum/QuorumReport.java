@@ -1,6 +1,7 @@
 package dev.swarmsim.cli.learn.quorum;
 
 import dev.swarmsim.cli.text.Paint;
+import dev.swarmsim.simulator.scenario.ClusterWords;
 import dev.swarmsim.simulator.subsets.QuorumExperiment;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.Locale;
@@ -10,6 +11,7 @@ import java.util.function.Consumer;
 /** Prints the quorum tables. */
 public final class QuorumReport {
   private final Paint paint;
+  private final ClusterWords words;
   private final Consumer<String> lines;
 
   /**
@@ -17,7 +19,8 @@ public final class QuorumReport {
    *
    * @param lines receives the formatted lines
    */
-  public QuorumReport(Paint paint, Consumer<String> lines) {
+  public QuorumReport(Paint paint, ClusterWords words, Consumer<String> lines) {
+    this.words = words;
     this.paint = paint;
     this.lines = lines;
   }
@@ -26,7 +29,8 @@ public final class QuorumReport {
   public void head() {
     lines.accept(
         paint.strong(
-            "managers  majority  may fail   quoted: (N+1)/2  (N-1)/2   every subset crashed once"));
+            words.sentence("managers")
+                + "  majority  may fail   quoted: (N+1)/2  (N-1)/2   every subset crashed once"));
   }
 
   /** Prints the row for one group size. */
@@ -35,7 +39,7 @@ public final class QuorumReport {
     lines.accept(
         String.format(
                 Locale.ROOT,
-                "%8d  %8d  %8d   %17s  %7d   %s",
+                "%" + words.sentence("managers").length() + "d  %8d  %8d   %17s  %7d   %s",
                 numbers.managers(),
                 numbers.majority(),
                 numbers.tolerance(),
@@ -54,12 +58,14 @@ public final class QuorumReport {
             : paint.bad(", NOT as predicted: " + surprise(tally)));
   }
 
-  private static String surprise(SubsetResults tally) {
+  private String surprise(SubsetResults tally) {
     QuorumExperiment.Outcome outcome = tally.surprise().orElseThrow();
     return "%s with %s crashed"
         .formatted(
             outcome.writable() ? "writable" : "not writable",
-            outcome.crashed().isEmpty() ? "no manager" : String.join(", ", outcome.crashed()));
+            outcome.crashed().isEmpty()
+                ? "no " + words.manager()
+                : String.join(", ", outcome.crashed()));
   }
 
   /**
@@ -69,14 +75,19 @@ public final class QuorumReport {
    */
   public void lesson(String command) {
     lines.accept("");
-    lines.accept("A majority is N/2, rounded down, + 1, so any two majorities share a manager.");
+    lines.accept(
+        "A majority is N/2, rounded down, + 1, so any two majorities share a "
+            + words.manager()
+            + ".");
     lines.accept(
         "The often-quoted (N+1)/2 is the same for odd N. For even N (marked !) it is one short:");
     lines.accept(
         "both halves could commit writes (split brain). The fault tolerance (N-1)/2 is correct"
             + " for");
     lines.accept(
-        "every N. An even number of managers tolerates no more failures than the odd number");
+        "every N. An even number of "
+            + words.sentence("managers")
+            + " tolerates no more failures than the odd number");
     lines.accept("below it.");
     lines.accept("");
     lines.accept("  " + command + " run scenarios/half-is-not-a-majority.yaml    see it happen");
@@ -90,7 +101,7 @@ public final class QuorumReport {
         String.format(
             Locale.ROOT,
             "%s: majority %s, so %d may fail.",
-            Prose.count(numbers.managers(), "manager"),
+            Prose.count(numbers.managers(), words.manager()),
             numbers.sum(),
             numbers.tolerance()));
     lines.accept(

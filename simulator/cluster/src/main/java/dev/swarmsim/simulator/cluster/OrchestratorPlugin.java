@@ -26,7 +26,8 @@ public interface OrchestratorPlugin {
   /**
    * Returns the error in a command line of its client, without running it.
    *
-   * @param line lacks the name of the program, and may contain {@code $NAME}
+   * @param line lacks the name of the program, unless that is a tool such as etcdctl; it may
+   *     contain {@code $NAME}
    */
   Optional<String> validate(String line);
 

@@ -134,6 +134,11 @@ public interface SimCluster {
     throw new UnsupportedOperationException("containers");
   }
 
+  /** Returns a program such as etcdctl; see {@link Capability#ETCD_TOOLS}. */
+  default CommandClient tool(String program) {
+    throw new UnsupportedOperationException(program);
+  }
+
   /** Returns the scenario's clients; see {@link Capability#SIMULATED_CLIENTS}. */
   default SimulatedClients simulatedClients() {
     throw new UnsupportedOperationException("simulated clients");

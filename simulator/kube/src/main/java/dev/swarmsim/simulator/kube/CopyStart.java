@@ -38,7 +38,7 @@ final class CopyStart implements Bootstrap {
 
   void boot() {
     StartingStore store = file.storeAt(ProcessTimers.EPOCH_NANOS + infrastructure.nowNanos());
-    software.etcd().restore(store.puts());
+    software.etcd().beginWith(store.puts(), software.controlPlanes().getFirst());
     for (String name : infrastructure.names()) {
       PodHost host = software.node(name).host();
       file.node(name)

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.kube;
 import dev.swarmsim.kubernetes.etcd.DatabaseFile;
 import dev.swarmsim.kubernetes.etcd.StoreTransaction;
 import dev.swarmsim.kubernetes.object.Quantity;
-import dev.swarmsim.simulator.kube.plane.EtcdMember;
+import dev.swarmsim.simulator.kube.etcd.EtcdMember;
 import dev.swarmsim.simulator.machine.FaultEffect;
 import dev.swarmsim.simulator.machine.FaultHolds;
 import dev.swarmsim.simulator.machine.Injection;
@@ -24,8 +24,9 @@ public record EtcdSpace(KubeSoftware cluster) {
 
   /** Returns whether the running member with the most applied entries has the alarm NOSPACE. */
   public boolean isAlarmed() {
-    return cluster.controlPlanes().stream()
+    return cluster.etcdMachines().stream()
         .flatMap(name -> cluster.node(name).etcd().stream())
+        .filter(member -> member.group() == cluster.etcd().shown())
         .max(Comparator.comparingLong(EtcdMember::appliedIndex))
         .filter(member -> member.store().isAlarmed())
         .isPresent();
@@ -39,7 +40,7 @@ public record EtcdSpace(KubeSoftware cluster) {
   }
 
   public DatabaseFile file(String controlPlane) {
-    return cluster.etcd().file(controlPlane);
+    return cluster.etcd().pod(controlPlane).file();
   }
 
   /** Returns whether a member's quota is not the default one, or more than half used. */
@@ -101,9 +102,9 @@ public record EtcdSpace(KubeSoftware cluster) {
 
   private List<String> members(Target target, Injection injection) {
     target.names().stream()
-        .filter(name -> !cluster.controlPlanes().contains(name))
+        .filter(name -> !cluster.etcdMachines().contains(name))
         .forEach(name -> injection.miss(name, name + " has no member of etcd"));
-    return target.names().stream().filter(cluster.controlPlanes()::contains).toList();
+    return target.names().stream().filter(cluster.etcdMachines()::contains).toList();
   }
 
   private void changeQuota(List<String> names, long bytes, Injection injection) {

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.kube;
 
+import dev.swarmsim.kubernetes.etcd.EtcdPeer;
 import dev.swarmsim.kubernetes.object.Conditions;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
@@ -8,12 +9,13 @@ import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.scheduler.model.NodeSpec.Role;
 import dev.swarmsim.simulator.container.Route;
+import dev.swarmsim.simulator.kube.etcd.EtcdGroups;
+import dev.swarmsim.simulator.kube.etcd.EtcdMember;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.scenario.ClusterFacts;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import dev.swarmsim.simulator.scenario.expression.WorkloadName;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +41,7 @@ record KubeFacts(KubeSoftware cluster, Infrastructure infrastructure) implements
 
       @Override
       public List<String> workers() {
-        return workerNames().toList();
+        return cluster.withRole(KubeNode.Role.WORKER);
       }
 
       @Override
@@ -68,10 +70,6 @@ record KubeFacts(KubeSoftware cluster, Infrastructure infrastructure) implements
     return cluster.node(cluster.machineName(name)).host();
   }
 
-  private Stream<String> workerNames() {
-    return infrastructure.names().stream().skip(managers());
-  }
-
   private Stream<String> names(Optional<String> node) {
     return node.map(Stream::of).orElseGet(infrastructure.names()::stream);
   }
@@ -84,9 +82,17 @@ record KubeFacts(KubeSoftware cluster, Infrastructure infrastructure) implements
     return cluster.liveMembers().stream().filter(name -> raft(name).role() == role);
   }
 
-  private int reachableFrom(String name) {
-    return (int)
-        cluster.liveMembers().stream().filter(other -> cluster.connected(name, other)).count();
+  /** Returns the running voters of the group that the cluster shows. */
+  private List<String> liveVoters() {
+    EtcdGroups etcd = cluster.etcd();
+    List<EtcdPeer> voters = etcd.shown().table().voters();
+    return cluster.liveMembers().stream()
+        .map(name -> cluster.node(name).etcd().orElseThrow())
+        .filter(
+            member ->
+                voters.stream().anyMatch(voter -> voter.number() == member.raft().id().value()))
+        .map(EtcdMember::machine)
+        .toList();
   }
 
   private Stream<Tree> pods(String workload) {
@@ -102,7 +108,10 @@ record KubeFacts(KubeSoftware cluster, Infrastructure infrastructure) implements
 
   @Override
   public Optional<String> leader() {
-    return withRole(Effect.Role.LEADER).max(Comparator.comparingLong(name -> raft(name).term()));
+    EtcdGroups etcd = cluster.etcd();
+    return etcd.leaderOf(etcd.shown())
+        .map(EtcdMember::machine)
+        .or(() -> withRole(Effect.Role.LEADER).findFirst());
   }
 
   @Override
@@ -122,22 +131,22 @@ record KubeFacts(KubeSoftware cluster, Infrastructure infrastructure) implements
 
   @Override
   public int managers() {
-    return cluster.controlPlanes().size();
+    return cluster.etcd().shown().table().voters().size();
   }
 
   @Override
   public int workers() {
-    return infrastructure.names().size() - managers();
+    return cluster.withRole(KubeNode.Role.WORKER).size();
   }
 
   @Override
   public int managersUp() {
-    return cluster.liveMembers().size();
+    return liveVoters().size();
   }
 
   @Override
   public int workersUp() {
-    return (int) workerNames().filter(this::up).count();
+    return (int) cluster.withRole(KubeNode.Role.WORKER).stream().filter(this::up).count();
   }
 
   @Override
@@ -147,7 +156,16 @@ record KubeFacts(KubeSoftware cluster, Infrastructure infrastructure) implements
 
   @Override
   public int managersReachable() {
-    return cluster.liveMembers().stream().mapToInt(this::reachableFrom).max().orElse(0);
+    List<String> voters = liveVoters();
+    return voters.stream()
+        .mapToInt(
+            one ->
+                (int)
+                    voters.stream()
+                        .filter(other -> one.equals(other) || cluster.connected(one, other))
+                        .count())
+        .max()
+        .orElse(0);
   }
 
   @Override
@@ -220,6 +238,10 @@ record KubeFacts(KubeSoftware cluster, Infrastructure infrastructure) implements
 
   @Override
   public Role role(String node) {
-    return cluster.controlPlanes().contains(cluster.machineName(node)) ? Role.MANAGER : Role.WORKER;
+    return switch (cluster.node(cluster.machineName(node)).role()) {
+      case CONTROL_PLANE -> Role.MANAGER;
+      case WORKER -> Role.WORKER;
+      case NONE -> Role.NONE;
+    };
   }
 }

@@ -6,18 +6,17 @@ import dev.swarmsim.kubernetes.controller.ControllerTable;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.scheduling.PodScheduler;
 import dev.swarmsim.raft.Effect;
-import dev.swarmsim.raft.storage.CorruptLogException;
-import dev.swarmsim.raft.storage.DiskException;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.host.ContainerShutdown;
+import dev.swarmsim.simulator.kube.etcd.EtcdGroups;
+import dev.swarmsim.simulator.kube.etcd.EtcdMember;
+import dev.swarmsim.simulator.kube.etcd.EtcdPod;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kube.node.KubeletProcess;
 import dev.swarmsim.simulator.kube.node.PlainEngine;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.kube.plane.ApiServerProcess;
 import dev.swarmsim.simulator.kube.plane.ElectedProcess;
-import dev.swarmsim.simulator.kube.plane.EtcdGroup;
-import dev.swarmsim.simulator.kube.plane.EtcdMember;
 import dev.swarmsim.simulator.kube.plane.PlaneEvents;
 import dev.swarmsim.simulator.kube.wire.MessagePort;
 import dev.swarmsim.simulator.machine.Infrastructure;
@@ -34,12 +33,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Kubernetes on one machine: starts and stops its programs. */
 public final class KubeNode implements NodeSoftware {
   public static final String ENGINE = "Engine";
   public static final String KUBELET = "kubelet";
-  public static final String ETCD = "etcd";
+  public static final String ETCD = EtcdPod.PROGRAM;
   public static final String API_SERVER = "kube-apiserver";
   public static final String CONTROLLER_MANAGER = "kube-controller-manager";
   public static final String SCHEDULER = "kube-scheduler";
@@ -59,12 +59,20 @@ public final class KubeNode implements NodeSoftware {
           SCHEDULER,
           ElectedProcess.START_NANOS);
 
+  /** The part of a machine in the cluster. */
+  public enum Role {
+    /** A spare machine, or one after {@code kubeadm reset}. */
+    NONE,
+    WORKER,
+    CONTROL_PLANE
+  }
+
   /** What the nodes of one cluster share. */
   record Shared(
       Infrastructure infrastructure,
-      EtcdGroup etcd,
+      EtcdGroups etcd,
       PlaneEvents events,
-      List<String> controlPlanes,
+      Supplier<List<String>> controlPlanes,
       boolean cloud,
       Optional<ClusterFile> imported) {
     List<Controller> controllers() {
@@ -87,10 +95,11 @@ public final class KubeNode implements NodeSoftware {
   private final Map<String, ElectedProcess> elected = new TreeMap<>();
   private Optional<PlainEngine> engine = Optional.empty();
   private Optional<KubeletProcess> kubelet = Optional.empty();
-  private Optional<EtcdMember> etcd = Optional.empty();
+
   private Optional<ApiServerProcess> apiServer = Optional.empty();
   private final Set<String> hasRun = new TreeSet<>();
-  private boolean etcdFailed;
+  private Role role;
+  private int powerCuts;
   private boolean replaced;
 
   KubeNode(Shared shared, PodHost host) {
@@ -98,6 +107,12 @@ public final class KubeNode implements NodeSoftware {
     this.infrastructure = shared.infrastructure();
     this.host = host;
     this.name = host.name();
+    this.role =
+        switch (host.machine().plan().part()) {
+          case MANAGER -> Role.CONTROL_PLANE;
+          case WORKER -> Role.WORKER;
+          case SPARE -> Role.NONE;
+        };
   }
 
   /** Returns the machine with its containers. */
@@ -105,8 +120,50 @@ public final class KubeNode implements NodeSoftware {
     return host;
   }
 
-  private boolean isControlPlane() {
-    return host.machine().plan().part() == NodePlan.Part.MANAGER;
+  public Role role() {
+    return role;
+  }
+
+  /** Sets its role. The caller starts or kills the programs that this adds or takes away. */
+  void role(Role next) {
+    role = next;
+    replaced = false;
+  }
+
+  /** Returns whether it stands for a provider's control plane, which is no node. */
+  public boolean isManaged() {
+    return host.machine().plan().part() == NodePlan.Part.MANAGER
+        && shared.imported().filter(file -> file.node(name).isEmpty()).isPresent();
+  }
+
+  /** Returns why an operator cannot run a command on it; empty if one can. */
+  public Optional<String> inaccessible() {
+    if (isManaged()) {
+      return Optional.of(
+          name + " stands for a managed control plane, which only its provider can reach");
+    }
+    return host.machine().powered()
+        ? Optional.empty()
+        : Optional.of(name + " is off; restart or replace it first");
+  }
+
+  /** Returns how often the machine has lost power or been replaced. */
+  public int powerCuts() {
+    return powerCuts;
+  }
+
+  /** Returns whether it runs etcd, or should. */
+  public boolean hasEtcd() {
+    return role == Role.CONTROL_PLANE || findPod().flatMap(EtcdPod::flags).isPresent();
+  }
+
+  /** Returns its etcd, which may have neither a manifest nor data. */
+  public EtcdPod etcdPod() {
+    return shared.etcd().pod(name);
+  }
+
+  private Optional<EtcdPod> findPod() {
+    return shared.etcd().find(name);
   }
 
   /** Returns whether a program runs and is not paused. */
@@ -126,15 +183,15 @@ public final class KubeNode implements NodeSoftware {
 
   /** Returns the etcd member; empty while it is down or paused. */
   public Optional<EtcdMember> etcd() {
-    return etcd.filter(member -> isLive(ETCD));
+    return findPod().flatMap(EtcdPod::live);
   }
 
   /** Returns the etcd member, even while it is paused. */
   public Optional<EtcdMember> startedEtcd() {
-    return etcd;
+    return findPod().flatMap(EtcdPod::started);
   }
 
-  /** Returns whether the machine was replaced, so that its member of etcd is lost for good. */
+  /** Returns whether the machine was replaced by an empty one, and has not joined since. */
   public boolean isReplaced() {
     return replaced;
   }
@@ -146,13 +203,14 @@ public final class KubeNode implements NodeSoftware {
 
   @Override
   public List<String> programs() {
-    if (shared.imported().filter(file -> file.node(name).isEmpty()).isPresent()) {
-      // It stands for a provider's control plane, which is no node.
-      return List.of(ENGINE, ETCD, API_SERVER, CONTROLLER_MANAGER, SCHEDULER);
+    if (role == Role.CONTROL_PLANE) {
+      return isManaged()
+          ? List.of(ENGINE, ETCD, API_SERVER, CONTROLLER_MANAGER, SCHEDULER)
+          : List.of(ENGINE, ETCD, API_SERVER, CONTROLLER_MANAGER, SCHEDULER, KUBELET);
+    } else if (role == Role.WORKER) {
+      return hasEtcd() ? List.of(ENGINE, ETCD, KUBELET) : List.of(ENGINE, KUBELET);
     }
-    return isControlPlane()
-        ? List.of(ENGINE, ETCD, API_SERVER, CONTROLLER_MANAGER, SCHEDULER, KUBELET)
-        : List.of(ENGINE, KUBELET);
+    return hasEtcd() ? List.of(ENGINE, ETCD) : List.of(ENGINE);
   }
 
   @Override
@@ -166,6 +224,8 @@ public final class KubeNode implements NodeSoftware {
       engine.get().started();
     } else if (hasRun.add(process.name()) || !START_NANOS.containsKey(process.name())) {
       process.run(() -> launch(process));
+    } else if (process.name().equals(ETCD) && etcdPod().backOffNanos() > 0) {
+      process.after(etcdPod().backOffNanos(), () -> launch(process)).routine();
     } else {
       process.after(
           START_NANOS.get(process.name()),
@@ -178,7 +238,7 @@ public final class KubeNode implements NodeSoftware {
 
   private void launch(SimProcess process) {
     switch (process.name()) {
-      case ETCD -> startEtcd(process);
+      case ETCD -> etcdPod().start(process);
       case API_SERVER ->
           apiServer =
               Optional.of(
@@ -190,13 +250,16 @@ public final class KubeNode implements NodeSoftware {
                       shared
                           .imported()
                           .map(ImportedObjects.class::cast)
-                          .orElse(ImportedObjects.NONE)));
+                          .orElse(ImportedObjects.NONE),
+                      etcdPod().certificates(),
+                      this::storeTimeoutNanos));
       case CONTROLLER_MANAGER ->
           elected.put(
               CONTROLLER_MANAGER,
               new ElectedProcess(
                   infrastructure,
                   shared.events(),
+                  etcdPod().certificates(),
                   name,
                   process,
                   MessagePort.CONTROLLER_MANAGER,
@@ -208,51 +271,47 @@ public final class KubeNode implements NodeSoftware {
               new ElectedProcess(
                   infrastructure,
                   shared.events(),
+                  etcdPod().certificates(),
                   name,
                   process,
                   MessagePort.SCHEDULER,
                   PodScheduler.KINDS,
                   () -> shared.watched(List.of(new PodScheduler()))));
-      default -> {
-        var servers =
-            new ArrayList<>(
-                shared.controlPlanes().stream()
-                    .map(node -> node + ":" + MessagePort.API_SERVER)
-                    .toList());
-        Collections.rotate(servers, -infrastructure.names().indexOf(name));
-        kubelet =
-            Optional.of(new KubeletProcess(infrastructure, host, process, servers, this::engine));
-      }
+      default ->
+          kubelet =
+              Optional.of(
+                  new KubeletProcess(
+                      infrastructure,
+                      host,
+                      process,
+                      this::servers,
+                      role == Role.CONTROL_PLANE,
+                      this::engine));
     }
   }
 
-  private void startEtcd(SimProcess process) {
-    try {
-      if (replaced) {
-        infrastructure.addFinding(
-            "etcd on %s has lost its data, and stays down: swarmsim cannot add a member to etcd"
-                .formatted(name));
-      } else {
-        etcd =
-            Optional.of(
-                new EtcdMember(infrastructure, shared.etcd(), name, process, this::etcdFailed));
-      }
-    } catch (DiskException | CorruptLogException unreadable) {
-      infrastructure.log("etcd on %s cannot start: %s".formatted(name, unreadable.getMessage()));
-      etcdFailed = true;
-    }
-    infrastructure.changed();
+  /** Returns the API servers behind the cluster's load balancer. Each node begins with another. */
+  private List<String> servers() {
+    var servers = new ArrayList<String>();
+    shared.controlPlanes().get().forEach(node -> servers.add(node + ":" + MessagePort.API_SERVER));
+    Collections.rotate(servers, -infrastructure.names().indexOf(name));
+    // Without a control plane, it keeps trying a closed port.
+    return servers.isEmpty() ? List.of(name + ":" + MessagePort.API_SERVER) : servers;
+  }
+
+  /** Returns how long its member of etcd lets a request take. */
+  public long storeTimeoutNanos() {
+    return etcdPod().flags().orElseGet(etcdPod()::defaultFlags).requestTimeoutNanos();
   }
 
   /** Returns whether its member of etcd has stopped, or cannot start, because of its disk. */
   public boolean hasEtcdFailed() {
-    return etcdFailed;
+    return findPod().filter(EtcdPod::hasDiskFailed).isPresent();
   }
 
-  private void etcdFailed() {
-    etcd = Optional.empty();
-    etcdFailed = true;
-    infrastructure.changed();
+  /** Returns the error with which its etcd has exited, while that waits for the next attempt. */
+  public Optional<String> etcdExit() {
+    return findPod().flatMap(EtcdPod::exit);
   }
 
   @Override
@@ -263,11 +322,7 @@ public final class KubeNode implements NodeSoftware {
         engine.ifPresent(PlainEngine::gone);
         engine = Optional.empty();
       }
-      case ETCD -> {
-        etcd.ifPresent(EtcdMember::stop);
-        etcd = Optional.empty();
-        etcdFailed = false;
-      }
+      case ETCD -> etcdPod().killed();
       case API_SERVER -> {
         Optional<ApiServerProcess> ended = apiServer;
         apiServer = Optional.empty();
@@ -280,14 +335,14 @@ public final class KubeNode implements NodeSoftware {
 
   @Override
   public boolean hasFailed() {
-    return etcdFailed;
+    return hasEtcdFailed() || etcdExit().isPresent();
   }
 
   @Override
   public void restartFailed() {
     host.machine()
         .process(ETCD)
-        .filter(process -> etcdFailed)
+        .filter(process -> hasFailed())
         .ifPresent(
             process -> {
               infrastructure.kill(name, process);
@@ -297,7 +352,7 @@ public final class KubeNode implements NodeSoftware {
 
   @Override
   public Optional<String> logDirectory() {
-    return Optional.of(EtcdMember.LOG_DIRECTORY).filter(directory -> isControlPlane());
+    return findPod().flatMap(EtcdPod::logDirectory);
   }
 
   @Override
@@ -310,6 +365,7 @@ public final class KubeNode implements NodeSoftware {
 
   @Override
   public int powerOff() {
+    powerCuts++;
     return host.powerOff();
   }
 
@@ -321,7 +377,9 @@ public final class KubeNode implements NodeSoftware {
 
   @Override
   public void wipe() {
+    powerCuts++;
     host.wipe();
+    findPod().ifPresent(EtcdPod::wipe);
     replaced = true;
   }
 

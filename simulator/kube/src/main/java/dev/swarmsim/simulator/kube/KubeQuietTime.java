@@ -6,6 +6,7 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.kube.node.RecentActivity;
 import dev.swarmsim.simulator.kube.plane.ApiServerProcess;
 import dev.swarmsim.simulator.kube.plane.CommittedChange;
+import dev.swarmsim.simulator.kube.plane.PlaneCertificates;
 import dev.swarmsim.simulator.kube.plane.PlaneListener;
 import dev.swarmsim.simulator.machine.FaultEffect;
 import dev.swarmsim.simulator.machine.Infrastructure;
@@ -116,6 +117,7 @@ final class KubeQuietTime implements PlaneListener, InfrastructureListener {
   void skipUntil(long endNanos, LongConsumer done) {
     var period = new Period(endNanos);
     activity.skipping(true);
+    cluster.controlPlanes().forEach(name -> stopAtExpiry(name, endNanos));
     queue.at(
         endNanos,
         () -> {
@@ -125,9 +127,27 @@ final class KubeQuietTime implements PlaneListener, InfrastructureListener {
     period.attemptAt(queue.nowNanos());
   }
 
+  /** No timer waits for the end of the certificates, so a jump would pass it unnoticed. */
+  private void stopAtExpiry(String name, long endNanos) {
+    PlaneCertificates certificates = cluster.node(name).etcdPod().certificates();
+    long leftNanos = certificates.notAfterNanos() - certificates.dateNanos();
+    if (leftNanos >= 0 && leftNanos < endNanos - queue.nowNanos()) {
+      queue.after(
+          leftNanos + 1,
+          () -> {
+            if (certificates.areValid()) {
+              // They were renewed, or the machine's clock is slow.
+              stopAtExpiry(name, endNanos);
+            } else {
+              infrastructure.log("the certificates of %s expire".formatted(name));
+            }
+          });
+    }
+  }
+
   /** Returns whether heartbeats use something up: space in etcd or on a disk, or a crash point. */
   private boolean heartbeatsCount() {
-    return cluster.controlPlanes().stream()
+    return cluster.etcdMachines().stream()
         .anyMatch(
             name ->
                 new EtcdSpace(cluster).isTight(name)
@@ -197,7 +217,7 @@ final class KubeQuietTime implements PlaneListener, InfrastructureListener {
       }
       long nanos = limitNanos - now - Math.min(MAX_LEAD_NANOS, (limitNanos - now) / JUMP_PER_LEAD);
       infrastructure.skip(nanos);
-      cluster.etcd().checks().skipped(now, queue.nowNanos());
+      cluster.etcd().skipped(now, queue.nowNanos());
       skippedNanos += nanos;
       return limitNanos + RETRY_NANOS;
     }

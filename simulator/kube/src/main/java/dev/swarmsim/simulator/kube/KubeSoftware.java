@@ -11,13 +11,14 @@ import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.cluster.reason.Writability;
 import dev.swarmsim.simulator.host.TaskBehaviours;
 import dev.swarmsim.simulator.kube.check.KubeRule;
+import dev.swarmsim.simulator.kube.etcd.EtcdGroups;
+import dev.swarmsim.simulator.kube.etcd.EtcdPod;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kube.node.MemoryLoads;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.kube.node.PodNetwork;
 import dev.swarmsim.simulator.kube.node.RecentActivity;
 import dev.swarmsim.simulator.kube.plane.CommittedChange;
-import dev.swarmsim.simulator.kube.plane.EtcdGroup;
 import dev.swarmsim.simulator.kube.plane.KubectlEndpoint;
 import dev.swarmsim.simulator.kube.plane.PlaneEvents;
 import dev.swarmsim.simulator.kube.plane.PlaneListener;
@@ -28,7 +29,8 @@ import dev.swarmsim.simulator.machine.FaultHolds;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.Injection;
 import dev.swarmsim.simulator.machine.MachineSoftware;
-import dev.swarmsim.simulator.machine.check.GroupLinks;
+import dev.swarmsim.simulator.machine.NodeSoftware;
+import dev.swarmsim.simulator.machine.SimProcess;
 import dev.swarmsim.simulator.machine.raft.RaftMembers;
 import dev.swarmsim.simulator.net.PacketFilters;
 import dev.swarmsim.simulator.net.SimAddress;
@@ -61,23 +63,28 @@ import java.util.stream.Stream;
  * A Kubernetes cluster as kubeadm stacks it: each manager of the plan is a control-plane node with
  * its own etcd member.
  */
-public final class KubeSoftware implements MachineSoftware, GroupLinks {
+public final class KubeSoftware implements MachineSoftware {
 
   private static final long LOOPBACK_NANOS = 30_000;
   private static final long POLL_NANOS = Times.SECOND / 10;
 
   private final Infrastructure infrastructure;
   private final AmbiguousNames ambiguousNames = new AmbiguousNames(this);
-  private final List<String> controlPlanes;
+
   private final PlaneEvents events;
   private final List<String> checks;
   private final List<Runnable> onChange = new ArrayList<>();
-  private final EtcdGroup etcd;
+  private final EtcdGroups etcd;
   private final Optional<ClusterFile> imported;
   private final PodNetwork network;
   private final KubeQuietTime quietTime;
   private final PlaneNetworkFaults networkFaults;
   private final Map<String, KubeNode> nodes = new LinkedHashMap<>();
+  private List<String> controlPlanes;
+
+  /** The machines that run etcd or should, in the order of the plan. */
+  private List<String> etcdMachines;
+
   private Optional<AssumedNodeAutoscaler> autoscaler = Optional.empty();
 
   /**
@@ -100,28 +107,36 @@ public final class KubeSoftware implements MachineSoftware, GroupLinks {
     this.infrastructure = infrastructure;
     this.checks = setup.checks();
     this.imported = setup.imported();
-    this.events = new PlaneEvents(infrastructure);
+    this.network = new PodNetwork(infrastructure);
+    this.events =
+        new PlaneEvents(
+            infrastructure,
+            committed ->
+                Stream.of(KubeRule.values())
+                    .filter(rule -> checks.contains(rule.checkName()))
+                    .map(rule -> rule.create(infrastructure, committed, network))
+                    .toList());
     this.controlPlanes =
         infrastructure.names().stream()
             .filter(name -> infrastructure.machine(name).plan().part() == NodePlan.Part.MANAGER)
             .toList();
+    this.etcdMachines = controlPlanes;
     this.etcd =
-        new EtcdGroup(
-            controlPlanes,
+        new EtcdGroups(
+            infrastructure,
             setup.settings(),
             setup.members(),
             events,
+            this::passesPeerTraffic,
             failure -> {
               if (checks.contains(failure.check())) {
                 infrastructure.checkFailed(failure);
               }
             });
-    this.network = new PodNetwork(infrastructure);
+    etcd.form(controlPlanes);
     this.networkFaults = new PlaneNetworkFaults(this, infrastructure);
     infrastructure.network().filterConnections(networkFaults);
-    Stream.of(KubeRule.values())
-        .filter(rule -> checks.contains(rule.checkName()))
-        .forEach(rule -> rule.enable(infrastructure, events, network));
+
     events.listen(ambiguousNames);
     var loads = new MemoryLoads(objects());
     events.listen(
@@ -134,7 +149,8 @@ public final class KubeSoftware implements MachineSoftware, GroupLinks {
     var activity = new RecentActivity();
     this.quietTime = new KubeQuietTime(this, activity);
     var shared =
-        new KubeNode.Shared(infrastructure, etcd, events, controlPlanes, setup.cloud(), imported);
+        new KubeNode.Shared(
+            infrastructure, etcd, events, this::controlPlanes, setup.cloud(), imported);
     infrastructure
         .names()
         .forEach(
@@ -145,13 +161,62 @@ public final class KubeSoftware implements MachineSoftware, GroupLinks {
                         shared,
                         new PodHost(
                             infrastructure, name, setup.behaviours(), network, loads, activity))));
-    controlPlanes.forEach(
-        name -> infrastructure.network().delay(name, name, random -> LOOPBACK_NANOS));
+    controlPlanes.forEach(this::connectLoopback);
+  }
+
+  private void connectLoopback(String name) {
+    infrastructure.network().delay(name, name, random -> LOOPBACK_NANOS);
+  }
+
+  /**
+   * Gives a machine a role, and starts and kills programs until it runs those of that role and of
+   * its manifest for etcd.
+   */
+  public void assign(String name, KubeNode.Role role) {
+    KubeNode node = node(name);
+    node.role(role);
+    for (SimProcess process : infrastructure.machine(name).processes()) {
+      if (!node.programs().contains(process.name())) {
+        infrastructure.kill(name, process);
+      }
+    }
+    if (role == KubeNode.Role.CONTROL_PLANE && !controlPlanes.contains(name)) {
+      connectLoopback(name);
+    }
+    findRoles();
+    infrastructure.start(name, NodeSoftware.Start.CLEAN);
+    infrastructure.changed();
+  }
+
+  /** Kills programs of a machine that has power, runs an action, and starts them again. */
+  public void restart(String name, List<String> programs, Runnable meanwhile) {
+    for (String program : programs) {
+      infrastructure
+          .machine(name)
+          .process(program)
+          .ifPresent(process -> infrastructure.kill(name, process));
+    }
+    meanwhile.run();
+    findRoles();
+    infrastructure.stoppedPrograms(name).stream()
+        .filter(programs::contains)
+        .forEach(program -> infrastructure.start(name, program, NodeSoftware.Start.AFTER_KILL));
+    infrastructure.changed();
+  }
+
+  private void findRoles() {
+    controlPlanes = withRole(KubeNode.Role.CONTROL_PLANE);
+    etcdMachines = nodes.keySet().stream().filter(name -> node(name).hasEtcd()).toList();
+  }
+
+  /** Returns the machines that have a role, in the order of the plan. */
+  List<String> withRole(KubeNode.Role role) {
+    return nodes.keySet().stream().filter(name -> node(name).role() == role).toList();
   }
 
   /** Returns the transaction in a recent entry of etcd's log; empty for an old one. */
-  public Optional<StoreTransaction> transaction(ByteString command) {
-    return etcd.recent(command);
+  public Optional<StoreTransaction> transaction(String node, ByteString command) {
+    return etcd.find(node).flatMap(EtcdPod::group).flatMap(group -> group.recent(command));
   }
 
   public Infrastructure infrastructure() {
@@ -180,8 +245,13 @@ public final class KubeSoftware implements MachineSoftware, GroupLinks {
     return network;
   }
 
-  EtcdGroup etcd() {
+  public EtcdGroups etcd() {
     return etcd;
+  }
+
+  /** Returns the machines that run etcd, or should. */
+  public List<String> etcdMachines() {
+    return etcdMachines;
   }
 
   int quorum(int voters) {
@@ -260,6 +330,9 @@ public final class KubeSoftware implements MachineSoftware, GroupLinks {
    * @param scripted what the scenario says of containers
    */
   public Bootstrap bootstrap(ContainerBehaviours scripted) {
+    controlPlanes.stream()
+        .filter(name -> !node(name).isManaged())
+        .forEach(name -> etcd.pod(name).certificates().renew());
     if (imported.isPresent()) {
       autoscaler =
           imported
@@ -279,7 +352,8 @@ public final class KubeSoftware implements MachineSoftware, GroupLinks {
   private void poll(CompletableFuture<Void> formed) {
     ObjectCache objects = objects();
     boolean usable =
-        objects.all(ApiKind.LEASE).size() == nodes.size() + 2
+        objects.all(ApiKind.LEASE).size()
+                >= controlPlanes.size() + withRole(KubeNode.Role.WORKER).size() + 2
             && objects.find(ApiKind.SERVICE_ACCOUNT, "default", "default").isPresent()
             && objects.all(ApiKind.NODE).stream()
                 .allMatch(
@@ -341,7 +415,7 @@ public final class KubeSoftware implements MachineSoftware, GroupLinks {
 
   @Override
   public void changed() {
-    etcd.checks().changed(this);
+    etcd.changed();
     onChange.forEach(Runnable::run);
   }
 
@@ -353,7 +427,7 @@ public final class KubeSoftware implements MachineSoftware, GroupLinks {
   public KubectlCli kubectl(ScenarioFiles files, BiConsumer<String, String> onRead) {
     return new KubectlCli(
         infrastructure,
-        controlPlanes,
+        this::controlPlanes,
         name -> node(name).apiServer().map(KubectlEndpoint::new),
         files,
         onRead);
@@ -365,6 +439,10 @@ public final class KubeSoftware implements MachineSoftware, GroupLinks {
       case ContainerFault ofContainers ->
           new PodFaults(this).inject(ofContainers, injection, holds);
       case StoreFault ofStore -> new EtcdSpace(this).inject(ofStore, injection, holds);
+      case SiteFault.Backup(var target, var name) ->
+          new EtcdBackups(this).backUp(target.names().getFirst(), name, injection);
+      case SiteFault.Restore(var target, var name) ->
+          new EtcdBackups(this).restore(target.names().getFirst(), name, injection);
       case SiteFault.Firewall firewall -> networkFaults.firewall(firewall, injection);
       case SiteFault.Mtu mtu -> networkFaults.mtu(mtu, injection);
       case NodeFault.Readdress(var target, var ip) ->
@@ -373,28 +451,26 @@ public final class KubeSoftware implements MachineSoftware, GroupLinks {
     }
   }
 
-  @Override
   public long nowNanos() {
     return infrastructure.nowNanos();
   }
 
-  @Override
+  /** Returns the machines whose member of etcd runs and is not paused, in whichever group. */
   public List<String> liveMembers() {
-    return controlPlanes.stream().filter(name -> node(name).etcd().isPresent()).toList();
+    return etcdMachines.stream().filter(name -> node(name).etcd().isPresent()).toList();
   }
 
-  @Override
-  public long obstructedNanos(String from, String to) {
-    return infrastructure.network().obstructedNanos(from, to);
+  /** Returns whether the members of etcd on two machines could exchange messages. */
+  public boolean connected(String one, String other) {
+    return etcd.links().reaches(one, other) && etcd.links().reaches(other, one);
   }
 
   /**
-   * Returns whether messages pass between two members of etcd. One open port is enough: a member
+   * Returns whether packets pass between two members of etcd. One open port is enough: a member
    * receives on a stream that it has opened itself, and without the peer's stream it sends through
    * its own requests ({@code rafthttp}'s pipeline).
    */
-  @Override
-  public boolean reaches(String from, String to) {
+  private boolean passesPeerTraffic(String from, String to) {
     return !infrastructure.network().blocked(from, to)
         && (isOpen(from, to, MessagePort.ETCD) || isOpen(to, from, MessagePort.ETCD));
   }
@@ -411,7 +487,8 @@ public final class KubeSoftware implements MachineSoftware, GroupLinks {
             || !(links.blocked(from, controlPlane) || links.blocked(controlPlane, from)));
   }
 
-  private boolean isOpen(String from, String to, int port) {
+  /** Returns whether no firewall and no new address keeps a machine from a port of another. */
+  public boolean isOpen(String from, String to, int port) {
     return !networkFaults.drops(from, new SimAddress(to, port), false);
   }
 }

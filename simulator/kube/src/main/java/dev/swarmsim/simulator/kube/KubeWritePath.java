@@ -5,7 +5,6 @@ import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.cluster.reason.WritePath;
 import dev.swarmsim.simulator.kube.plane.ApiServerProcess;
-import dev.swarmsim.simulator.kube.plane.EtcdMember;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.net.PacketFilters;
 import java.util.List;
@@ -20,12 +19,14 @@ record KubeWritePath(KubeSoftware cluster) implements WritePath {
 
   @Override
   public List<String> managers() {
-    return cluster.controlPlanes();
+    return cluster.etcdMachines();
   }
 
   @Override
   public List<String> liveMembers() {
-    return cluster.liveMembers();
+    return cluster.liveMembers().stream()
+        .filter(name -> cluster.node(name).etcd().orElseThrow().isFindable())
+        .toList();
   }
 
   @Override
@@ -40,7 +41,11 @@ record KubeWritePath(KubeSoftware cluster) implements WritePath {
 
   @Override
   public long timeoutNanos() {
-    return EtcdMember.TIMEOUT_NANOS;
+    return cluster
+        .facts()
+        .leader()
+        .map(leader -> cluster.node(leader).storeTimeoutNanos())
+        .orElse(Long.MAX_VALUE);
   }
 
   @Override
@@ -57,8 +62,11 @@ record KubeWritePath(KubeSoftware cluster) implements WritePath {
 
   @Override
   public boolean serves(String node, String leader) {
+    // A restarted process takes a few seconds until it listens.
     return cluster.node(node).isLive(KubeNode.API_SERVER)
-        && cluster.reachesApi(PacketFilters.OUTSIDE, node);
+        && cluster.node(node).apiServer().isPresent()
+        && cluster.reachesApi(PacketFilters.OUTSIDE, node)
+        && cluster.node(node).etcdPod().certificates().areValid();
   }
 
   @Override

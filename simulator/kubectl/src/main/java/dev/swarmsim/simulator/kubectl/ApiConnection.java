@@ -224,6 +224,11 @@ final class ApiConnection {
     process.serve(
         server -> {
           handshake.cancel();
+          process
+              .certificateError()
+              .ifPresent(
+                  error ->
+                      response.completeExceptionally(KubectlException.fatal(UNABLE + error, 1)));
           try {
             if (!response.isDone()) {
               exchange.serve(process, server, response);
@@ -259,7 +264,7 @@ final class ApiConnection {
               server.whenRecent(
                   request,
                   failed -> response.complete(false),
-                  () -> subscribe(server.cache(), request, test, response));
+                  () -> subscribe(server.watchCache(), request, test, response));
             });
     atEnd(passed, () -> attempt.cancel(false));
     CompletableFuture<?> unused =

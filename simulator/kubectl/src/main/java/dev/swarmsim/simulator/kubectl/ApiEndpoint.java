@@ -35,6 +35,9 @@ public interface ApiEndpoint {
    */
   List<CustomType> customTypes();
 
+  /** Returns why no client accepts the server's certificate; empty while it is valid. */
+  Optional<String> certificateError();
+
   /** Runs a request, as soon as the server's process is not paused. */
   void serve(Consumer<ApiServer> request);
 

@@ -12,13 +12,14 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The kubectl command of one user, against the API servers of a cluster. */
 public final class KubectlCli implements CommandClient {
   private static final int INTERRUPTED = 130;
 
   private final Infrastructure infrastructure;
-  private final List<String> controlPlanes;
+  private final Supplier<List<String>> controlPlanes;
   private final Function<String, Optional<ApiEndpoint>> servers;
   private final ManifestFiles files;
 
@@ -30,7 +31,7 @@ public final class KubectlCli implements CommandClient {
    */
   public KubectlCli(
       Infrastructure infrastructure,
-      List<String> controlPlanes,
+      Supplier<List<String>> controlPlanes,
       Function<String, Optional<ApiEndpoint>> servers,
       ScenarioFiles files,
       BiConsumer<String, String> onRead) {
@@ -82,9 +83,9 @@ public final class KubectlCli implements CommandClient {
     try {
       KubectlLine line = KubectlLine.parse(args);
       String node = line.text("context", machine);
-      if (line.has("context") && !controlPlanes.contains(node)) {
+      if (line.has("context") && !controlPlanes.get().contains(node)) {
         throw new KubectlException("context \"" + node + "\" does not exist");
-      } else if (!controlPlanes.contains(node)) {
+      } else if (!controlPlanes.get().contains(node)) {
         // kubeadm leaves no kubeconfig on a worker, so kubectl tries its default address.
         throw ApiConnection.refused("localhost:8080");
       }

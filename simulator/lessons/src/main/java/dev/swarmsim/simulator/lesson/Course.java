@@ -26,6 +26,13 @@ public final class Course {
               "lost-quorum-in-both",
               "bad-rollout-in-both"));
 
+  /** It follows the other numbered lessons, so that those keep their numbers. */
+  private static final Chapter REPAIRS =
+      new Chapter(
+          "Repair Kubernetes",
+          "Its quorum is lost for good, or its data.",
+          List.of("control-planes-gone", "restore-back-in-time"));
+
   private static final List<Chapter> CHAPTERS =
       List.of(
           new Chapter("Start here", "No knowledge of Docker is needed.", List.of("first-minute")),
@@ -55,6 +62,7 @@ public final class Course {
               "Find the cause",
               "You see only a symptom, and search with docker commands.",
               List.of("visitors-time-out", "database-restarts", "one-task-missing")),
+          REPAIRS,
           new Chapter(
               "Challenges",
               "You decide, and a run of the simulator gives the score.",
@@ -79,7 +87,9 @@ public final class Course {
 
   /** Returns the numbered lessons that play on a swarm alone. */
   static List<String> ofSwarm() {
-    return numbered().stream().filter(name -> !KUBERNETES.lessons().contains(name)).toList();
+    return numbered().stream()
+        .filter(name -> !KUBERNETES.lessons().contains(name) && !REPAIRS.lessons().contains(name))
+        .toList();
   }
 
   private static List<String> names(List<Chapter> chapters) {

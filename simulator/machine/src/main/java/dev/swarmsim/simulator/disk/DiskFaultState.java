@@ -1,8 +1,10 @@
 package dev.swarmsim.simulator.disk;
 
+import dev.swarmsim.simulator.time.MeanDuration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 
 /** Active faults of one disk, and counters of their effects. */
@@ -13,6 +15,8 @@ public final class DiskFaultState {
   private final List<Runnable> lagging = new ArrayList<>();
   private double machineSlowness = 1;
   private double ownSlowness = 1;
+  private Optional<ToLongFunction<RandomGenerator>> latency = Optional.empty();
+  private long meanLatencyNanos;
   private long capacityBytes = UNLIMITED;
   private int failingWrites;
   private int failingSyncs;
@@ -53,7 +57,22 @@ public final class DiskFaultState {
 
   /** Returns whether a fault slows the disk or its machine. */
   public boolean isSlow() {
-    return slowdown() > 1;
+    return slowdown() > 1 || latency.isPresent();
+  }
+
+  /** Replaces the disk's usual latency, before any factor; empty to end that. */
+  public void latency(Optional<ToLongFunction<RandomGenerator>> replacement) {
+    latency = replacement;
+    meanLatencyNanos = replacement.map(MeanDuration::of).orElse(0L);
+    slowness(ownSlowness);
+  }
+
+  ToLongFunction<RandomGenerator> latencyOr(ToLongFunction<RandomGenerator> usual) {
+    return latency.orElse(usual);
+  }
+
+  long meanLatencyOr(long usualNanos) {
+    return latency.isPresent() ? meanLatencyNanos : usualNanos;
   }
 
   double slowdown() {
@@ -158,7 +177,7 @@ public final class DiskFaultState {
 
   double factor() {
     double factor = slowdown();
-    if (factor > 1) {
+    if (isSlow()) {
       slowed++;
     }
     return factor;
@@ -231,5 +250,6 @@ public final class DiskFaultState {
     // Waiting operations resume immediately, so the other faults must be cleared first.
     release();
     slowness(1);
+    latency(Optional.empty());
   }
 }

@@ -63,7 +63,7 @@ public final class SimDisk implements Disk {
 
   /** Draws the latency of the next sync, in virtual nanoseconds. */
   public long syncNanos() {
-    lastSyncNanos = (long) (latency.applyAsLong(latencyRandom) * faults.factor());
+    lastSyncNanos = (long) (faults.latencyOr(latency).applyAsLong(latencyRandom) * faults.factor());
     return lastSyncNanos;
   }
 
@@ -72,7 +72,7 @@ public final class SimDisk implements Disk {
     if (usualSyncNanos < 0) {
       usualSyncNanos = MeanDuration.of(latency);
     }
-    return (long) (usualSyncNanos * faults.slowdown());
+    return (long) (faults.meanLatencyOr(usualSyncNanos) * faults.slowdown());
   }
 
   /** Returns the latency that was drawn last. */

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.advisor;
 
+import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.assumption.Assumption;
 import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.audit.AuditRule;
@@ -15,6 +16,7 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.survive.LossStudy;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -73,6 +75,14 @@ public interface Advisor<R extends SteppedRun<R>, N> {
 
   /** Returns the rules of {@code survive}. */
   LossStudy<N> losses(R opened);
+
+  /**
+   * Tries the ways back to a quorum, for {@code recover}.
+   *
+   * @param lost machines that lose power first
+   * @param survivor the manager whose data is kept; empty to choose one
+   */
+  Advice recover(R opened, List<String> lost, Optional<String> survivor, OptionalInt runs);
 
   /**
    * Compares two imported files.

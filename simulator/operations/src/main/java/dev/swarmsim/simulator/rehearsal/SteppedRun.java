@@ -36,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -217,9 +218,33 @@ public abstract class SteppedRun<R extends SteppedRun<R>> {
 
   /** Like {@link #type(List)}, with a machine and a client. */
   protected final CommandEnd type(String node, List<String> words, CommandClient client) {
-    var target = new Target.Node(node);
     String line = StepWords.join(words);
-    Step step = add(command(target, line, Optional.empty()), client);
+    return type(exit -> command(new Target.Node(node), line, exit), client);
+  }
+
+  /** Runs a command of the orchestrator's client or of a tool such as etcdctl, until it exits. */
+  public final CommandEnd typeOn(String node, String program, List<String> words) {
+    if (program.equals(base.orchestrator().client())) {
+      return type(node, words, client(Map.of()));
+    }
+    String line = StepWords.join(words);
+    return type(
+        exit ->
+            new Action.OtherClient(
+                program,
+                new Target.Node(node),
+                line,
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                exit,
+                Optional.empty()),
+        stage().commands().client(program));
+  }
+
+  /** Runs a command; the function returns its step for an expected exit code. */
+  private CommandEnd type(Function<Optional<Integer>, Action> command, CommandClient client) {
+    Step step = add(command.apply(Optional.empty()), client);
     while (!endsByStart.containsKey(step.atNanos())) {
       if (nowNanos - step.atNanos() > MAX_COMMAND_NANOS) {
         throw new RehearsalException(
@@ -229,7 +254,7 @@ public abstract class SteppedRun<R extends SteppedRun<R>> {
       pass(STEP_NANOS);
     }
     CommandEnd end = endsByStart.get(step.atNanos());
-    steps.set(steps.size() - 1, step.doing(command(target, line, Optional.of(end.exitCode()))));
+    steps.set(steps.size() - 1, step.doing(command.apply(Optional.of(end.exitCode()))));
     return end;
   }
 

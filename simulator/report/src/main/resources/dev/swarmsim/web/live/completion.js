@@ -14,6 +14,7 @@ import {splitCommand} from "../orchestrators/table.js";
 export function classify(typed, usual) {
   const line = typed.trim().replace(/^(\$ +)?(sudo +)?((\.\/)?swarmsim +)?(fault +)?/, "");
   const {client, rest} = splitCommand(line);
+  if (client?.fault?.test(rest) && FAULTS.includes(client.program)) return {fault: true, line: `${client.program} ${rest}`, program: client.program};
   if (client) return {fault: !!client.fault?.test(rest), line: rest, program: client.program};
   return {fault: !usual || line.startsWith("{") || FAULTS.includes(line.split(/\s/)[0].toLowerCase()), line, program: usual};
 }
@@ -35,7 +36,7 @@ function nextWords(words, state) {
   const {machines, workloads, orchestrator: {clients}} = state, [first] = words, usual = clients.at(0);
   const named = clients.find(({program}) => program === first);
   if (named) return named.nextWords(words.slice(1), state);
-  if (!first) return usual ? [...usual.nextWords([], state), usual.program, ...FAULTS, "explain"] : FAULTS;
+  if (!first) return usual ? [...usual.nextWords([], state), ...clients.map(({program}) => program), ...FAULTS, "explain"] : FAULTS;
   const units = machines.flatMap(machine => machine.units);
   if (first === "explain") return ["elections", ...[...workloads, ...units].map(({name}) => name)];
   if (!FAULTS.includes(first)) return usual?.nextWords(words, state) ?? [];

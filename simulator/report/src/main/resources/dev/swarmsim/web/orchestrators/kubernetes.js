@@ -3,6 +3,7 @@
 /** @import {Orchestrator, Program, Sentence} from "./types.js" */
 import {SECOND, clockText, plural} from "../ui/format.js";
 import {DOCKER} from "./docker.js";
+import {ETCD_TOOLS} from "./etcd-tools.js";
 import {KUBECTL} from "./kubectl.js";
 import {NEUTRAL} from "./neutral.js";
 
@@ -125,7 +126,7 @@ export const KUBERNETES = {
     ],
   },
   programs: PROGRAMS,
-  clients: [KUBECTL, DOCKER],
+  clients: [KUBECTL, DOCKER, ...ETCD_TOOLS],
   examples: {command: "get pods", machine: "cp2", site: [CREATE, expose("site")], entry: "scale web"},
   suggestions,
   machineItems(machine, {step, explain, word}) {

@@ -52,7 +52,8 @@ export const programOf = ({programs}, name) => Object.hasOwn(programs, name) ? p
  * @param {string} line
  */
 export function splitCommand(line) {
-  const [, first = "", rest = ""] = line.match(/^(\S+) +(.*)/s) ?? [];
+  const bare = CLIENTS.reduce((text, {prefix}) => prefix ? text.replace(prefix, "") : text, line);
+  const [, first = "", rest = ""] = bare.match(/^(\S+) +(.*)/s) ?? [];
   const client = CLIENTS.find(({program}) => program === first.toLowerCase());
   return {client, rest: client ? rest : line};
 }

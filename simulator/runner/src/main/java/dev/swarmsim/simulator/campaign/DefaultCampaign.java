@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
 
 /** The built-in campaign, used when no scenario is given. */
 public final class DefaultCampaign {
@@ -17,7 +19,20 @@ public final class DefaultCampaign {
   /** The name of its counterpart for Kubernetes. */
   public static final String KUBERNETES = "kubernetes-campaign";
 
+  /** The name of the campaign for the members of etcd, and for restores. */
+  public static final String ETCD = "etcd-campaign";
+
+  /** The names of all built-in campaigns. */
+  public static final List<String> NAMES = List.of(NAME, KUBERNETES, ETCD);
+
   private DefaultCampaign() {}
+
+  /** Returns the YAML source of the built-in campaign with a name. */
+  public static Optional<String> named(String name) {
+    return NAMES.contains(name)
+        ? Optional.of(read(name.replace("-campaign", ".yaml")))
+        : Optional.empty();
+  }
 
   /** Returns its YAML source. */
   public static String text() {

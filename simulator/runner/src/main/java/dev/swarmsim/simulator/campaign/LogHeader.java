@@ -66,8 +66,7 @@ public record LogHeader(
     }
 
     private Comparison compare(Source other) {
-      if (file.equals(other.file)
-          && List.of(DefaultCampaign.NAME, DefaultCampaign.KUBERNETES).contains(file)) {
+      if (file.equals(other.file) && DefaultCampaign.NAMES.contains(file)) {
         // A built-in campaign changes with the version, and results of all versions count.
         return Comparison.SAME;
       }

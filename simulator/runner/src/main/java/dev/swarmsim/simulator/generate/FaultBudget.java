@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.SwarmPlan;
 import dev.swarmsim.simulator.scenario.Target;
+import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -83,7 +84,9 @@ final class FaultBudget {
   private static long end(Step step) {
     boolean unbounded =
         FaultCatalogue.has(step.action(), Trait.PERMANENT)
-            || FaultCatalogue.has(step.action(), Trait.DEFERRED);
+            || FaultCatalogue.has(step.action(), Trait.DEFERRED)
+            || (step.action() instanceof Action.Command command
+                && ScenarioCatalogue.isTool(command.program()));
     return unbounded ? Long.MAX_VALUE : step.endNanos();
   }
 

@@ -18,7 +18,9 @@ public record TraceRecord(
     long number, long timeNanos, String node, String what, long detail, long hash) {
 
   private static final List<String> OWN_WORDS =
-      List.of("starts", "commits", "leader", "docker", "kubectl");
+      List.of(
+          "starts", "commits", "leader", "docker", "kubectl", "etcdctl", "etcdutl", "etcd",
+          "kubeadm");
 
   /**
    * Returns a display text: {@code 0:30.125 m2 Received 64}, {@code 0:30.125 m2 receives from m1}.

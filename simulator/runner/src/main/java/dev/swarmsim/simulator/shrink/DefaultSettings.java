@@ -1,7 +1,9 @@
 package dev.swarmsim.simulator.shrink;
 
 import dev.swarmsim.raft.RaftConfig;
+import dev.swarmsim.raft.RaftConfigBuilder;
 import dev.swarmsim.simulator.scenario.Behaviour;
+import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ClockModel;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ContainerBehaviours;
@@ -124,17 +126,22 @@ final class DefaultSettings implements Pass {
                     docker.snapshotEvery(),
                     docker.heartbeatNanos(),
                     docker.taskHistory())));
-    attempt(tester, from -> with(from, raft(from).but().tickNanos(raft.tickNanos()).build()));
-    attempt(tester, from -> with(from, raft(from).but().preVote(raft.preVote()).build()));
-    attempt(
-        tester, from -> with(from, raft(from).but().electionRules(raft.electionRules()).build()));
-    attempt(tester, from -> with(from, raft(from).but().checkQuorum(raft.checkQuorum()).build()));
-    attempt(
-        tester,
-        from ->
-            with(
-                from,
-                raft(from).but().entriesForSlowFollowers(raft.entriesForSlowFollowers()).build()));
+    List<UnaryOperator<RaftConfigBuilder>> resets =
+        List.of(
+            config -> config.tickNanos(raft.tickNanos()),
+            config -> config.preVote(raft.preVote()),
+            config -> config.electionRules(raft.electionRules()),
+            config -> config.checkQuorum(raft.checkQuorum()),
+            config -> config.entriesForSlowFollowers(raft.entriesForSlowFollowers()));
+    // These are Docker's values; etcd's timers return to their defaults only together.
+    for (UnaryOperator<RaftConfigBuilder> reset : resets) {
+      attempt(
+          tester,
+          from ->
+              from.orchestrator().has(Capability.TIMING_SETTINGS)
+                  ? with(from, reset.apply(raft(from).but()).build())
+                  : from);
+    }
     attempt(tester, from -> with(from, raft(from).withQuorumRule(raft.quorumRule())));
     attempt(
         tester,

@@ -1,18 +1,21 @@
 package dev.swarmsim.simulator.subsets;
 
 import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodeGroup;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Crashes each subset of managers in a fresh swarm, allows two minutes of virtual time for
+ * Crashes each subset of managers in a fresh cluster, allows two minutes of virtual time for
  * elections, then attempts a write on a surviving manager.
  */
 public final class SubsetExperiment implements QuorumExperiment {
@@ -20,10 +23,21 @@ public final class SubsetExperiment implements QuorumExperiment {
   private static final long WRITE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private final long seed;
+  private final OrchestratorProfile orchestrator;
 
-  /** Creates an experiment that uses the same seed for every swarm. */
-  public SubsetExperiment(long seed) {
+  private final String write;
+
+  /**
+   * Creates an experiment that uses the same seed for every cluster. The write creates a service,
+   * or on Kubernetes a config map.
+   */
+  public SubsetExperiment(long seed, OrchestratorProfile orchestrator) {
     this.seed = seed;
+    this.orchestrator = orchestrator;
+    this.write =
+        orchestrator.has(Capability.KUBERNETES_API)
+            ? "create configmap note"
+            : "service create --detach --name web --replicas 0 nginx";
   }
 
   @Override
@@ -32,7 +46,7 @@ public final class SubsetExperiment implements QuorumExperiment {
       throw new IllegalArgumentException(
           "the number of managers must be from 1 to 9, not " + managers);
     }
-    ScenarioSpec scenario = managersOnly(managers);
+    ScenarioSpec scenario = managersOnly(managers).runBy(orchestrator);
     var outcomes = new ArrayList<Outcome>();
     for (int subset = 0; subset < 1 << managers; subset++) {
       outcomes.add(crash(scenario, managers, subset));
@@ -44,19 +58,16 @@ public final class SubsetExperiment implements QuorumExperiment {
     var crashed = new ArrayList<String>();
     var alive = new ArrayList<String>();
     for (int i = 0; i < managers; i++) {
-      ((subset >> i & 1) == 1 ? crashed : alive).add("m" + (i + 1));
+      ((subset >> i & 1) == 1 ? crashed : alive).add(orchestrator.nodeName("m" + (i + 1)));
     }
     if (alive.isEmpty()) {
       return new Outcome(crashed, false);
     }
-    Stage stage = Orchestrators.open(scenario, RunSettings.DEFAULT.withSeed(seed), 0);
+    SimStage stage = Orchestrators.open(scenario, RunSettings.DEFAULT.withSeed(seed), 0);
     stage.crash(crashed);
     stage.runFor(ELECTIONS_NANOS);
     Stage.Printed printed =
-        stage.docker(
-            alive.getFirst(),
-            "service create --detach --name web --replicas 0 nginx",
-            WRITE_TIMEOUT_NANOS);
+        stage.commands().run(orchestrator.client(), alive.getFirst(), write, WRITE_TIMEOUT_NANOS);
     return new Outcome(crashed, printed.exitCode() == 0);
   }
 

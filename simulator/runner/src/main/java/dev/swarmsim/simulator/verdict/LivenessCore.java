@@ -76,9 +76,11 @@ final class LivenessCore implements ClusterObserver {
 
   /** Returns whether these managers can make progress on their own with their current logs. */
   boolean progresses(List<String> core) {
-    List<MemberId> ids = core.stream().map(node -> members.get(node).id()).toList();
-    return core.stream()
-        .map(node -> members.get(node).configuration())
+    // A manager that has joined may not have run yet.
+    List<RaftNode> known = core.stream().filter(members::containsKey).map(members::get).toList();
+    List<MemberId> ids = known.stream().map(RaftNode::id).toList();
+    return known.stream()
+        .map(RaftNode::configuration)
         .allMatch(
             configuration ->
                 isQuorum(configuration.voters(), ids)

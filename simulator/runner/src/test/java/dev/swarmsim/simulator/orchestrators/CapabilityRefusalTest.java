@@ -28,7 +28,6 @@ class CapabilityRefusalTest {
   @ValueSource(
       strings = {
         "}\nsteps: [{at: 1s, log-collector: down}]",
-        "}\nsteps: [{at: 1s, backup: cp1}]",
         "}\nrandom: {from: [nfs], during: 1s..9s}"
       })
   void kubernetesRejectsWhatOnlySwarmSimulates(String rest) {

@@ -10,7 +10,7 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.function.LongFunction;
 
 /** Runs a seed of the campaign for Kubernetes, and returns the check that fails, if any. */
-public final class KubeCampaignTrial implements LongFunction<String> {
+public class KubeCampaignTrial implements LongFunction<String> {
 
   private final ScenarioSpec scenario;
 
@@ -20,6 +20,13 @@ public final class KubeCampaignTrial implements LongFunction<String> {
 
   KubeCampaignTrial(String text) throws ScenarioException {
     scenario = Orchestrators.parser().read(DefaultCampaign.KUBERNETES, text);
+  }
+
+  /** The same for the campaign of etcd. */
+  public static final class OfEtcd extends KubeCampaignTrial {
+    public OfEtcd() throws ScenarioException {
+      super(DefaultCampaign.named(DefaultCampaign.ETCD).orElseThrow());
+    }
   }
 
   @Override

@@ -173,7 +173,8 @@ class PlantedKubeBugTest {
 
   @Test
   void everyCheckHasABug() {
-    List<Object> planted = bugs().map(bug -> bug.get()[1]).toList();
+    List<Object> planted =
+        Stream.concat(bugs(), PlantedEtcdBugTest.bugs()).map(bug -> bug.get()[1]).toList();
 
     assertEquals(
         List.of(),

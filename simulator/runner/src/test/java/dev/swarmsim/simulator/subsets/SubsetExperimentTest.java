@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.swarmsim.raft.quorum.QuorumRule;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,8 @@ class SubsetExperimentTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5})
   void swarmIsWritableExactlyWithAMajorityOfManagers(int managers) {
-    List<QuorumExperiment.Outcome> outcomes = new SubsetExperiment(7).run(managers);
+    List<QuorumExperiment.Outcome> outcomes =
+        new SubsetExperiment(7, OrchestratorProfile.SWARM).run(managers);
 
     assertEquals(1 << managers, outcomes.size());
     for (QuorumExperiment.Outcome outcome : outcomes) {
@@ -33,7 +35,11 @@ class SubsetExperimentTest {
 
   @Test
   void experimentIsForOneToNineManagers() {
-    assertThrows(IllegalArgumentException.class, () -> new SubsetExperiment(7).run(0));
-    assertThrows(IllegalArgumentException.class, () -> new SubsetExperiment(7).run(10));
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> new SubsetExperiment(7, OrchestratorProfile.SWARM).run(0));
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> new SubsetExperiment(7, OrchestratorProfile.SWARM).run(10));
   }
 }

@@ -25,15 +25,17 @@ public enum Capability {
   ADVICE("advice for operators", "use Swarm or Kubernetes"),
   PLATFORMS("platforms other than linux/amd64", "remove it"),
   DATAGRAMS("Raft messages as datagrams", "use streams"),
-  TIMING_SETTINGS("adjustable timeouts and histories", "keep only snapshot-every"),
+  TIMING_SETTINGS(
+      "Swarm's timeouts and histories",
+      "keep only snapshot-every, and on Kubernetes heartbeat-interval, election-timeout and"
+          + " pre-vote"),
   TWIN("a translation to another orchestrator", "start from a scenario or session of Swarm"),
   STORE_QUOTA(
       "etcd's quota and its maintenance", "remove it, or choose the orchestrator kubernetes"),
   REBALANCING("forced updates that spread containers", "plan a kubectl rollout restart instead"),
-  QUORUM_RECOVERY(
-      "a command that rebuilds a lost quorum",
-      "restore etcd from a snapshot; survive shows which failures cost the quorum"),
-  NAMESPACES("namespaces", "write the name alone");
+  QUORUM_RECOVERY("a command that rebuilds a lost quorum", "use Swarm or Kubernetes"),
+  NAMESPACES("namespaces", "write the name alone"),
+  ETCD_TOOLS("etcd and kubeadm", "remove it, or choose the orchestrator kubernetes");
 
   private final String description;
   private final String remedy;

@@ -110,6 +110,16 @@ public final class ClusterLayout {
         .or(() -> refusal(spares.count() > 0, Capability.SPARE_NODES, "\"spare\""))
         .or(
             () ->
+                Optional.of(
+                        "kubeadm init is not simulated, so spare machines need a cluster with at"
+                            + " least one control plane")
+                    .filter(
+                        problem ->
+                            managers.count() == 0
+                                && spares.count() > 0
+                                && orchestrator.has(Capability.ETCD_TOOLS)))
+        .or(
+            () ->
                 orchestrator
                     .refusal(Capability.PLATFORMS, "\"platform\"")
                     .filter(

@@ -9,7 +9,7 @@ import java.util.function.Function;
  *
  * @param checks the names that {@code always:} may list, the likeliest first
  * @param commandCheck returns the error in a line for its client, or empty; the line lacks the name
- *     of the program and may contain {@code $NAME}
+ *     of the program, unless that is a tool such as etcdctl, and may contain {@code $NAME}
  */
 public record Dialect(List<String> checks, Function<String, Optional<String>> commandCheck) {
 

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.scenario;
 
-import static dev.swarmsim.simulator.scenario.FaultKey.FACTOR;
 import static dev.swarmsim.simulator.scenario.FaultKey.TARGET;
 import static dev.swarmsim.simulator.scenario.FaultKind.Trait.LASTS;
 import static dev.swarmsim.simulator.scenario.FaultKind.Trait.PERMANENT;
@@ -29,6 +28,8 @@ public sealed interface DiskFault extends Fault {
     var on = FaultKey.required("on", ValueFormats.oneOf(List.of(On.values())), "which calls fail");
     var times =
         FaultKey.optional("times", ValueFormats.integer(1, 1_000_000), 1, "how many calls fail");
+    var factor = FaultKey.optional("factor", FaultKey.FACTORS, "how many times slower");
+    var sync = FaultKey.optional("sync", ValueFormats.DISTRIBUTION, "how long each sync takes");
     return List.of(
         FaultKind.of("rot", Rot.class, v -> new Rot(v.get(TARGET), v.get(in)))
             .key(TARGET, Rot::target)
@@ -66,12 +67,34 @@ public sealed interface DiskFault extends Fault {
             .traits(LASTS)
             .random("{stall: $NODES}")
             .help("the disk stops responding, so syncs wait", "{stall: m1, for: 5s}"),
-        FaultKind.of("slow-disk", SlowDisk.class, v -> new SlowDisk(v.get(TARGET), v.get(FACTOR)))
-            .key(TARGET, SlowDisk::target)
-            .key(FACTOR, SlowDisk::factor)
+        FaultKind.of(
+                "slow-disk",
+                DiskFault.class,
+                v ->
+                    v.get(sync).isPresent()
+                        ? new SlowSync(v.get(TARGET), v.get(sync).orElseThrow())
+                        : new SlowDisk(v.get(TARGET), v.get(factor).orElseThrow()))
+            .key(
+                TARGET,
+                fault ->
+                    fault instanceof SlowSync slow ? slow.target() : ((SlowDisk) fault).target())
+            .key(
+                factor,
+                fault ->
+                    fault instanceof SlowDisk slow ? Optional.of(slow.factor()) : Optional.empty())
+            .key(
+                sync,
+                fault ->
+                    fault instanceof SlowSync slow ? Optional.of(slow.time()) : Optional.empty())
+            .onlyIf(fault -> fault instanceof SlowDisk || fault instanceof SlowSync)
+            .require(
+                v -> v.get(factor).isPresent() != v.get(sync).isPresent(),
+                "slow-disk needs either \"factor\", as in 50, or \"sync\", as in 7s")
             .traits(LASTS)
             .random("{slow-disk: $NODES, factor: log:2..1000}")
-            .help("slows down only the disk", "{slow-disk: m1, factor: 50, for: 30s}"));
+            .help(
+                "slows down only the disk, by a factor or to a time for each sync",
+                "{slow-disk: m1, factor: 50, for: 30s}"));
   }
 
   /**
@@ -143,6 +166,14 @@ public sealed interface DiskFault extends Fault {
     @Override
     public String toString() {
       return "slow disk on %s by factor %s".formatted(target, factor);
+    }
+  }
+
+  /** Lets each sync of the disk take a time, in place of the usual one. */
+  record SlowSync(Target target, Distribution time) implements DiskFault {
+    @Override
+    public String toString() {
+      return "slow disk on %s with syncs of %s".formatted(target, time);
     }
   }
 

@@ -14,14 +14,14 @@ public final class FaultKey<T> {
   /** The usual subject: the nodes that the fault hits. */
   static final FaultKey<Target> TARGET = subject(ValueFormats.TARGET);
 
-  /** The slowdown of a machine or a disk. */
+  /** The format of a slowdown. */
+  static final ValueFormat<Double> FACTORS =
+      ValueFormats.decimal("1.1", "10000")
+          .simplifiedBy(factor -> List.of(10.0, 100.0, Math.rint(factor)));
+
+  /** The slowdown of a machine. */
   static final FaultKey<Double> FACTOR =
-      required(
-              "factor",
-              ValueFormats.decimal("1.1", "10000")
-                  .simplifiedBy(factor -> List.of(10.0, 100.0, Math.rint(factor))),
-              "how many times slower")
-          .withSamples(List.of(2.0, 10.0, 100.0));
+      required("factor", FACTORS, "how many times slower").withSamples(List.of(2.0, 10.0, 100.0));
 
   private final String name;
   private final ValueFormat<T> format;

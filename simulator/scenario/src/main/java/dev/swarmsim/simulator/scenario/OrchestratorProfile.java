@@ -73,6 +73,10 @@ public final class OrchestratorProfile {
               Capability.PLATFORMS,
               Capability.QUIET_TIME,
               Capability.STORE_QUOTA,
+              Capability.ETCD_TOOLS,
+              Capability.QUORUM_RECOVERY,
+              Capability.BACKUPS,
+              Capability.SPARE_NODES,
               Capability.NAMESPACES)
           .firewallForm(RandomTemplates.KUBERNETES_FIREWALL)
           // Each node takes a /24 from 10.244.0.0 to the end of 10.0.0.0/8.

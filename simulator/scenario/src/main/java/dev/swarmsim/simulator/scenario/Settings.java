@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.scenario;
 
 import dev.swarmsim.raft.ElectionRules;
 import dev.swarmsim.raft.RaftConfig;
+import dev.swarmsim.raft.RaftConfigBuilder;
 
 /**
  * Raft and swarm settings. The defaults are Docker's.
@@ -20,5 +21,23 @@ public record Settings(RaftConfig raft, int snapshotEvery, long heartbeatNanos, 
   public static Settings docker() {
     RaftConfig raft = RaftConfig.docker().but().electionRules(ElectionRules.ETCD).build();
     return new Settings(raft, 10_000, 5_000_000_000L, 5);
+  }
+
+  /**
+   * Returns the configuration of a member of etcd, whose tick is its heartbeat. Docker's defaults
+   * stand for those of etcd: a heartbeat every 100 ms, an election after 1 to 2 s, and pre-vote.
+   *
+   * <p>Internal: not a supported API.
+   */
+  public RaftConfig ofEtcd() {
+    RaftConfigBuilder etcd =
+        RaftConfig.local().but().heartbeatTicks(1).quorumRule(raft.quorumRule());
+    if (raft.equals(docker().raft().withQuorumRule(raft.quorumRule()))) {
+      return etcd.tickNanos(100_000_000L).electionTicks(10).build();
+    }
+    return etcd.tickNanos(raft.tickNanos() * raft.heartbeatTicks())
+        .electionTicks(Math.max(2, raft.electionTicks() / raft.heartbeatTicks()))
+        .preVote(raft.preVote())
+        .build();
   }
 }

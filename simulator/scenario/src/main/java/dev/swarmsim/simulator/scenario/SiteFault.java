@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Faults of what surrounds a cluster: firewalls, the size of packets, servers and backups. The last
- * two are not simulated for Kubernetes.
+ * Faults of what surrounds a cluster: firewalls, the size of packets, servers and backups. Servers
+ * are not simulated for Kubernetes.
  *
  * <p>Later releases add cases, so a switch needs a default.
  */
@@ -90,7 +90,8 @@ public sealed interface SiteFault extends Fault {
             .key(name, Backup::name)
             .needs(Capability.BACKUPS)
             .help(
-                "copies a manager's /var/lib/docker/swarm to a place outside the swarm",
+                "copies a manager's /var/lib/docker/swarm, or the database of its etcd, to a place"
+                    + " outside the cluster",
                 "{backup: m1, name: monday}"),
         FaultKind.of("restore", Restore.class, v -> new Restore(v.get(machine), v.get(name)))
             .key(machine, Restore::target)
@@ -99,7 +100,8 @@ public sealed interface SiteFault extends Fault {
             .needs(Capability.BACKUPS)
             .help(
                 "replaces a machine's /var/lib/docker/swarm with a backup, and restarts its daemon"
-                    + " if that runs",
+                    + " if that runs. On Kubernetes the machine restarts as a control plane with"
+                    + " one member of etcd",
                 "{restore: m1, name: monday}"));
   }
 

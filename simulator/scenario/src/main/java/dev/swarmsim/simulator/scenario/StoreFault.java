@@ -6,6 +6,7 @@ import static dev.swarmsim.simulator.scenario.FaultKind.Trait.RECOVERY;
 import dev.swarmsim.simulator.text.ByteSizes;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * The quota of etcd's database, and the maintenance that frees space in it.
@@ -64,6 +65,12 @@ public sealed interface StoreFault extends Fault {
     DEFRAG,
     /** Ends the alarm, on every member. */
     DISARM;
+
+    /** Returns whether a word names one. Internal: not a supported API. */
+    public static boolean isNamed(String word) {
+      return Stream.of(values())
+          .anyMatch(command -> command.toString().equalsIgnoreCase(word.strip()));
+    }
 
     @Override
     public String toString() {

@@ -75,6 +75,8 @@ final class FaultCatalogueTest {
       seen.add(ScenarioTexts.read(text).steps().getFirst().action().getClass().getName());
     }
 
+    seen.add(step("{slow-disk: m1, sync: 2s}").action().getClass().getName());
+
     assertEquals(
         records(Fault.class).map(Class::getName).distinct().sorted().toList(), List.copyOf(seen));
   }

@@ -121,6 +121,17 @@ final class DiskFaultTest {
   }
 
   @Test
+  void syncTakesTheGivenTimeUntilTheFaultEnds() {
+    var run =
+        FaultRun.with(
+            "expect: {never: [{from: 31s, to: 49s, that: writable}]}\n",
+            "{at: 30s, slow-disk: managers, sync: 40s, for: 20s}",
+            "{at: 100s, on: m1, docker: service create -d --name web nginx}");
+
+    assertTrue(run.result().held(), run.toString());
+  }
+
+  @Test
   void noNodeIsCutOffWhileItsReportWaitsForASlowQuorum() {
     // Each write takes 3 s. All five tasks are stored as running at 90 s; a node whose
     // connection were given up meanwhile would be 9 s late. The paper's rules let all disks sync

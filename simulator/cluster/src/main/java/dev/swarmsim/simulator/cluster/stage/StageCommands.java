@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.run.Stage;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -52,6 +53,9 @@ public final class StageCommands {
     ClusterEvents events = cluster.setup().events();
     if (program.equals(cluster.orchestrator().client())) {
       return cluster.client(files, events::fileRead);
+    } else if (ScenarioCatalogue.isTool(program)) {
+      cluster.orchestrator().require(Capability.ETCD_TOOLS, program);
+      return cluster.tool(program);
     } else if (!program.equals(EngineClient.NAME)) {
       throw new IllegalArgumentException(
           "%s has no command %s; use %s"

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.kube.check;
 
 import dev.swarmsim.simulator.kube.node.PodNetwork;
-import dev.swarmsim.simulator.kube.plane.PlaneEvents;
+import dev.swarmsim.simulator.kube.plane.CommittedObjects;
 import dev.swarmsim.simulator.kube.plane.PlaneListener;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.check.CheckFailure;
@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 @SuppressWarnings("ImmutableEnumChecker") // The factories are constructor references.
 public enum KubeRule {
   STORES_AGREE(
-      "all members of etcd make the same changes, and restore them from a snapshot",
+      "all members of etcd make the same changes, and a snapshot, a restore or a forced cluster has"
+          + " them",
       StoresAgree::new),
   LINEARIZABLE(
       "a read sees every earlier write, and an acknowledged write is committed on the version that"
@@ -41,7 +42,10 @@ public enum KubeRule {
       "a claim stays while a pod uses it, and a volume while it is bound", VolumesKept::new),
   BUDGETS_KEPT("no eviction breaks a disruption budget", BudgetsKept::new),
   ANTI_AFFINITY_KEPT("the scheduler keeps pods apart that require it", AntiAffinityKept::new),
-  ONE_NODE_PER_DISK("a disk for one node is never attached to two", OneNodePerDisk::new);
+  ONE_NODE_PER_DISK("a disk for one node is never attached to two", OneNodePerDisk::new),
+  MEMBERS_AGREE(
+      "all members of etcd list the same members, and its leader counts exactly those",
+      MembersAgree::new);
 
   private final String about;
   private final Function<CheckContext, PlaneListener> factory;
@@ -69,15 +73,15 @@ public enum KubeRule {
     return about;
   }
 
-  /** Starts the check, before the cluster boots. */
-  public void enable(Infrastructure infrastructure, PlaneEvents events, PodNetwork network) {
-    events.listen(
-        factory.apply(
-            new CheckContext(
-                events.committed(),
-                network,
-                text ->
-                    infrastructure.checkFailed(
-                        new CheckFailure(checkName(), infrastructure.nowNanos(), text)))));
+  /** Creates the check for one history of the store. */
+  public PlaneListener create(
+      Infrastructure infrastructure, CommittedObjects committed, PodNetwork network) {
+    return factory.apply(
+        new CheckContext(
+            committed,
+            network,
+            text ->
+                infrastructure.checkFailed(
+                    new CheckFailure(checkName(), infrastructure.nowNanos(), text))));
   }
 }

@@ -31,6 +31,12 @@ record StoresAgree(CheckContext context) implements PlaneListener {
   /** A key that has not changed since the member's revision must be there as it is. */
   @Override
   public void loaded(String node, long revision, List<StoreChange> entries) {
+    if (revision > context.committed().revision()) {
+      context.fail(
+          "etcd on %s has changes that were never committed".formatted(node),
+          "it is at revision %d, and %d is committed"
+              .formatted(revision, context.committed().revision()));
+    }
     Map<String, Long> given =
         entries.stream().collect(Collectors.toMap(StoreChange::key, StoreChange::revision));
     context.committed().revisions().entrySet().stream()

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.kube.diagram;
 
 import com.google.protobuf.ByteString;
 import dev.swarmsim.kubernetes.api.ObjectCache;
+import dev.swarmsim.kubernetes.etcd.MemberChange;
 import dev.swarmsim.kubernetes.object.Conditions;
 import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Pods;
@@ -22,6 +23,7 @@ import dev.swarmsim.simulator.cluster.diagram.ObstacleRows;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.PodState;
+import dev.swarmsim.simulator.kube.etcd.EtcdPod;
 import dev.swarmsim.simulator.kube.explain.NodeOutlook;
 import dev.swarmsim.simulator.kube.explain.PodObstacles;
 import dev.swarmsim.simulator.kube.plane.CommittedChange;
@@ -381,7 +383,7 @@ public final class KubeDrawing implements ObjectDrawing {
 
   @Override
   public void poll() {
-    writeProcesses(cluster.controlPlanes());
+    writeProcesses(cluster.etcd().pods().stream().map(EtcdPod::machine).toList());
     if (nodesChanged) {
       nodesChanged = false;
       rows.set("spared", "", NodeOutlook.spared(objects));
@@ -396,8 +398,11 @@ public final class KubeDrawing implements ObjectDrawing {
 
   @Override
   public EntryName nameOf(String node, ByteString command) {
+    if (MemberChange.beginsWith(command.byteAt(0))) {
+      return KubeEntryNames.of(MemberChange.decode(command.toByteArray()), cluster.etcd().urls());
+    }
     return cluster
-        .transaction(command)
+        .transaction(node, command)
         .map(known -> KubeEntryNames.of(known, objects))
         .orElseGet(() -> ObjectDrawing.super.nameOf(node, command));
   }

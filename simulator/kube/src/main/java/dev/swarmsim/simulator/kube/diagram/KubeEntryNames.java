@@ -1,13 +1,16 @@
 package dev.swarmsim.simulator.kube.diagram;
 
 import dev.swarmsim.kubernetes.api.ObjectCache;
+import dev.swarmsim.kubernetes.etcd.MemberChange;
 import dev.swarmsim.kubernetes.etcd.StoreTransaction;
 import dev.swarmsim.kubernetes.object.Conditions;
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.cluster.NodeStates;
 import dev.swarmsim.simulator.cluster.diagram.EntryName;
+import dev.swarmsim.simulator.kube.etcd.EtcdUrls;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -44,6 +47,13 @@ final class KubeEntryNames {
                     objects.find(kind, key[1]).orElse(Tree.EMPTY),
                     Objects.requireNonNullElse(put.value(), Tree.EMPTY)))
         .orElseGet(() -> new EntryName("allocate an address", false));
+  }
+
+  static EntryName of(MemberChange change, EtcdUrls urls) {
+    String member = urls.peerMachine(change.peer().peerUrl()).orElse(change.peer().hexId());
+    return new EntryName(
+        NodeStates.word(change.kind()) + " member " + member,
+        change.kind() != MemberChange.Kind.PUBLISH);
   }
 
   private static EntryName of(ApiKind kind, String name, Tree before, Tree after) {

@@ -51,7 +51,7 @@ record DiskReasons(KubeSoftware cluster) {
     boolean delays =
         cluster.facts().leader().filter(slow::contains).isPresent()
             || cluster.liveMembers().size() - slow.size()
-                < cluster.facts().quorum(cluster.controlPlanes().size());
+                < cluster.facts().quorum(cluster.facts().managers());
     return slow.isEmpty() || !delays
         ? Optional.empty()
         : Optional.of(

@@ -148,16 +148,18 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
         List.of(),
         Stream.of(
                 plane.describe().stream(),
+                new MemberReasons(cluster).describe(),
                 new SpaceReasons(cluster).describe(),
                 new DiskReasons(cluster).describe())
             .flatMap(Function.identity())
             .toList(),
-        Stream.concat(
+        Stream.of(
+                new MemberReasons(cluster).conclusions(),
                 Stream.of(KubeNode.CONTROLLER_MANAGER, KubeNode.SCHEDULER)
                     .flatMap(program -> plane.obstacle(program).stream()),
-                Stream.concat(
-                    new DiskReasons(cluster).ofDisks().stream(),
-                    new WebhookReasons(cluster.objects()).ofAllWebhooks()))
+                new DiskReasons(cluster).ofDisks().stream(),
+                new WebhookReasons(cluster.objects()).ofAllWebhooks())
+            .flatMap(Function.identity())
             .distinct()
             .toList());
   }

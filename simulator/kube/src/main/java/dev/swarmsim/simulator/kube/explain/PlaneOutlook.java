@@ -34,7 +34,7 @@ public record PlaneOutlook(KubeSoftware cluster) {
   }
 
   private int needed() {
-    return cluster.facts().quorum(cluster.controlPlanes().size());
+    return cluster.facts().quorum(cluster.facts().managers());
   }
 
   /**
@@ -44,7 +44,10 @@ public record PlaneOutlook(KubeSoftware cluster) {
   public List<String> workingServers() {
     Optional<String> leader = cluster.facts().leader().filter(one -> commits());
     return cluster.liveMembers().stream()
-        .filter(name -> cluster.node(name).isLive(KubeNode.API_SERVER))
+        .filter(
+            name ->
+                cluster.node(name).isLive(KubeNode.API_SERVER)
+                    && new MemberReasons(cluster).ofServer(name).isEmpty())
         .filter(
             name ->
                 leader.filter(one -> one.equals(name) || cluster.connected(one, name)).isPresent())
@@ -100,6 +103,10 @@ public record PlaneOutlook(KubeSoftware cluster) {
       return node.apiServer().isPresent()
           ? "its API server is paused, so kubectl hangs for 10 s"
           : "its API server is down, so the connection is refused";
+    }
+    Optional<String> own = new MemberReasons(cluster).ofServer(name);
+    if (own.isPresent()) {
+      return own.get();
     } else if (hasQuorum() && node.etcd().filter(one -> one.store().isAlarmed()).isPresent()) {
       return "responds to reads, and fails each write for lack of space";
     } else if (node.etcd().isPresent() && blockage().isPresent()) {
@@ -120,9 +127,9 @@ public record PlaneOutlook(KubeSoftware cluster) {
               "%s of %s up and connected, %s needed"
                   .formatted(
                       cluster.facts().managersReachable(),
-                      Quantities.count(cluster.controlPlanes().size(), "member"),
+                      Quantities.count(cluster.facts().managers(), "member"),
                       needed()),
-              "start or reconnect a control plane"));
+              new MemberReasons(cluster).remedyForQuorum()));
     } else if (!commits()) {
       return new SpaceReasons(cluster)
           .alarm()
@@ -141,14 +148,21 @@ public record PlaneOutlook(KubeSoftware cluster) {
                   Optional.of(
                       new Conclusion(
                           "etcd elects a leader, and requests wait",
-                          "--election-timeout 1000",
+                          "--election-timeout "
+                              + cluster.etcd().config().tickNanos()
+                                  * cluster.etcd().config().electionTicks()
+                                  / Times.MILLISECOND,
                           "wait a few seconds")));
     }
-    return Optional.of(
-            new Conclusion(
-                "no API server can use etcd",
-                "each API server uses only the member of etcd on its machine",
-                "start the API server of a control plane that has the quorum"))
+    return new MemberReasons(cluster)
+        .ofCertificates()
+        .or(
+            () ->
+                Optional.of(
+                    new Conclusion(
+                        "no API server can use etcd",
+                        "each API server uses only the member of etcd on its machine",
+                        "start the API server of a control plane that has the quorum")))
         .filter(conclusion -> workingServers().isEmpty());
   }
 

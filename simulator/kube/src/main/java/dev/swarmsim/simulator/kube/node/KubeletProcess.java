@@ -25,6 +25,7 @@ public final class KubeletProcess implements MessagePort.Receiver {
   public static final String VERSION = "v1.34.3";
 
   private final PodHost host;
+  private final boolean controlPlane;
   private final RemoteApiClient client;
   private final KubeletStreams streams;
   private final Kubelet kubelet;
@@ -39,9 +40,11 @@ public final class KubeletProcess implements MessagePort.Receiver {
       Infrastructure infrastructure,
       PodHost host,
       SimProcess process,
-      List<String> servers,
+      Supplier<List<String>> servers,
+      boolean controlPlane,
       Supplier<Optional<Engine>> engine) {
     this.host = host;
+    this.controlPlane = controlPlane;
     var timers = new ProcessTimers(process);
     var port = new MessagePort(infrastructure, process, MessagePort.KUBELET, this);
     this.client = new RemoteApiClient(port, timers, servers);
@@ -117,7 +120,7 @@ public final class KubeletProcess implements MessagePort.Receiver {
                         Tree.of("type", "InternalIP", "address", host.address()),
                         Tree.of("type", "Hostname", "address", plan.name()))))
             .with("status.daemonEndpoints.kubeletEndpoint.Port", MessagePort.KUBELET);
-    return plan.part() == NodePlan.Part.MANAGER
+    return controlPlane
         ? node.withLabel(Nodes.CONTROL_PLANE, "")
             .plus("spec.taints", Nodes.taint(Nodes.CONTROL_PLANE, "NoSchedule"))
         : node;

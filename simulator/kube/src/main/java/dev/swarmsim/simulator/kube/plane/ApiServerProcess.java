@@ -1,6 +1,8 @@
 package dev.swarmsim.simulator.kube.plane;
 
+import dev.swarmsim.kubernetes.api.ApiError;
 import dev.swarmsim.kubernetes.api.ApiRequest;
+import dev.swarmsim.kubernetes.api.ApiResult;
 import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.api.ObjectFilter;
 import dev.swarmsim.kubernetes.api.Timers;
@@ -16,6 +18,7 @@ import dev.swarmsim.simulator.bounded.GoRegexp;
 import dev.swarmsim.simulator.kube.wire.KubeMessage;
 import dev.swarmsim.simulator.kube.wire.MessagePort;
 import dev.swarmsim.simulator.kube.wire.ProcessTimers;
+import dev.swarmsim.simulator.kube.wire.StorePosition;
 import dev.swarmsim.simulator.machine.DeadlineTimer;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.SimProcess;
@@ -28,7 +31,9 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -56,17 +61,39 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
   private final Map<String, Map<Long, Runnable>> watches = new LinkedHashMap<>();
 
   private final Set<Runnable> onExit = new LinkedHashSet<>();
+  private final PlaneCertificates certificates;
+  private final LongSupplier storeTimeoutNanos;
+
+  /** The history of etcd that it has read last. */
+  private StoreHistory history;
+
+  /** The history of its lists and watches, which is another one while it is stale. */
+  private StoreHistory watchedHistory;
+
+  /** For each client, the last watch that it has continued from another history. */
+  private final Map<String, Long> misled = new TreeMap<>();
+
   private boolean subscribed;
   private boolean exited;
   private boolean timedOut;
 
-  /** Starts the server. Call it on the process. */
+  /**
+   * Starts the server. Call it on the process.
+   *
+   * @param storeTimeoutNanos supplies how long etcd lets a request take
+   */
   public ApiServerProcess(
       Infrastructure infrastructure,
       PlaneEvents events,
       String name,
       SimProcess process,
-      ImportedObjects imported) {
+      ImportedObjects imported,
+      PlaneCertificates certificates,
+      LongSupplier storeTimeoutNanos) {
+    this.certificates = certificates;
+    this.storeTimeoutNanos = storeTimeoutNanos;
+    this.history = events.shown();
+    this.watchedHistory = history;
     this.infrastructure = infrastructure;
     this.events = events;
     this.name = name;
@@ -83,9 +110,37 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
     this.streams = new StreamProxy(port, infrastructure, name);
     this.timeout = new DeadlineTimer(process, this::expire).routine();
     server.cache().startedWith(imported);
-    server.auditWith(
-        (request, result) -> events.tap(listener -> listener.began(name, request), result));
+    server.auditWith(this::audit);
     subscribe();
+  }
+
+  /** No history explains a request that spans a restore, or a list from a stale cache. */
+  private Consumer<ApiResult> audit(ApiRequest request, Consumer<ApiResult> result) {
+    int began = history.number();
+    return events.tap(
+        history,
+        () ->
+            history.number() == began
+                && !(server.isStale() && request.verb() == ApiRequest.Verb.LIST),
+        listener -> listener.began(name, request),
+        result);
+  }
+
+  /** Returns why no client accepts its certificate; empty while that is valid. */
+  public Optional<String> certificateError() {
+    return certificates.error();
+  }
+
+  /** Returns whether a restore of etcd has made its lists and watches stale. */
+  public boolean isStale() {
+    return server.isStale();
+  }
+
+  /** Returns the addresses of the components whose caches have writes that etcd has given up. */
+  public List<String> misledClients() {
+    return misled.keySet().stream()
+        .filter(client -> watches.get(client).containsKey(misled.get(client)))
+        .toList();
   }
 
   private static Optional<Predicate<String>> pattern(String expression) {
@@ -148,7 +203,11 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
 
   private void subscribe() {
     if (!subscribed) {
-      port.send(etcd, new KubeMessage.Subscribe(server.cache().revision()));
+      if (certificates.areValid()) {
+        StorePosition read =
+            revision() == 0 ? StorePosition.NONE : new StorePosition(history.number(), revision());
+        port.send(etcd, new KubeMessage.Subscribe(read, server.watchCache().revision()));
+      }
       timers.routine().after(RESUBSCRIBE_NANOS, this::subscribe);
     }
   }
@@ -180,7 +239,7 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
     pending.put(
         id,
         new Pending(
-            process.routineNanos() + EtcdMember.TIMEOUT_NANOS,
+            process.routineNanos() + storeTimeoutNanos.getAsLong(),
             subscribed ? null : message,
             callback));
     setTimeout();
@@ -220,10 +279,7 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
       pending.replaceAll((id, sent) -> new Pending(sent.deadlineNanos(), null, sent.callback()));
     }
     switch (message) {
-      case KubeMessage.Contents(long revision, var entries) -> {
-        events.publish(listener -> listener.loaded(name, revision, entries));
-        server.load(revision, entries);
-      }
+      case KubeMessage.Contents contents -> load(contents);
       case KubeMessage.Changes(var changes) ->
           changes.stream()
               .filter(change -> change.revision() > server.cache().revision())
@@ -232,7 +288,7 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
                     infrastructure
                         .trace()
                         .record(infrastructure.nowNanos(), name, change.key(), change.revision());
-                    events.publish(listener -> listener.caching(name, revision(), change));
+                    events.publish(history, listener -> listener.caching(name, revision(), change));
                     int used = server.cache().rareKindsInUse().size();
                     server.changed(change);
                     if (server.cache().rareKindsInUse().size() > used) {
@@ -247,17 +303,55 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
     }
   }
 
+  private void load(KubeMessage.Contents contents) {
+    long revision = contents.at().revision();
+    StoreHistory next = events.history(contents.at().history());
+    boolean consistent =
+        revision() == 0
+            || (!server.isStale()
+                && next.includes(new StorePosition(history.number(), revision())));
+    history = next;
+    events.publish(history, listener -> listener.loaded(name, revision, contents.entries()));
+    if (consistent || contents.unwatched().isEmpty()) {
+      watchedHistory = history;
+      server.load(revision, contents.entries());
+      return;
+    }
+    if (!server.isStale()) {
+      infrastructure.addFinding(
+          "the API server on %s has not noticed %s: its lists and watches keep what was given up, and miss all changes up to revision %d; restart it"
+              .formatted(name, history.origin(), revision()));
+      watches.forEach(
+          (client, open) ->
+              open.keySet().forEach(id -> port.send(client, new KubeMessage.Waiting(id))));
+    }
+    server.loadUnnoticed(revision, contents.entries(), contents.unwatched().get());
+  }
+
   // ---- Components
+
+  /** A client's certificate counts for each request, the server's only for a new connection. */
+  private boolean rejects(String client) {
+    return certificates.isOutdatedIn(client)
+        || (!certificates.areValid() && watches.getOrDefault(client, Map.of()).isEmpty());
+  }
 
   @Override
   public void received(String from, KubeMessage message) {
     switch (message) {
       case KubeMessage.FromStore stored -> fromStore(stored);
+      case KubeMessage.Call call when rejects(from) ->
+          port.send(
+              from,
+              new KubeMessage.Reply(
+                  call.id(), new ApiError(401, "Unauthorized", "Unauthorized").result()));
+      case KubeMessage.Watch watch when rejects(from) ->
+          port.send(from, new KubeMessage.WatchEnded(watch.id()));
       case KubeMessage.Call(long id, var request) -> {
-        events.publish(listener -> listener.called(request));
+        events.publish(history, listener -> listener.called(request));
         server.handle(request, result -> port.send(from, new KubeMessage.Reply(id, result)));
       }
-      case KubeMessage.Watch(long id, var filter) -> watch(from, id, filter);
+      case KubeMessage.Watch watch -> watch(from, watch);
       case KubeMessage.Ping(var ids) -> {
         Map<Long, Runnable> open = watches.getOrDefault(from, new TreeMap<>());
         List.copyOf(open.keySet()).stream()
@@ -266,7 +360,7 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
         ids.stream()
             .filter(id -> !open.containsKey(id))
             .forEach(id -> port.send(from, new KubeMessage.WatchEnded(id)));
-        port.send(from, new KubeMessage.Pong());
+        port.send(from, new KubeMessage.Pong(server.watchCache().revision()));
       }
       case KubeMessage.StreamOutput output -> streams.received(from, output);
       case KubeMessage.StreamEnd end -> streams.ended(end);
@@ -274,7 +368,8 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
     }
   }
 
-  private void watch(String client, long id, ObjectFilter filter) {
+  private void watch(String client, KubeMessage.Watch watch) {
+    long id = watch.id();
     Map<Long, Runnable> open = watches.computeIfAbsent(client, unused -> new TreeMap<>());
     Runnable end =
         () -> {
@@ -283,9 +378,9 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
         };
     open.put(id, () -> {});
     server.whenRecent(
-        ApiRequest.list(filter.kind(), ""),
+        ApiRequest.list(watch.filter().kind(), ""),
         failure -> end.run(),
-        () -> open.computeIfPresent(id, (same, placeholder) -> follow(client, id, filter, end)));
+        () -> open.computeIfPresent(id, (same, placeholder) -> follow(client, watch, end)));
   }
 
   private void reportKindsInUse(String client) {
@@ -294,26 +389,54 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
     }
   }
 
-  /** Sends the selected objects, and then their changes. Returns the action that ends this. */
-  private Runnable follow(String client, long id, ObjectFilter filter, Runnable expired) {
+  /**
+   * Sends the selected objects, and then their changes. Returns the action that ends this.
+   *
+   * <p>A real client lists again only if its revision is too old. That makes no difference, except
+   * after a restore: then its revision belongs to another history, and it keeps its cache.
+   */
+  private Runnable follow(String client, KubeMessage.Watch watch, Runnable expired) {
+    long id = watch.id();
+    ObjectFilter filter = watch.filter();
+    WatchCache cache = server.watchCache();
+    Consumer<WatchEvent> send = event -> port.send(client, new KubeMessage.Changed(id, event));
     reportKindsInUse(client);
-    port.send(client, new KubeMessage.Listed(id, objects().list(filter)));
+    long known = watch.after().revision();
+    if (!watchedHistory.includes(watch.after()) && cache.canResume(filter.kind(), known)) {
+      port.send(client, new KubeMessage.Waiting(id));
+      misled.put(client, id);
+      if (events.isFirstWarning(client, history)) {
+        infrastructure.addFinding(
+            "the %s has not noticed %s: it acts on what was given up, and misses all changes up to revision %d; restart it"
+                .formatted(MessagePort.programAt(client), history.origin(), known));
+      }
+      return subscribe(filter, known, send, expired);
+    }
+
+    var at = new StorePosition(watchedHistory.number(), cache.revision());
+    port.send(client, new KubeMessage.Listed(id, cache.objects().list(filter), at));
+    BooleanSupplier checked = () -> !server.isStale();
     var served =
         new ServedWatch(
             name,
             client,
             filter,
-            server.cache(),
-            () -> !exited && watches.get(client).containsKey(id));
-    Consumer<WatchEvent> send =
-        events.tap(
-            listener -> listener.opened(served),
-            event -> port.send(client, new KubeMessage.Changed(id, event)));
+            cache,
+            () -> !exited && watches.get(client).containsKey(id) && checked.getAsBoolean());
+    return subscribe(
+        filter,
+        at.revision(),
+        events.tap(history, checked, listener -> listener.opened(served), send),
+        expired);
+  }
+
+  private Runnable subscribe(
+      ObjectFilter filter, long after, Consumer<WatchEvent> send, Runnable expired) {
     return server
-        .cache()
+        .watchCache()
         .watch(
             filter,
-            revision(),
+            after,
             new WatchCache.Subscriber() {
               @Override
               public void event(WatchEvent event) {
@@ -339,6 +462,7 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
               open.values().forEach(Runnable::run);
               open.clear();
             });
+
     streams.lost(peer);
   }
 }

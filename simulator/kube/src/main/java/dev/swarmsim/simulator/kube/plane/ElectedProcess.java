@@ -29,6 +29,7 @@ public final class ElectedProcess implements MessagePort.Receiver, LeaderElectio
 
   private final PlaneEvents events;
   private final String node;
+  private final Runnable readKubeconfig;
   private final SimProcess process;
   private final List<ApiKind> kinds;
   private final Supplier<List<Controller>> controllers;
@@ -42,6 +43,7 @@ public final class ElectedProcess implements MessagePort.Receiver, LeaderElectio
   public ElectedProcess(
       Infrastructure infrastructure,
       PlaneEvents events,
+      PlaneCertificates certificates,
       String node,
       SimProcess process,
       int port,
@@ -50,6 +52,7 @@ public final class ElectedProcess implements MessagePort.Receiver, LeaderElectio
 
     this.events = events;
     this.node = node;
+    this.readKubeconfig = () -> certificates.load(node + ":" + port);
     this.process = process;
     this.kinds = kinds;
     this.controllers = controllers;
@@ -60,8 +63,9 @@ public final class ElectedProcess implements MessagePort.Receiver, LeaderElectio
   }
 
   private void connect() {
+    readKubeconfig.run();
     timers = new ProcessTimers(process);
-    client = new RemoteApiClient(port, timers, List.of(node + ":" + MessagePort.API_SERVER));
+    client = new RemoteApiClient(port, timers, () -> List.of(node + ":" + MessagePort.API_SERVER));
     client.backOffWatches(random);
   }
 

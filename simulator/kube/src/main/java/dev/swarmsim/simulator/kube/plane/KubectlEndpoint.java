@@ -5,10 +5,16 @@ import dev.swarmsim.kubernetes.custom.CustomType;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.kubectl.ApiEndpoint;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Connects the in-process kubectl to an {@link ApiServerProcess}. */
 public record KubectlEndpoint(ApiServerProcess process) implements ApiEndpoint {
+  @Override
+  public Optional<String> certificateError() {
+    return process.certificateError();
+  }
+
   @Override
   public void serve(Consumer<ApiServer> request) {
     process.serve(request);

@@ -4,8 +4,10 @@ import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.api.ApiResult;
 import dev.swarmsim.kubernetes.api.WatchEvent;
 import dev.swarmsim.kubernetes.control.SyncPlan;
+import dev.swarmsim.kubernetes.etcd.MemberTable;
 import dev.swarmsim.kubernetes.etcd.StoreChange;
 import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import java.util.List;
@@ -15,18 +17,27 @@ import java.util.function.Consumer;
 /** Receives what happens in the control plane. It must not change the simulation. */
 public interface PlaneListener {
 
-  /** Called when a member of etcd starts. */
-  default void started(RaftStart start, MemberId member) {}
+  /** Called when a member of etcd starts; its group has the number of its history. */
+  default void started(int group, RaftStart start, MemberId member) {}
 
-  default void stepped(RaftStep step) {}
+  default void stepped(int group, RaftStep step) {}
 
-  /** Called for each change that a member of etcd makes to its store. */
+  /** Called on checks for each change that a member of etcd makes to its store. */
   default void applied(String node, StoreChange change) {}
+
+  /** Called on checks when a member has applied a change of the members. */
+  default void membersChanged(String node, long index, MemberTable table) {}
+
+  /** Called on checks when a member has taken the members from a snapshot. */
+  default void membersLoaded(String node, long index, MemberTable table) {}
+
+  /** Called on checks when a leader has applied entries, once the members have ever changed. */
+  default void leads(String node, RaftNode raft, MemberTable table) {}
 
   /** Called once for each change of an object, when the first member applies it. */
   default void committed(CommittedChange change) {}
 
-  /** Called when an API server receives all keys from etcd. */
+  /** Called when an API server receives all keys from etcd, or another history begins with them. */
   default void loaded(String node, long revision, List<StoreChange> entries) {}
 
   /**

@@ -27,6 +27,7 @@ import dev.swarmsim.simulator.kube.explain.KubeReasons;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kube.plane.CommittedChange;
 import dev.swarmsim.simulator.kube.plane.PlaneListener;
+import dev.swarmsim.simulator.kube.tools.ToolClient;
 import dev.swarmsim.simulator.machine.Bootstrap;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.Infrastructure;
@@ -38,6 +39,7 @@ import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.expression.Facts;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -85,20 +87,23 @@ public final class KubeCluster implements SimCluster {
   }
 
   private void report(ClusterEvents events) {
-    var etcd = new RaftGroupEvents(events, KubeView.GROUP);
+    var groups = new HashMap<Integer, RaftGroupEvents>();
     software.onChange(events::machinesChanged);
     software
         .events()
         .listen(
             new PlaneListener() {
               @Override
-              public void started(RaftStart start, MemberId member) {
-                etcd.started(start, member);
+              public void started(int group, RaftStart start, MemberId member) {
+                groups
+                    .computeIfAbsent(
+                        group, unused -> new RaftGroupEvents(events, KubeView.groupName(group)))
+                    .started(start, member);
               }
 
               @Override
-              public void stepped(RaftStep step) {
-                etcd.stepped(step);
+              public void stepped(int group, RaftStep step) {
+                groups.get(group).stepped(step);
               }
 
               @Override
@@ -179,6 +184,11 @@ public final class KubeCluster implements SimCluster {
   @Override
   public CommandClient client(ScenarioFiles files, BiConsumer<String, String> onRead) {
     return software.kubectl(files, onRead);
+  }
+
+  @Override
+  public CommandClient tool(String program) {
+    return new ToolClient(program, software);
   }
 
   @Override

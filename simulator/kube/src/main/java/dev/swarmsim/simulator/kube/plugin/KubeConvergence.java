@@ -4,8 +4,10 @@ import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.cluster.LivenessGoal;
 import dev.swarmsim.simulator.kube.EtcdSpace;
+import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.check.Unconverged;
+import dev.swarmsim.simulator.kube.etcd.EtcdGroup;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import java.util.List;
 import java.util.Optional;
@@ -19,10 +21,15 @@ import java.util.stream.Stream;
  */
 final class KubeConvergence implements LivenessGoal {
 
+  private static final List<String> CACHING =
+      List.of(
+          KubeNode.API_SERVER, KubeNode.CONTROLLER_MANAGER, KubeNode.SCHEDULER, KubeNode.KUBELET);
+
   private final KubeSoftware cluster;
   private final Set<String> writing = new TreeSet<>();
   private final Set<String> written = new TreeSet<>();
   private int attempts;
+  private int restartedIn;
 
   KubeConvergence(KubeSoftware cluster) {
     this.cluster = cluster;
@@ -30,11 +37,31 @@ final class KubeConvergence implements LivenessGoal {
 
   @Override
   public boolean canConnect(List<String> managers) {
-    return managers.stream().noneMatch(name -> cluster.node(name).isReplaced());
+    EtcdGroup shown = cluster.etcd().shown();
+    return managers.stream()
+        .map(name -> cluster.node(name).etcdPod())
+        .allMatch(pod -> pod.isVoterOf(shown) && pod.certificates().areValid());
+  }
+
+  /** No cluster recovers from a restore by itself, so this restarts what an operator would. */
+  private void restartAfterRestore(List<String> healed) {
+    int history = cluster.events().shown().number();
+    boolean stale =
+        healed.stream()
+            .flatMap(name -> cluster.node(name).apiServer().stream())
+            .anyMatch(server -> server.isStale() || !server.misledClients().isEmpty());
+    if (cluster.events().abandoned().isPresent() && (history != restartedIn || stale)) {
+      restartedIn = history;
+      writing.clear();
+      healed.forEach(name -> cluster.restart(name, CACHING, () -> {}));
+    }
   }
 
   @Override
   public Optional<String> missing(List<String> managers) {
+    List<String> names =
+        Stream.concat(managers.stream(), cluster.targets().workers().stream()).toList();
+    restartAfterRestore(names);
     new EtcdSpace(cluster).heal();
     managers.stream()
         .filter(name -> !written.contains(name) && !writing.contains(name))
@@ -42,10 +69,7 @@ final class KubeConvergence implements LivenessGoal {
     if (!written.containsAll(managers)) {
       return Optional.of("no write has succeeded on some API server");
     }
-    List<PodHost> healed =
-        Stream.concat(managers.stream(), cluster.targets().workers().stream())
-            .map(name -> cluster.node(name).host())
-            .toList();
+    List<PodHost> healed = names.stream().map(name -> cluster.node(name).host()).toList();
     return new Unconverged(cluster.objects(), healed).first();
   }
 

@@ -23,6 +23,10 @@ record KubeDiagnosis(KubeSoftware cluster) implements Diagnosis {
     if (cluster.node(node).hasEtcdFailed()) {
       return Optional.of(Kind.NODE_FAILED.of(node).quoting("etcd cannot use its log on disk"));
     }
+    Optional<String> exit = cluster.node(node).etcdExit();
+    if (exit.isPresent()) {
+      return Optional.of(Kind.NODE_FAILED.of(node).quoting("etcd exits: " + exit.get()));
+    }
     boolean cutOff =
         cluster.controlPlanes().stream()
             .noneMatch(plane -> plane.equals(node) || cluster.reachesApi(node, plane));

@@ -12,8 +12,8 @@ import dev.swarmsim.simulator.inspect.PageTree;
 import dev.swarmsim.simulator.inspect.RaftPage;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.diagram.PodNames;
+import dev.swarmsim.simulator.kube.etcd.EtcdMember;
 import dev.swarmsim.simulator.kube.node.PodHost;
-import dev.swarmsim.simulator.kube.plane.EtcdMember;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
@@ -40,7 +40,7 @@ final class KubeInspector {
                 node.host().containers().standalone().all().stream()
                     .map(StandaloneContainer::container)
                     .toList());
-    String role = view.holdsMember(name) ? "control-plane" : "worker";
+    String role = view.role(name);
     this.text = new PageText(page, role);
     this.tree = PageTree.of(page);
     tree.put("role", role);

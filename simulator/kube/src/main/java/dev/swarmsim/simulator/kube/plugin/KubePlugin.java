@@ -4,6 +4,7 @@ import dev.swarmsim.simulator.cluster.ClusterSetup;
 import dev.swarmsim.simulator.cluster.OrchestratorPlugin;
 import dev.swarmsim.simulator.kube.check.KubeRule;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
+import dev.swarmsim.simulator.kube.tools.ToolClient;
 import dev.swarmsim.simulator.kubectl.KubectlCli;
 import dev.swarmsim.simulator.scenario.ImportedCluster;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
@@ -30,7 +31,10 @@ public final class KubePlugin implements OrchestratorPlugin {
 
   @Override
   public Optional<String> validate(String line) {
-    return KubectlCli.validate(line);
+    String[] words = line.split(" ", 2);
+    return ScenarioCatalogue.isTool(words[0]) && words.length == 2
+        ? ToolClient.validate(words[0], words[1])
+        : KubectlCli.validate(line);
   }
 
   @Override

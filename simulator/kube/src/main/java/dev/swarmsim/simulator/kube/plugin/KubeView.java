@@ -13,9 +13,10 @@ import dev.swarmsim.simulator.inspect.NodeReport;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.diagram.PodNames;
+import dev.swarmsim.simulator.kube.etcd.EtcdMember;
+import dev.swarmsim.simulator.kube.etcd.EtcdPod;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.kube.node.PodNetwork;
-import dev.swarmsim.simulator.kube.plane.EtcdMember;
 import dev.swarmsim.simulator.machine.fault.Injectors;
 import dev.swarmsim.simulator.run.NodeView;
 import java.util.List;
@@ -26,7 +27,10 @@ import java.util.stream.Stream;
 
 /** The machines of Kubernetes and its members of etcd, as every orchestrator shows them. */
 record KubeView(KubeSoftware software, Injectors faults) implements ClusterView {
-  static final String GROUP = "etcd 1";
+  /** Returns the name of a group of etcd by its number. */
+  static String groupName(int number) {
+    return "etcd " + number;
+  }
 
   @Override
   public long droppedNanos(String node) {
@@ -35,7 +39,7 @@ record KubeView(KubeSoftware software, Injectors faults) implements ClusterView 
 
   @Override
   public boolean holdsMember(String node) {
-    return software.controlPlanes().contains(node);
+    return software.etcdMachines().contains(node);
   }
 
   @Override
@@ -50,7 +54,13 @@ record KubeView(KubeSoftware software, Injectors faults) implements ClusterView 
 
   @Override
   public String group(String node) {
-    return GROUP;
+    return groupName(
+        software
+            .etcd()
+            .find(node)
+            .flatMap(EtcdPod::group)
+            .map(group -> group.history().number())
+            .orElse(1));
   }
 
   @Override
@@ -99,7 +109,7 @@ record KubeView(KubeSoftware software, Injectors faults) implements ClusterView 
                 "%-6s %-13s %-5s %s"
                     .formatted(
                         name,
-                        software.controlPlanes().contains(name) ? "control-plane" : "worker",
+                        role(name),
                         software.infrastructure().machine(name).up() ? "up" : "down",
                         Stream.concat(
                                 leader.filter(name::equals).map(unused -> KubeNode.ETCD).stream(),
@@ -108,6 +118,12 @@ record KubeView(KubeSoftware software, Injectors faults) implements ClusterView 
                             .collect(Collectors.joining(", ")))
                     .stripTrailing())
         .toList();
+  }
+
+  /** Returns the role of a machine for people. */
+  String role(String name) {
+    KubeNode.Role role = software.node(name).role();
+    return role == KubeNode.Role.NONE ? "spare" : NodeStates.word(role);
   }
 
   @Override

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.kube.plugin;
 import dev.swarmsim.kubernetes.etcd.StoreChange;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.kube.plane.EtcdMember;
+import dev.swarmsim.simulator.kube.etcd.EtcdMember;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

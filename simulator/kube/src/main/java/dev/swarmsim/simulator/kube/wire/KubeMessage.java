@@ -19,8 +19,22 @@ import java.util.Optional;
  * address.
  */
 public sealed interface KubeMessage {
-  /** Between etcd members. */
-  sealed interface Peer extends KubeMessage {}
+  /**
+   * Between etcd members, with the ids that {@code rafthttp} sends in its headers.
+   *
+   * @param history the sender's; see {@link StorePosition}
+   * @param to 0 if the sender knows no id
+   */
+  record ToPeer(long cluster, int history, long from, long to, Peer body) implements KubeMessage {}
+
+  /** What one member of etcd sends to another. */
+  sealed interface Peer {}
+
+  /** Opens a stream, for a member that has nothing else to send. */
+  record Dial() implements Peer {}
+
+  /** The response to a member that has been removed. */
+  record Gone() implements Peer {}
 
   record Raft(RaftEnvelope envelope) implements Peer {}
 
@@ -34,8 +48,12 @@ public sealed interface KubeMessage {
   /** From an API server to its etcd member. */
   sealed interface ToStore extends KubeMessage {}
 
-  /** Asks for all changes after a revision; 0 for all keys. */
-  record Subscribe(long after) implements ToStore {}
+  /**
+   * Asks for all changes after a position.
+   *
+   * @param watched the revision of the server's watch cache, which is ahead after a restore
+   */
+  record Subscribe(StorePosition after, long watched) implements ToStore {}
 
   record Commit(long id, List<StoreTransaction.Put> puts, long compactTo) implements ToStore {}
 
@@ -44,7 +62,14 @@ public sealed interface KubeMessage {
   /** From an etcd member to its API server. */
   sealed interface FromStore extends KubeMessage {}
 
-  record Contents(long revision, List<StoreChange> entries) implements FromStore {}
+  /**
+   * All keys.
+   *
+   * @param unwatched the changes after the watched revision; empty if they have been compacted
+   */
+  record Contents(
+      StorePosition at, List<StoreChange> entries, Optional<List<StoreChange>> unwatched)
+      implements FromStore {}
 
   record Changes(List<StoreChange> changes) implements FromStore {}
 
@@ -55,8 +80,12 @@ public sealed interface KubeMessage {
 
   record Call(long id, ApiRequest request) implements ToServer {}
 
-  /** Asks for a list, and then for its changes. */
-  record Watch(long id, ObjectFilter filter) implements ToServer {}
+  /**
+   * Asks for a list, and then for its changes.
+   *
+   * @param after how far an earlier watch has come
+   */
+  record Watch(long id, ObjectFilter filter, StorePosition after) implements ToServer {}
 
   /** Tests the connection, and names the watches that the client has. */
   record Ping(List<Long> watches) implements ToServer {}
@@ -72,13 +101,17 @@ public sealed interface KubeMessage {
 
   record Reply(long id, ApiResult result) implements FromServer {}
 
-  record Listed(long watch, List<Tree> objects) implements FromServer {}
+  record Listed(long watch, List<Tree> objects, StorePosition at) implements FromServer {}
+
+  /** The watch is open, but it waits for a revision that etcd has given up. */
+  record Waiting(long watch) implements FromServer {}
 
   record Changed(long watch, WatchEvent event) implements FromServer {}
 
   record WatchEnded(long watch) implements FromServer {}
 
-  record Pong() implements FromServer {}
+  /** Stands for the bookmarks of all watches. */
+  record Pong(long revision) implements FromServer {}
 
   /** Names the rare kinds that have objects, so that the client can start to watch them. */
   record KindsInUse(List<ApiKind> kinds) implements FromServer {}

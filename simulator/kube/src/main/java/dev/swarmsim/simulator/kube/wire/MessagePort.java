@@ -61,11 +61,24 @@ public final class MessagePort implements Transport.Listener<List<KubeMessage>> 
 
   private static boolean awaitsReply(List<KubeMessage> messages) {
     return switch (messages.getLast()) {
-      case KubeMessage.Raft(var envelope) -> RAFT.awaitsReply(envelope);
+      case KubeMessage.ToPeer message ->
+          message.body() instanceof KubeMessage.Raft(var envelope) && RAFT.awaitsReply(envelope);
       case KubeMessage.Ping ping -> true;
       case KubeMessage.OpenStream open -> true;
       default -> false;
     };
+  }
+
+  /** Names the client of an API server that has an address, such as {@code kubelet on w1}. */
+  public static String programAt(String address) {
+    int colon = address.lastIndexOf(':');
+    String program =
+        switch (Integer.parseInt(address.substring(colon + 1))) {
+          case CONTROLLER_MANAGER -> "kube-controller-manager";
+          case SCHEDULER -> "kube-scheduler";
+          default -> "kubelet";
+        };
+    return program + " on " + address.substring(0, colon);
   }
 
   /** Returns a new id. They start at the time, so an earlier process has not used it. */

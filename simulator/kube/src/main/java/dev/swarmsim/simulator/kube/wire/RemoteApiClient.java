@@ -6,8 +6,10 @@ import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.api.ApiResult;
 import dev.swarmsim.kubernetes.api.ObjectFilter;
 import dev.swarmsim.kubernetes.api.Timers;
+import dev.swarmsim.kubernetes.api.WatchEvent;
 import dev.swarmsim.kubernetes.apiserver.ApiServer;
 import dev.swarmsim.kubernetes.object.Times;
+import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -18,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -37,8 +40,29 @@ public final class RemoteApiClient implements ApiClient {
 
   private record Pending(long deadlineNanos, Consumer<ApiResult> result) {}
 
-  private record Subscription(
-      ObjectFilter filter, Watcher watcher, Optional<WatchBackOff> backOff) {}
+  /** A watch, through all its connections. */
+  private static final class Subscription {
+    private final ObjectFilter filter;
+    private final Watcher watcher;
+    private final Optional<WatchBackOff> backOff;
+    private StorePosition position = StorePosition.NONE;
+
+    Subscription(ObjectFilter filter, Watcher watcher, Optional<WatchBackOff> backOff) {
+      this.filter = filter;
+      this.watcher = watcher;
+      this.backOff = backOff;
+    }
+
+    void listed(List<Tree> objects, StorePosition at) {
+      position = at;
+      watcher.listed(objects);
+    }
+
+    void changed(WatchEvent event) {
+      position = position.advancedTo(event.object().revision());
+      watcher.changed(event);
+    }
+  }
 
   private final MessagePort port;
   private final Timers timers;
@@ -46,7 +70,7 @@ public final class RemoteApiClient implements ApiClient {
   /** A controller waits for its watches, so their pauses are not routine. */
   private final Timers watchTimers;
 
-  private final List<String> servers;
+  private final Supplier<List<String>> servers;
   private final SequencedMap<Long, Pending> pending = new LinkedHashMap<>();
   private final Map<Long, Subscription> watches = new LinkedHashMap<>();
   private final List<Subscription> unopened = new ArrayList<>();
@@ -58,20 +82,21 @@ public final class RemoteApiClient implements ApiClient {
   private final Map<ApiKind, List<Runnable>> untilUsed = new EnumMap<>(ApiKind.class);
 
   private Optional<RandomGenerator> jitter = Optional.empty();
-  private int server;
+  private String server;
   private boolean reconnecting;
   private boolean timing;
 
   /**
    * Creates a client, whose owner passes it the port's messages.
    *
-   * @param servers their addresses, in the order in which they are tried
+   * @param servers their present addresses, at least one, in the order in which they are tried
    */
-  public RemoteApiClient(MessagePort port, Timers timers, List<String> servers) {
+  public RemoteApiClient(MessagePort port, Timers timers, Supplier<List<String>> servers) {
     this.port = port;
     this.timers = timers.routine();
     this.watchTimers = timers;
     this.servers = servers;
+    this.server = servers.get().getFirst();
     this.timers.after(PING_NANOS, this::ping);
   }
 
@@ -87,7 +112,7 @@ public final class RemoteApiClient implements ApiClient {
 
   private void transmit(KubeMessage message) {
     if (!reconnecting) {
-      port.send(servers.get(server), message);
+      port.send(server, message);
     } else if (message instanceof KubeMessage.Call) {
       held.add(message);
     }
@@ -132,7 +157,7 @@ public final class RemoteApiClient implements ApiClient {
     } else {
       long id = await(failure -> {});
       watches.put(id, subscription);
-      transmit(new KubeMessage.Watch(id, subscription.filter()));
+      transmit(new KubeMessage.Watch(id, subscription.filter, subscription.position));
     }
   }
 
@@ -150,18 +175,23 @@ public final class RemoteApiClient implements ApiClient {
       case KubeMessage.Reply(long id, var result) -> {
         Pending request = pending.remove(id);
         if (request != null) {
-          if (result.message().equals(ApiServer.STORE_TIMEOUT) && servers.size() > 1) {
+          if (result.message().equals(ApiServer.STORE_TIMEOUT) && servers.get().size() > 1) {
             disconnect();
           }
           request.result().accept(result);
         }
       }
-      case KubeMessage.Listed(long id, var objects) -> {
+      case KubeMessage.Listed(long id, var objects, var at) -> {
         pending.remove(id);
-        Optional.ofNullable(watches.get(id)).ifPresent(watch -> watch.watcher().listed(objects));
+        Optional.ofNullable(watches.get(id)).ifPresent(watch -> watch.listed(objects, at));
+      }
+      case KubeMessage.Waiting(long id) -> {
+        pending.remove(id);
+        // Controllers then wait for their own writes, as their expectations make real ones do.
+        Optional.ofNullable(watches.get(id)).ifPresent(watch -> watch.watcher.broken());
       }
       case KubeMessage.Changed(long id, var event) ->
-          Optional.ofNullable(watches.get(id)).ifPresent(watch -> watch.watcher().changed(event));
+          Optional.ofNullable(watches.get(id)).ifPresent(watch -> watch.changed(event));
       case KubeMessage.WatchEnded(long id) -> {
         if (watches.containsKey(id)) {
           disconnect();
@@ -173,15 +203,19 @@ public final class RemoteApiClient implements ApiClient {
               .filter(Objects::nonNull)
               .flatMap(List::stream)
               .forEach(Runnable::run);
-      case KubeMessage.Pong() -> {
-        // Its arrival has shown that the connection works.
-      }
+      case KubeMessage.Pong(long revision) ->
+          watches.forEach(
+              (id, watch) -> {
+                if (!pending.containsKey(id)) {
+                  watch.position = watch.position.advancedTo(revision);
+                }
+              });
     }
   }
 
   /** Handles the loss of a connection. */
   public void lost(String peer) {
-    if (peer.equals(servers.get(server)) && !reconnecting) {
+    if (peer.equals(server) && !reconnecting) {
       disconnect();
     }
   }
@@ -193,19 +227,17 @@ public final class RemoteApiClient implements ApiClient {
     List<Subscription> broken = List.copyOf(watches.values());
     watches.clear();
     for (Subscription watch : broken) {
-      watch
-          .backOff()
-          .ifPresentOrElse(
-              pause ->
-                  watchTimers.after(pause.next(watchTimers.monotonicNanos()), () -> open(watch)),
-              () -> unopened.add(watch));
+      watch.backOff.ifPresentOrElse(
+          pause -> watchTimers.after(pause.next(watchTimers.monotonicNanos()), () -> open(watch)),
+          () -> unopened.add(watch));
     }
     if (!reconnecting) {
       reconnecting = true;
-      server = (server + 1) % servers.size();
+      List<String> all = servers.get();
+      server = all.get((all.indexOf(server) + 1) % all.size());
       timers.after(RECONNECT_NANOS, this::reconnect);
     }
-    broken.forEach(watch -> watch.watcher().broken());
+    broken.forEach(watch -> watch.watcher.broken());
     failed.forEach(
         request ->
             request

@@ -1,11 +1,16 @@
 package dev.swarmsim.simulator.lesson.play;
 
+import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The words of a docker or kubectl command, without those that change only what it prints. */
+/**
+ * The words of a command, without those that change only what it prints.
+ *
+ * @param kubectl whether it is one of Kubernetes; that of a tool begins with the tool's name
+ */
 record DockerWords(boolean kubectl, List<String> words) {
   private static final Set<String> COSMETIC = Set.of("docker", "--quiet", "-q", "--detach", "-d");
   private static final Set<String> SWARM_GROUPS =
@@ -27,6 +32,9 @@ record DockerWords(boolean kubectl, List<String> words) {
           "help",
           "status",
           "history",
+          "list",
+          "health",
+          "check-expiration",
           "--dry-run",
           "--help",
           "-h");
@@ -50,11 +58,12 @@ record DockerWords(boolean kubectl, List<String> words) {
           "service");
 
   static DockerWords of(String line) {
-    if (line.strip().startsWith("kubectl ")) {
+    String program = line.strip().split(" ", 2)[0];
+    if (program.equals("kubectl") || ScenarioCatalogue.isTool(program)) {
       return new DockerWords(
           true,
           Stream.of(line.strip().split("[\\s=/\"']+", -1))
-              .skip(1)
+              .skip(program.equals("kubectl") ? 1 : 0)
               .filter(word -> !word.isEmpty())
               .map(word -> KUBECTL_SYNONYMS.getOrDefault(word, word))
               .toList());

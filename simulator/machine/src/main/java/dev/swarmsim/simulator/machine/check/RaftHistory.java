@@ -33,8 +33,9 @@ public final class RaftHistory {
 
   private final List<Committed> committed = new ArrayList<>();
   private final TreeMap<Long, Configuration> configurations = new TreeMap<>();
-  private final long electionTimeoutNanos;
+
   private final CommandChecksums checksums = new CommandChecksums();
+  private long electionTimeoutNanos;
   private boolean begun;
   private long beginsBehind;
   private boolean configurationIsNew;
@@ -172,6 +173,11 @@ public final class RaftHistory {
   /** Returns whether the last step changed its member's configuration. */
   boolean configurationIsNew() {
     return configurationIsNew;
+  }
+
+  /** Records the longest election timeout of a member that was configured by itself. */
+  public void includeElectionTimeout(long nanos) {
+    electionTimeoutNanos = Math.max(electionTimeoutNanos, nanos);
   }
 
   /** Returns the longest election timeout of the members. */

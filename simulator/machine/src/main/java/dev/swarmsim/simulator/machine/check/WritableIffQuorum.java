@@ -46,7 +46,7 @@ final class WritableIffQuorum implements RaftCheck {
   private final Map<String, RaftNode> members = new TreeMap<>();
   private final Reachability reachability = new Reachability();
   private final ElectionDelays delays;
-  private final long recoveryNanos;
+
   private final ByPosition<Long> writtenNanos = new ByPosition<>();
   private Optional<GroupLinks> world = Optional.empty();
 
@@ -63,7 +63,7 @@ final class WritableIffQuorum implements RaftCheck {
   WritableIffQuorum(RaftHistory history, Consumer<CheckFailure> failures) {
     this.delays = new ElectionDelays(history);
     this.history = history;
-    this.recoveryNanos = RECOVERY_TIMEOUTS * history.electionTimeoutNanos();
+
     this.failures = failures;
   }
 
@@ -182,6 +182,7 @@ final class WritableIffQuorum implements RaftCheck {
   }
 
   private void overdue(long now) {
+    long recoveryNanos = RECOVERY_TIMEOUTS * history.electionTimeoutNanos();
     if (majoritySinceNanos < 0 || now - leaderSeenNanos <= recoveryNanos) {
       return;
     }

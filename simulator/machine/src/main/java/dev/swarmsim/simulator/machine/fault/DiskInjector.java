@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.machine.FaultEffect;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.Injection;
 import dev.swarmsim.simulator.scenario.DiskFault;
+import dev.swarmsim.simulator.scenario.Distribution;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -188,6 +189,16 @@ public final class DiskInjector {
         names,
         factor == 1 ? "is back to normal speed" : "is %s times slower".formatted(factor),
         disk -> disk.faults().slowness(factor),
+        DiskFaultState::slowed,
+        FaultEffect.SyncsSlowed::new);
+  }
+
+  /** Sets the time of each sync; empty for the usual one. */
+  public Injection slowSyncs(List<String> names, Optional<Distribution> time) {
+    return each(
+        names,
+        time.map(each -> "takes " + each + " for a sync").orElse("is back to normal speed"),
+        disk -> disk.faults().latency(time.map(each -> each::draw)),
         DiskFaultState::slowed,
         FaultEffect.SyncsSlowed::new);
   }

@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ClockFault;
 import dev.swarmsim.simulator.scenario.ContainerFault;
 import dev.swarmsim.simulator.scenario.DiskFault;
+import dev.swarmsim.simulator.scenario.Distribution;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind.Trait;
@@ -205,6 +206,8 @@ public final class FaultRunner {
           ending(disks.stall(target.names()), hold(fault, target, disks::release));
       case DiskFault.SlowDisk(var target, var factor) ->
           set(fault, target, factor, 1.0, disks::slow);
+      case DiskFault.SlowSync(var target, var time) ->
+          set(fault, target, Optional.of(time), Optional.<Distribution>empty(), disks::slowSyncs);
     };
   }
 

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.kube.advisor;
 
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advisor.Advisor;
 import dev.swarmsim.simulator.advisor.CopyNeeds;
 import dev.swarmsim.simulator.assumption.Assumption;
@@ -16,6 +17,7 @@ import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kube.maintenance.KubeUpkeep;
 import dev.swarmsim.simulator.kube.plan.ClusterDrift;
 import dev.swarmsim.simulator.kube.plan.KubePlanner;
+import dev.swarmsim.simulator.kube.recovery.EtcdRecovery;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import dev.swarmsim.simulator.kube.survive.KubeLosses;
 import dev.swarmsim.simulator.plan.Plan;
@@ -26,6 +28,7 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 
 /** Answers questions about a Kubernetes cluster. */
@@ -82,6 +85,12 @@ public final class KubeAdvisor implements Advisor<KubeRehearsal, Tree> {
   @Override
   public KubeLosses losses(KubeRehearsal opened) {
     return new KubeLosses(opened);
+  }
+
+  @Override
+  public Advice recover(
+      KubeRehearsal opened, List<String> lost, Optional<String> survivor, OptionalInt runs) {
+    return EtcdRecovery.of(opened, lost, survivor, runs);
   }
 
   @Override

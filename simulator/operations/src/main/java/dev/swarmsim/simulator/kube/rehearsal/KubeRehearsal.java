@@ -83,6 +83,11 @@ public final class KubeRehearsal extends SteppedRun<KubeRehearsal> {
     return open(other, assumptions, cancelled());
   }
 
+  /** Returns the running cluster, for reading. */
+  public KubeSoftware software() {
+    return probe.software();
+  }
+
   /** Returns what the user has stated. */
   public UserAssumptions assumptions() {
     return assumptions;

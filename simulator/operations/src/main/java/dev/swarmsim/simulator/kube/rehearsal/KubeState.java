@@ -72,7 +72,7 @@ public final class KubeState implements NodeInventory<Tree> {
     Facts facts = probe.software().facts();
     this.controlPlanes = probe.software().controlPlanes();
     this.leader = facts.leader().filter(name -> facts.writable());
-    this.spare = facts.managersUp() - facts.quorum(controlPlanes.size());
+    this.spare = facts.managersUp() - facts.quorum(facts.managers());
   }
 
   /** Returns all objects but events and leases. The caller must not change them. */

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.swarm.advisor;
 
 import dev.swarmsim.scheduler.model.Node;
+import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advisor.Advisor;
 import dev.swarmsim.simulator.assumption.Assumption;
 import dev.swarmsim.simulator.assumption.UserAssumptions;
@@ -21,12 +22,14 @@ import dev.swarmsim.simulator.swarm.audit.SwarmRule;
 import dev.swarmsim.simulator.swarm.maintenance.SwarmUpkeep;
 import dev.swarmsim.simulator.swarm.plan.Planner;
 import dev.swarmsim.simulator.swarm.plan.SwarmDrift;
+import dev.swarmsim.simulator.swarm.recovery.QuorumRecovery;
 import dev.swarmsim.simulator.swarm.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.swarm.survive.SwarmLosses;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 
 /** Answers questions about a swarm. */
@@ -84,6 +87,12 @@ public final class SwarmAdvisor implements Advisor<Rehearsal, Node> {
   @Override
   public SwarmLosses losses(Rehearsal opened) {
     return new SwarmLosses(opened);
+  }
+
+  @Override
+  public Advice recover(
+      Rehearsal opened, List<String> lost, Optional<String> survivor, OptionalInt runs) {
+    return QuorumRecovery.of(opened, lost, survivor, runs);
   }
 
   @Override

@@ -4,6 +4,9 @@ import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.imported.ImportGap;
+import dev.swarmsim.simulator.recovery.RecoveryResult;
+import dev.swarmsim.simulator.recovery.RecoveryWay;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.scenario.NodeFault;
@@ -79,18 +82,31 @@ public final class QuorumRecovery {
     }
     Node base = survivor(state, up.isEmpty() ? state.managers() : up, survivor);
     int runCount = runs.orElseGet(() -> Runs.usualCount(state, 2));
-    Function<Rehearsal, RecoveryAttempt.Result> restart =
+    Function<Rehearsal, RecoveryResult> restart =
         run -> RecoveryRoutes.restart(new RecoveryAttempt(crash(run, lost)), down);
+    Unknowns unknowns = Unknowns.of(rehearsal.scenario());
+    List<Block.Paragraph> caveats =
+        unknowns.has(ImportGap.OTHER_NODES)
+            ? List.of(
+                new Block.Paragraph(
+                    Tone.WARNING,
+                    "The effect on other nodes is unknown. Workers that reconnect too late lose"
+                        + " their tasks, and those of nodes that stay down are replaced."))
+            : List.of();
     var ways = new ArrayList<RecoveryWay>();
     ways.add(
         new RecoveryWay(
-            "restart", "If managers can be started again", Runs.of(rehearsal, runCount, restart)));
+            "restart",
+            "If managers can be started again",
+            Runs.of(rehearsal, runCount, restart),
+            caveats));
     if (state.managers().size() > 1) {
       ways.add(
           new RecoveryWay(
               "force-new-cluster",
               "If they are gone for good",
-              Runs.of(rehearsal.fresh(), runCount, run -> force(crash(run, lost), base))));
+              Runs.of(rehearsal.fresh(), runCount, run -> force(crash(run, lost), base)),
+              caveats));
     }
     var blocks = new ArrayList<Block>();
     blocks.add(
@@ -105,11 +121,10 @@ public final class QuorumRecovery {
               "Without a manager's disk or a backup of /var/lib/docker/swarm, all services, secrets"
                   + " and configs are lost: create a new swarm and deploy again."));
     }
-    Unknowns unknowns = Unknowns.of(rehearsal.scenario());
-    ways.forEach(way -> blocks.addAll(way.blocks(unknowns)));
+    String unharmed = "Nothing is lost, and no running task stops." + unknowns.forVerdict();
+    ways.forEach(way -> blocks.addAll(way.blocks(unharmed)));
     blocks.add(ways.getFirst().runs().basis());
-    data.put("ways", ways.stream().map(way -> way.json(unknowns)).toList())
-        .put("runCount", runCount);
+    data.put("ways", ways.stream().map(RecoveryWay::json).toList()).put("runCount", runCount);
     boolean works = ways.stream().anyMatch(RecoveryWay::works);
     return new Advice(
         TITLE,
@@ -141,7 +156,7 @@ public final class QuorumRecovery {
     return node;
   }
 
-  private static RecoveryAttempt.Result force(Rehearsal rehearsal, Node base) {
+  private static RecoveryResult force(Rehearsal rehearsal, Node base) {
     var attempt = new RecoveryAttempt(rehearsal);
     if (!attempt.before().isUp(base)) {
       String name = attempt.before().name(base);
@@ -159,12 +174,7 @@ public final class QuorumRecovery {
     if (!ways.getFirst().works()) {
       return "Force a new cluster on " + state.name(base) + ".";
     }
-    int needed = -state.spareManagers();
-    return "Start "
-        + (needed == 1
-            ? String.join(" or ", down)
-            : (needed < down.size() ? needed + " of " : "") + Prose.list(down))
-        + "."
+    return RecoveryWay.start(-state.spareManagers(), down)
         + (ways.size() > 1 && ways.getLast().works()
             ? " Only if that is impossible, force a new cluster on " + state.name(base) + "."
             : "");

@@ -7,10 +7,10 @@ import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.imported.ImportGap;
+import dev.swarmsim.simulator.recovery.RecoveryResult;
 import dev.swarmsim.simulator.rehearsal.Finding;
 import dev.swarmsim.simulator.rehearsal.StepWords;
 import dev.swarmsim.simulator.scenario.NodeFault;
-import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.swarm.harm.SwarmData;
 import dev.swarmsim.simulator.swarm.rehearsal.Impact;
@@ -36,19 +36,6 @@ final class RecoveryAttempt {
   private final List<Block.Command> commands = new ArrayList<>();
   private final List<Finding> losses = new ArrayList<>();
   private boolean rejected;
-
-  /**
-   * What an attempt has shown. It works if docker accepts every step and the swarm has a quorum
-   * afterwards.
-   */
-  record Result(
-      boolean works,
-      List<Block.Command> commands,
-      List<Finding> losses,
-      List<Impact> impacts,
-      SwarmState before,
-      SwarmState after,
-      ScenarioSpec run) {}
 
   RecoveryAttempt(Rehearsal rehearsal) {
     this.rehearsal = rehearsal;
@@ -126,7 +113,8 @@ final class RecoveryAttempt {
     } while (!rejected && !state().hasQuorum() && rehearsal.nowNanos() < deadline);
   }
 
-  Result finish() {
+  /** The attempt works if docker accepts every step and the swarm has a quorum afterwards. */
+  RecoveryResult finish() {
     watch.close();
     SwarmState after = state();
     List<String> late =
@@ -165,13 +153,13 @@ final class RecoveryAttempt {
                             Prose.count(impact.stopped().size(), "running task"),
                             lowPoint(impact))));
     after.services().stream().filter(after::isSteady).forEach(service -> judge(service, after));
-    return new Result(
+    return new RecoveryResult(
         after.hasQuorum() && !rejected,
         List.copyOf(commands),
         List.copyOf(losses),
         impacts,
-        before,
         after,
+        () -> SwarmState.picture(before, after),
         rehearsal.scenario());
   }
 

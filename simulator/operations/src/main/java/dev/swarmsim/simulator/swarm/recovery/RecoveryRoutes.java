@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.placement.Constraint;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.recovery.RecoveryResult;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ final class RecoveryRoutes {
   private RecoveryRoutes() {}
 
   /** Starts as few of the stopped managers as a quorum needs. */
-  static RecoveryAttempt.Result restart(RecoveryAttempt attempt, List<String> down) {
+  static RecoveryResult restart(RecoveryAttempt attempt, List<String> down) {
     int needed = -attempt.before().spareManagers();
     List<String> started = down.subList(0, needed);
     attempt.instruct(
@@ -36,7 +37,7 @@ final class RecoveryRoutes {
   }
 
   /** Makes the survivor the only manager, then restores the number of managers. */
-  static RecoveryAttempt.Result force(RecoveryAttempt attempt, Node survivor) {
+  static RecoveryResult force(RecoveryAttempt attempt, Node survivor) {
     SwarmState before = attempt.before();
     String name = before.name(survivor);
     List<Node> former =

@@ -1,7 +1,6 @@
 /**
- * Restores a lost quorum in a rehearsal, for {@code swarmsim recover}. {@link
- * dev.swarmsim.simulator.recovery.QuorumRecovery} compares the {@code RecoveryRoutes}; a {@code
- * RecoveryAttempt} runs the steps of one and measures what they cost; a {@code RecoveryWay} words
- * several runs of it. Internal: not a supported API.
+ * Restores a lost quorum in a rehearsal, for {@code swarmsim recover}. {@link QuorumRecovery}
+ * compares the {@code RecoveryRoutes}; a {@code RecoveryAttempt} runs the steps of one and measures
+ * what they cost. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.swarm.recovery;

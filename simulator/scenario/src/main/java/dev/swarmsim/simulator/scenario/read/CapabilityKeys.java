@@ -28,11 +28,7 @@ record CapabilityKeys(OrchestratorProfile orchestrator, Problems problems) {
 
   private void models(Section section) {
     choices(section, "settings")
-        .forEach(
-            settings ->
-                settings.keys().stream()
-                    .filter(key -> !key.equals("snapshot-every"))
-                    .forEach(key -> check(settings, key, Capability.TIMING_SETTINGS)));
+        .forEach(settings -> settings.keys().forEach(key -> checkSetting(settings, key)));
     choices(section, "network")
         .filter(
             network ->
@@ -43,6 +39,15 @@ record CapabilityKeys(OrchestratorProfile orchestrator, Problems problems) {
                             !(model instanceof ScalarNode word && word.getValue().equals("stream")))
                     .isPresent())
         .forEach(network -> check(network, "model", Capability.DATAGRAMS));
+  }
+
+  private void checkSetting(Section settings, String key) {
+    boolean ofEtcd = key.equals("pre-vote") && orchestrator.has(Capability.ETCD_TOOLS);
+    if (SettingsReader.ETCD_KEYS.contains(key)) {
+      check(settings, key, Capability.ETCD_TOOLS);
+    } else if (!ofEtcd && !key.equals("snapshot-every")) {
+      check(settings, key, Capability.TIMING_SETTINGS);
+    }
   }
 
   private void check(Section section, String key, Capability needed) {

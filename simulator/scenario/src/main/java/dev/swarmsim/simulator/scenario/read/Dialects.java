@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.scenario.read;
 
+import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.Dialect;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import java.util.List;
@@ -20,6 +21,12 @@ public interface Dialects {
 
   /** Returns the error in a command line of a client, such as {@code docker}. */
   default Optional<String> validate(String client, String line) {
+    if (ScenarioCatalogue.isTool(client)) {
+      return profiles().stream()
+          .filter(one -> one.has(Capability.ETCD_TOOLS))
+          .findFirst()
+          .flatMap(one -> of(one).commandCheck().apply(client + " " + line));
+    }
     return profiles().stream()
         .filter(one -> one.client().equals(client))
         .findFirst()

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.scenario.read;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind;
-import dev.swarmsim.simulator.scenario.OrchestratorProfile;
+import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.Template;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +33,30 @@ final class RandomCatalogue {
           + " a-live-manager, majority, managers]}, process: {any: [etcd, api-server, scheduler,"
           + " controller-manager]}}]}";
 
+  /**
+   * Changes of etcd's members in any order; most are rejected. $PLANE is a control plane or a
+   * spare.
+   */
+  private static final String ETCD_MEMBERS =
+      """
+      {again: {any: [{on: '$PLANE', kubeadm: reset --force}, {on: '$PLANE', kubeadm: join --control-plane},
+        {on: '$PLANE', kubeadm: join --control-plane}, {on: a-live-manager, etcdctl: 'member remove $PLANE'},
+        {on: a-live-manager, etcdctl: 'member add new --peer-urls=https://$PLANE:2380 --learner={true|true|false}'},
+        {on: a-live-manager, etcdctl: 'member promote $PLANE'}, {on: leader, etcdctl: 'move-leader $PLANE'}]},
+       times: 3..10, every: log:100ms..20s}\
+      """;
+
+  private static final String ETCD_FORCE = "{on: a-live-manager, etcd: --force-new-cluster}";
+
+  /** A restore without an earlier backup has no effect. */
+  private static final String ETCD_RESTORE =
+      """
+      {again: {any: [{backup: a-live-manager}, {backup: a-live-manager}, {restore: a-live-manager},
+        {on: cp1, etcdutl: 'snapshot restore backup --data-dir /restored --bump-revision 1000000 --mark-compacted'},
+        {on: cp1, etcd: --data-dir /restored}]},
+       times: 3..8, every: log:1s..20s}\
+      """;
+
   private static final Map<String, String> FAULTS = randomForms();
 
   private RandomCatalogue() {}
@@ -43,6 +67,12 @@ final class RandomCatalogue {
             Map.of(
                 "topple",
                 TOPPLE,
+                "etcd-members",
+                ETCD_MEMBERS,
+                "etcd-force",
+                ETCD_FORCE,
+                "etcd-restore",
+                ETCD_RESTORE,
                 "kill-process",
                 OF_PROCESS.formatted("kill"),
                 "pause-process",
@@ -58,22 +88,32 @@ final class RandomCatalogue {
   }
 
   /** Returns the YAML template for a fault name. */
-  static String fault(String word, OrchestratorProfile orchestrator) {
-    return orchestrator
+  static String fault(String word, ClusterLayout cluster) {
+    List<String> planes =
+        cluster.nodes().stream()
+            .filter(node -> node.part() != NodePlan.Part.WORKER)
+            .map(NodePlan::name)
+            .toList();
+    return cluster
+        .orchestrator()
         .firewallForm()
         .filter(form -> word.equals("firewall"))
         .orElse(FAULTS.get(word))
+        .replace("$PLANE", choice(planes))
+        .replace("cp1", planes.getFirst())
         .replace("$NODES", NODES)
         .replace("$MANAGER", MANAGER)
         .replace("$SERVICE", SERVICE);
   }
 
+  /** With one machine there is nothing to choose. */
+  private static String choice(List<String> nodes) {
+    return nodes.size() == 1 ? nodes.getFirst() : "{" + String.join("|", nodes) + "}";
+  }
+
   /** Returns the template for a command name: a choice of its variants. */
   static Template command(String word, ClusterLayout cluster) {
-    List<String> nodes = cluster.names();
-    String node = "{" + String.join("|", nodes) + "}";
-    // With one machine there is nothing to choose.
-    String any = nodes.size() == 1 ? nodes.getFirst() : node;
+    String any = choice(cluster.names());
     return new Template.Any(
         cluster.orchestrator().randomCommands().get(word).stream()
             .<Template>map(text -> new Template.Text(text.replace("NODE", any)))

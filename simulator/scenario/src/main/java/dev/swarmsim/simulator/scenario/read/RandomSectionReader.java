@@ -237,7 +237,7 @@ final class RandomSectionReader {
           item, "unknown kind of fault \"" + word + "\"", word, RandomCatalogue.faults());
       return Optional.empty();
     }
-    return YamlTree.compose("swarm", RandomCatalogue.fault(word, cluster.orchestrator()), problems)
+    return YamlTree.compose("swarm", RandomCatalogue.fault(word, cluster), problems)
         .flatMap(tree -> step(tree, word))
         .map(kind -> new SwarmPlan.Kind(word, kind.template(), kind.again()));
   }

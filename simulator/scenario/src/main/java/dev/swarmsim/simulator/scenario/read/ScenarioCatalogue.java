@@ -37,6 +37,31 @@ public final class ScenarioCatalogue {
               COMMAND_OPTIONS,
               Optional.of(Capability.KUBERNETES_API)),
           new ActionEntry(
+              "etcdctl",
+              "runs etcdctl on a node, against its member of etcd. The words compact, defrag and"
+                  + " disarm alone free etcd's space, on all members by default",
+              "{at: 30s, on: cp1, etcdctl: member list, shows: cp2}",
+              COMMAND_OPTIONS,
+              Optional.of(Capability.ETCD_TOOLS)),
+          new ActionEntry(
+              "etcdutl",
+              "runs etcdutl on a node, which restores a snapshot of etcd into a data directory",
+              "{at: 30s, on: cp1, etcdutl: snapshot restore a.db --data-dir /var/lib/restored}",
+              COMMAND_OPTIONS,
+              Optional.of(Capability.ETCD_TOOLS)),
+          new ActionEntry(
+              "etcd",
+              "sets flags in the manifest of etcd on a node, which restarts it",
+              "{at: 30s, on: cp1, etcd: --force-new-cluster}",
+              COMMAND_OPTIONS,
+              Optional.of(Capability.ETCD_TOOLS)),
+          new ActionEntry(
+              "kubeadm",
+              "runs kubeadm join, reset or certs on a node",
+              "{at: 30s, on: cp3, kubeadm: reset --force}",
+              COMMAND_OPTIONS,
+              Optional.of(Capability.ETCD_TOOLS)),
+          new ActionEntry(
               "explain",
               "explains the state of a task or service, the elections, or what disturbs the nodes",
               "{at: 60s, explain: web.3, shows: node w1 is down}",
@@ -67,9 +92,16 @@ public final class ScenarioCatalogue {
               List.of(),
               Optional.of(Capability.QUIET_TIME)));
 
+  /** The programs of Kubernetes' operators besides kubectl. */
+  private static final List<String> TOOLS = List.of("etcdctl", "etcdutl", "etcd", "kubeadm");
+
+  /** The key etcdctl is also a fault, and has one entry for both. */
   private static final List<ActionEntry> ACTIONS =
       Stream.concat(
-              COMMANDS.stream(), FaultCatalogue.kinds().stream().map(ScenarioCatalogue::entry))
+              COMMANDS.stream(),
+              FaultCatalogue.kinds().stream()
+                  .filter(kind -> !isTool(kind.name()))
+                  .map(ScenarioCatalogue::entry))
           .toList();
 
   private static final List<String> ACTION_NAMES = ACTIONS.stream().map(ActionEntry::name).toList();
@@ -129,6 +161,11 @@ public final class ScenarioCatalogue {
    */
   public record Entry(String name, String description) {}
 
+  /** Returns whether a program is one of those that need {@link Capability#ETCD_TOOLS}. */
+  public static boolean isTool(String program) {
+    return TOOLS.contains(program);
+  }
+
   /** Returns all commands and faults. */
   public static List<ActionEntry> actions() {
     return ACTIONS;
@@ -152,6 +189,8 @@ public final class ScenarioCatalogue {
       case Action.Request request -> Optional.of(Capability.CONTAINERS);
       case Action.Resolve lookup -> Optional.of(Capability.CONTAINERS);
       case Action.Kubectl kubectl -> Optional.of(Capability.KUBERNETES_API);
+      case Action.OtherClient other when isTool(other.program()) ->
+          Optional.of(Capability.ETCD_TOOLS);
       case Action.Skip skip -> Optional.of(Capability.QUIET_TIME);
       case NodeFault.OfProcesses fault when fault.only().isPresent() ->
           Optional.of(Capability.SEVERAL_PROCESSES);

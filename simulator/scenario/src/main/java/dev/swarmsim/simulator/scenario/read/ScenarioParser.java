@@ -272,7 +272,7 @@ public final class ScenarioParser {
             .seed(Scalars.or(top, "seed", ScenarioSpec.DEFAULT_SEED, n -> seed(n, scalars)))
             .servedNanos(top.get("served").flatMap(n -> served(n, problems)))
             .campaignSeeds(top.get("seeds").flatMap(n -> seeds(n, problems)))
-            .settings(settings.settings(top.get("settings"), cluster.rule()))
+            .settings(settings.settings(top.get("settings"), cluster.rule(), plan.orchestrator()))
             .network(network)
             .disk(settings.disk(top.get("disk")))
             .clocks(new ClockReader(problems).model(top.get("clocks")))

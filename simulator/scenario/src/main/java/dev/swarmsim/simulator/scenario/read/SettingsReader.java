@@ -3,8 +3,10 @@ package dev.swarmsim.simulator.scenario.read;
 import dev.swarmsim.raft.ElectionRules;
 import dev.swarmsim.raft.RaftConfig;
 import dev.swarmsim.raft.quorum.QuorumRule;
+import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.DiskModel;
 import dev.swarmsim.simulator.scenario.NetworkModel;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.Settings;
 import dev.swarmsim.simulator.scenario.yaml.input.Problems;
 import dev.swarmsim.simulator.scenario.yaml.input.Scalars;
@@ -29,7 +31,16 @@ final class SettingsReader {
           "entries-kept",
           "message-bytes",
           "dispatcher-heartbeat",
-          "task-history");
+          "task-history",
+          "heartbeat-interval",
+          "election-timeout");
+
+  /** The keys that only etcd has. */
+  static final List<String> ETCD_KEYS = List.of("heartbeat-interval", "election-timeout");
+
+  private static final long MILLISECOND = 1_000_000L;
+  private static final long MAX_ELECTION_MILLIS = 50_000;
+
   private static final List<String> NETWORK_KEYS =
       List.of("delay", "wire", "model", "loss", "duplicate", "reorder");
   private static final List<String> DATAGRAM_KEYS = List.of("loss", "duplicate", "reorder");
@@ -45,7 +56,7 @@ final class SettingsReader {
   }
 
   /** Reads {@code settings:}. */
-  Settings settings(Optional<Node> node, QuorumRule rule) {
+  Settings settings(Optional<Node> node, QuorumRule rule, OrchestratorProfile orchestrator) {
     var docker = Settings.docker();
     Optional<Section> section = node.flatMap(n -> Section.of(n, "settings", KEYS, problems));
     if (section.isEmpty()) {
@@ -56,7 +67,9 @@ final class SettingsReader {
           docker.taskHistory());
     }
     return new Settings(
-        raft(section.get(), rule),
+        orchestrator.has(Capability.ETCD_TOOLS)
+            ? etcd(section.get(), rule)
+            : raft(section.get(), rule),
         integer(section.get(), "snapshot-every", docker.snapshotEvery(), 1, 1_000_000_000),
         Scalars.or(
             section.get(),
@@ -64,6 +77,40 @@ final class SettingsReader {
             docker.heartbeatNanos(),
             n -> scalars.positiveDuration(n, "dispatcher-heartbeat")),
         integer(section.get(), "task-history", docker.taskHistory(), 0, 1_000));
+  }
+
+  /** Reads etcd's timers within the limits of its flags; see {@link Settings#ofEtcd}. */
+  private RaftConfig etcd(Section section, QuorumRule rule) {
+    RaftConfig usual = Settings.docker().ofEtcd();
+    RaftConfig unchanged = Settings.docker().raft().withQuorumRule(rule);
+    long heartbeat = millis(section, "heartbeat-interval", usual.tickNanos());
+    long election = millis(section, "election-timeout", usual.tickNanos() * usual.electionTicks());
+    boolean preVote =
+        Scalars.or(section, "pre-vote", usual.preVote(), n -> scalars.flag(n, "pre-vote"));
+    if (election < 5 * heartbeat || election > MAX_ELECTION_MILLIS) {
+      problems.add(
+          section.get("election-timeout").or(() -> section.get("heartbeat-interval")).orElseThrow(),
+          "etcd needs an election-timeout (%dms) of at least five times its heartbeat-interval (%dms), and at most 50s"
+              .formatted(election, heartbeat));
+      return unchanged;
+    }
+    RaftConfig given =
+        usual
+            .but()
+            .tickNanos(heartbeat * MILLISECOND)
+            .electionTicks((int) (election / heartbeat))
+            .preVote(preVote)
+            .build();
+    return given.equals(usual) ? unchanged : given.withQuorumRule(rule);
+  }
+
+  private long millis(Section section, String key, long usualNanos) {
+    long nanos = Scalars.or(section, key, usualNanos, n -> scalars.positiveDuration(n, key));
+    if (nanos % MILLISECOND != 0) {
+      problems.add(section.get(key).orElseThrow(), key + " must be a whole number of milliseconds");
+      return usualNanos / MILLISECOND;
+    }
+    return nanos / MILLISECOND;
   }
 
   private RaftConfig raft(Section section, QuorumRule rule) {

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.scenario.read;
 
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
+import dev.swarmsim.simulator.scenario.StoreFault;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.expression.Vocabulary;
 import dev.swarmsim.simulator.scenario.yaml.input.Problems;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
@@ -72,13 +74,24 @@ final class StepActionReader {
       case "shuffle" -> scalars.integer(value, name, 0, 1_000_000).map(Action.Shuffle::new);
       case "skip" -> scalars.positiveDuration(value, name).map(Action.Skip::new);
       default ->
-          FaultCatalogue.named(name).isPresent()
+          isFault(step, name)
               ? faults.fault(step, FaultCatalogue.named(name).get())
               : command(
                   step,
                   name,
                   step.has("on") ? on(step, name) : Optional.of(Target.Group.A_LIVE_MANAGER));
     };
+  }
+
+  /** The key etcdctl is a fault with one of that fault's words and no expectation. */
+  private static boolean isFault(Section step, String name) {
+    if (!ScenarioCatalogue.isTool(name)) {
+      return FaultCatalogue.named(name).isPresent();
+    }
+    return FaultCatalogue.named(name).isPresent()
+        && Stream.of("shows", "lacks", "refused", "exit", "as").noneMatch(step::has)
+        && step.get(name).orElseThrow() instanceof ScalarNode value
+        && StoreFault.Command.isNamed(value.getValue());
   }
 
   /** Reads a step for an orchestrator's client. */

@@ -71,7 +71,10 @@ public final class Variation {
         .ifPresent(
             node ->
                 varied.settings(
-                    settings.settings(Optional.of(node), scenario.settings().raft().quorumRule())));
+                    settings.settings(
+                        Optional.of(node),
+                        scenario.settings().raft().quorumRule(),
+                        plan.orchestrator())));
     section.get("network").ifPresent(n -> varied.network(settings.network(Optional.of(n))));
     section.get("disk").ifPresent(n -> varied.disk(settings.disk(Optional.of(n))));
     return varied.build();

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.scenario.write;
 
+import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ClientsPlan;
 import dev.swarmsim.simulator.scenario.Limits;
 import dev.swarmsim.simulator.scenario.ScenarioException;
@@ -99,7 +100,11 @@ public final class ScenarioWriter {
             scenario.cluster(),
             scenario.settings().raft().quorumRule(),
             clusterPath.orElse(EmbeddedSwarm.KEY)));
-    section("settings", SettingsWriter.settings(scenario.settings()));
+    section(
+        "settings",
+        scenario.orchestrator().has(Capability.ETCD_TOOLS)
+            ? SettingsWriter.ofEtcd(scenario.settings())
+            : SettingsWriter.settings(scenario.settings()));
     section("network", SettingsWriter.network(scenario.network()));
     section("disk", SettingsWriter.disk(scenario.disk()));
     section("clocks", SettingsWriter.clocks(scenario.clocks()));

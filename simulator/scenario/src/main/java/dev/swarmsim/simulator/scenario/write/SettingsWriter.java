@@ -97,6 +97,22 @@ final class SettingsWriter {
     return map;
   }
 
+  static FlowMap ofEtcd(Settings given) {
+    Settings standard = Settings.docker();
+    RaftConfig raft = given.ofEtcd();
+    RaftConfig usual = standard.ofEtcd();
+    var map =
+        new FlowMap()
+            .duration("heartbeat-interval", raft.tickNanos(), usual.tickNanos())
+            .duration(
+                "election-timeout",
+                raft.tickNanos() * raft.electionTicks(),
+                usual.tickNanos() * usual.electionTicks());
+    flag(map, "pre-vote", raft.preVote(), usual.preVote());
+    number(map, "snapshot-every", given.snapshotEvery(), standard.snapshotEvery());
+    return map;
+  }
+
   static FlowMap network(NetworkModel given) {
     var standard = NetworkModel.standard();
     FlowMap map =

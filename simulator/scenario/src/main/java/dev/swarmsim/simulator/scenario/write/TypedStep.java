@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind;
 import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.scenario.StoreFault;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
@@ -31,6 +32,15 @@ public final class TypedStep {
   private static final Pattern DOCKER =
       Pattern.compile("(?:([\\w.-]+)\\s+(?:\\$\\s+)?)?(docker|kubectl)\\s+(.+)");
 
+  /**
+   * A tool of Kubernetes, as people type it: the node, sudo, etcdctl's variable and the command.
+   */
+  private static final Pattern TOOL =
+      Pattern.compile(
+          "(?:(?!sudo\\s|explain\\s)([\\w.-]+)\\s+(?:\\$\\s+)?)??(?:sudo\\s+)?(?:ETCDCTL_API=3\\s+)?(etcdctl|etcdutl|etcd|kubeadm)\\s+(.+)");
+
+  private static final Pattern ON = Pattern.compile("\\s+--on[=\\s]\\s*(\\S+)");
+
   /** Docker knows no container of this name, but the drawing shows it. */
   private static final Pattern DOCKER_KILL = Pattern.compile("docker\\s+(kill\\s+[\\w-]+\\.\\d+)");
 
@@ -50,7 +60,7 @@ public final class TypedStep {
 
   /** Returns whether a text is plain words, and not YAML. */
   public static boolean isWords(String text) {
-    return WORDS.matcher(text.strip()).matches();
+    return WORDS.matcher(text.strip()).matches() || TOOL.matcher(text.strip()).matches();
   }
 
   /**
@@ -74,6 +84,20 @@ public final class TypedStep {
               Objects.requireNonNullElse(docker.group(1), usual),
               docker.group(2),
               docker.group(3).replace("'", "''"));
+    }
+    Matcher tool = TOOL.matcher(line);
+    if (tool.matches()
+        && !isMaintenance(tool)
+        && (tool.group(1) == null || !ScenarioCatalogue.actionNames().contains(tool.group(1)))) {
+      String command = " " + tool.group(3);
+      Matcher on = ON.matcher(command);
+      Optional<String> node =
+          on.find() ? Optional.of(on.group(1)) : Optional.ofNullable(tool.group(1));
+      return "{%s%s: '%s'}"
+          .formatted(
+              node.map(name -> "on: " + name + ", ").orElse(""),
+              tool.group(2),
+              on.replaceFirst("").strip().replace("'", "''"));
     }
     var words = new ArrayDeque<>(DockerCommandLine.parse(line));
     String name = words.remove().toLowerCase(Locale.ROOT);
@@ -100,6 +124,12 @@ public final class TypedStep {
       return yaml("die", targets, options);
     }
     return yaml(name, targets, options);
+  }
+
+  /** Returns whether a line is the fault etcdctl, whose option --on may name several members. */
+  private static boolean isMaintenance(Matcher tool) {
+    String[] words = tool.group(3).split("\\s+--on[=\\s]", 2);
+    return tool.group().startsWith("etcdctl") && StoreFault.Command.isNamed(words[0]);
   }
 
   /**
@@ -133,7 +163,10 @@ public final class TypedStep {
   /** Returns a step as the words that {@link #yaml} reads, or in braces if it has none. */
   public static String words(Step step) {
     if (step.action() instanceof Action.Command command) {
-      return command.toString();
+      // What a tool does depends on its machine.
+      return ScenarioCatalogue.isTool(command.program()) && command.on() instanceof Target.Node node
+          ? node.name() + " " + command
+          : command.toString();
     }
     String yaml =
         ScenarioWriter.untimed(new Step(Optional.empty(), 0, step.action(), step.forNanos(), 0));

@@ -80,8 +80,12 @@ final class CapabilityRefusalTest {
     assertFalse(kinds.isEmpty());
     for (FaultKind<?> kind : kinds) {
       String step = "steps: [{at: 1s, " + kind.example().substring(1) + "]";
-      String refusal =
-          bare.refusal(kind.needs().orElseThrow(), "\"" + kind.name() + "\"").orElseThrow();
+      // The key etcdctl is a program before it is a fault.
+      Capability needed =
+          ScenarioCatalogue.isTool(kind.name())
+              ? Capability.ETCD_TOOLS
+              : kind.needs().orElseThrow();
+      String refusal = bare.refusal(needed, "\"" + kind.name() + "\"").orElseThrow();
 
       assertEquals(
           List.of("4:" + (step.indexOf(kind.name() + ":") + 1) + ": " + refusal),
@@ -93,9 +97,9 @@ final class CapabilityRefusalTest {
   void refusalSaysWhatIsMissingAndWhatToDo() {
     assertEquals(
         Optional.of(
-            "\"backup\" needs backups, which the simulated Kubernetes does not have; remove the"
-                + " fault"),
-        OrchestratorProfile.KUBERNETES.refusal(Capability.BACKUPS, "\"backup\""));
+            "\"datagram\" needs Raft messages as datagrams, which the simulated Kubernetes does not"
+                + " have; use streams"),
+        OrchestratorProfile.KUBERNETES.refusal(Capability.DATAGRAMS, "\"datagram\""));
   }
 
   private static void assertRefused(

@@ -111,7 +111,7 @@ final class FormatTables {
   private static String commands() {
     var table = header("action", "meaning", "keys", "example");
     for (ScenarioCatalogue.ActionEntry action : ScenarioCatalogue.actions()) {
-      if (FaultCatalogue.named(action.name()).isEmpty()) {
+      if (action.isCommand() || FaultCatalogue.named(action.name()).isEmpty()) {
         table.append(
             row(
                 code(action.name()),

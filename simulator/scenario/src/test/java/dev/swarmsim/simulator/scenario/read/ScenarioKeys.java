@@ -158,7 +158,21 @@ final class ScenarioKeys {
                   + " Raft paper, as the Raft library does",
               "`etcd`"),
           optional(
-              "pre-vote", FLAG, "whether a follower first checks that it could win", "`false`"),
+              "pre-vote",
+              FLAG,
+              "whether a follower first checks that it could win",
+              "`false`; on Kubernetes `true`"),
+          optional(
+              "heartbeat-interval",
+              DURATION,
+              "on Kubernetes: the time between the heartbeats of etcd's leader",
+              "100ms"),
+          optional(
+              "election-timeout",
+              DURATION,
+              "on Kubernetes: how long a member of etcd waits for a heartbeat, and up to as long"
+                  + " again",
+              "1s"),
           optional("check-quorum", FLAG, "whether a leader without a quorum steps down", "`true`"),
           optional(
               "snapshot-every",

@@ -286,7 +286,7 @@ final class ScenarioReaderTest {
           withSteps(web, entry.example())
                   .replace("managers: 3, workers: 2", "managers: 4, workers: 4")
               + "network: {model: datagram}\n";
-      if (entry.name().matches("kubectl|etcd.*")) {
+      if (entry.name().matches("kube.*|etcd.*")) {
         text = withSteps(web, entry.example()).replace("spare: 1", "orchestrator: kubernetes");
       }
 

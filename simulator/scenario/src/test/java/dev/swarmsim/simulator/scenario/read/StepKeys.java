@@ -92,8 +92,8 @@ final class StepKeys {
           required(
               "on",
               NODE,
-              "the one node on which the command runs; for `docker` and `kubectl` by default"
-                  + " `a-live-manager`"),
+              "the one node on which the command runs; for a program such as `docker` or `etcdctl`"
+                  + " by default `a-live-manager`"),
           optional("shows", TEXTS, "what the output must contain"),
           optional("lacks", TEXTS, "what the output must not contain"),
           optional("refused", TEXT, "the command must fail with an error that contains this text"),
@@ -106,22 +106,10 @@ final class StepKeys {
           optional("times", integer(1, 1000), "the number of connections", "`1`"),
           required("from", TEXT, "the service or slot whose container does the lookup"));
 
+  /** The other commands take a text. */
   private static final Map<String, ValueSchema> COMMAND_VALUES =
-      Map.of(
-          "docker",
-          TEXT,
-          "kubectl",
-          TEXT,
-          "explain",
-          TEXT,
-          "request",
-          TEXT,
-          "resolve",
-          TEXT,
-          "shuffle",
-          integer(0, 1_000_000),
-          "skip",
-          DURATION);
+      Map.of("shuffle", integer(0, 1_000_000), "skip", DURATION);
+
   private static final Pattern NUMBERS = Pattern.compile("([0-9.]+) to ([0-9.]+)");
   private static final Pattern WORDS = Pattern.compile("down|[a-z-]+(, [a-z-]+)+");
 
@@ -153,7 +141,10 @@ final class StepKeys {
     var steps = new ArrayList<ValueSchema>();
     for (ActionEntry action : ScenarioCatalogue.actions()) {
       List<KeyRow> own =
-          FaultCatalogue.named(action.name()).map(StepKeys::keys).orElseGet(() -> keys(action));
+          FaultCatalogue.named(action.name())
+              .filter(fault -> !action.isCommand())
+              .map(StepKeys::keys)
+              .orElseGet(() -> keys(action));
       steps.add(
           object(Stream.concat(own.stream(), common.stream()).map(change).toList())
               .with("title", action.name()));
@@ -162,8 +153,13 @@ final class StepKeys {
   }
 
   private static List<KeyRow> keys(ActionEntry command) {
+    // As a fault, etcdctl takes several nodes.
+    ValueSchema on = FaultCatalogue.named(command.name()).isPresent() ? TARGET : NODE;
     KeyRow action =
-        required(command.name(), COMMAND_VALUES.get(command.name()), command.description());
+        required(
+            command.name(),
+            COMMAND_VALUES.getOrDefault(command.name(), TEXT),
+            command.description());
     return Stream.concat(
             Stream.of(action),
             COMMAND.keys().stream()
@@ -171,7 +167,7 @@ final class StepKeys {
                 .map(
                     key ->
                         command.isCommand() && key.name().equals("on")
-                            ? optional("on", NODE, key.meaning(), "`a-live-manager`")
+                            ? optional("on", on, key.meaning(), "`a-live-manager`")
                             : key))
         .toList();
   }

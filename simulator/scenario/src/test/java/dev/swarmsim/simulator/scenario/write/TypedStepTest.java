@@ -45,6 +45,12 @@ class TypedStepTest {
           delay m1 --to m2,m3 --by=1s => {delay: m1, to: [m2, m3], by: 1s}
           docker node ls => {on: m3, docker: 'node ls'}
           w1 docker ps --format '{{.ID}}' => {on: w1, docker: 'ps --format ''{{.ID}}\'''}
+          etcdctl member list -w table => {etcdctl: 'member list -w table'}
+          m2 sudo ETCDCTL_API=3 etcdctl member list => {on: m2, etcdctl: 'member list'}
+          ETCDCTL_API=3 etcdctl defrag --cluster => {etcdctl: 'defrag --cluster'}
+          etcd --force-new-cluster --on m2 => {on: m2, etcd: '--force-new-cluster'}
+          etcdctl defrag --on m1,m2 => {etcdctl: defrag, on: [m1, m2]}
+          kill m1 --process etcd --for 1s => {kill: m1, process: etcd, for: 1s}
           {crash: m2} => {crash: m2}
           crash: m2 => crash: m2
           crash : m2 => crash : m2

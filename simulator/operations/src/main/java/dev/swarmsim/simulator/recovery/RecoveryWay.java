@@ -1,13 +1,11 @@
-package dev.swarmsim.simulator.swarm.recovery;
+package dev.swarmsim.simulator.recovery;
 
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
-import dev.swarmsim.simulator.imported.ImportGap;
+import dev.swarmsim.simulator.rehearsal.NodeInventory;
 import dev.swarmsim.simulator.rehearsal.Pictures;
 import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.rehearsal.ServiceImpact;
-import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
-import dev.swarmsim.simulator.swarm.rehearsal.Unknowns;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
@@ -20,32 +18,40 @@ import java.util.Optional;
  * One way to restore a quorum, with what its runs have shown.
  *
  * @param name its name in JSON
+ * @param caveats losses that no run can show
  */
-record RecoveryWay(String name, String heading, Runs<RecoveryAttempt.Result> runs) {
+public record RecoveryWay(
+    String name, String heading, Runs<RecoveryResult> runs, List<Block.Paragraph> caveats) {
+
   /** Returns the run that is shown: one that fails, else the one with the most harm. */
-  RecoveryAttempt.Result worst() {
+  public RecoveryResult worst() {
     return runs.worst(
-        Comparator.comparing((RecoveryAttempt.Result run) -> !run.works())
+        Comparator.comparing((RecoveryResult run) -> !run.works())
             .thenComparingLong(
                 run -> run.losses().stream().filter(loss -> loss.tone() == Tone.BAD).count())
             .thenComparingInt(run -> run.losses().size()));
   }
 
-  private Optional<Runs<RecoveryAttempt.Result>> where(boolean works) {
+  private Optional<Runs<RecoveryResult>> where(boolean works) {
     return runs.having(run -> Optional.of(run).filter(one -> one.works() == works));
   }
 
   /** Returns whether the way works in any run. */
-  boolean works() {
+  public boolean works() {
     return where(true).isPresent();
   }
 
   /** Returns the run whose steps are printed; one that fails may have skipped some. */
-  private RecoveryAttempt.Result instructions() {
+  private RecoveryResult instructions() {
     return where(true).orElse(runs).results().getFirst();
   }
 
-  List<Block> blocks(Unknowns unknowns) {
+  /**
+   * Returns its part of the report.
+   *
+   * @param unharmed the sentence for a way that works without a loss
+   */
+  public List<Block> blocks(String unharmed) {
     var blocks = new ArrayList<Block>();
     blocks.add(new Block.Heading(heading));
     blocks.add(new Block.Commands(instructions().commands()));
@@ -60,42 +66,37 @@ record RecoveryWay(String name, String heading, Runs<RecoveryAttempt.Result> run
                 blocks.add(
                     new Block.Paragraph(
                         Tone.BAD, bad.qualify("This does not work in the simulation."))));
-    blocks.addAll(losses(unknowns));
-    if (losses(unknowns).isEmpty() && works()) {
-      blocks.add(
-          new Block.Paragraph(
-              Tone.GOOD, "Nothing is lost, and no running task stops." + unknowns.forVerdict()));
+    blocks.addAll(losses());
+    if (losses().isEmpty() && works()) {
+      blocks.add(new Block.Paragraph(Tone.GOOD, unharmed));
     }
-    RecoveryAttempt.Result worst = worst();
-    blocks.add(Pictures.chart(worst.impacts()));
-    blocks.add(SwarmState.picture(worst.before(), worst.after()));
+    blocks.add(Pictures.chart(worst().impacts()));
+    blocks.add(worst().nodes().get());
     return blocks;
   }
 
-  private List<Block.Paragraph> losses(Unknowns unknowns) {
-    var losses = new ArrayList<>(runs.findings(RecoveryAttempt.Result::losses));
-    if (unknowns.has(ImportGap.OTHER_NODES)) {
-      losses.add(
-          new Block.Paragraph(
-              Tone.WARNING,
-              "The effect on other nodes is unknown. Workers that reconnect too late lose their"
-                  + " tasks, and those of nodes that stay down are replaced."));
-    }
+  private List<Block.Paragraph> losses() {
+    var losses = new ArrayList<>(runs.findings(RecoveryResult::losses));
+    losses.addAll(caveats);
     return losses;
   }
 
-  private static String quorum(SwarmState after) {
+  private static <N> String quorum(NodeInventory<N> after) {
+    String manager = after.words().manager();
     return "The quorum is back: %s of %s up; %s."
         .formatted(
             after.managers().stream().filter(after::isUp).count(),
-            Prose.count(after.managers().size(), "manager"),
+            Prose.count(after.managers().size(), manager),
             after.spareManagers() == 0
-                ? "the next failure of a manager ends it again"
+                ? "the next failure of a " + manager + " ends it again"
                 : after.spareManagers() + " may fail");
   }
 
-  Map<String, Object> json(Unknowns unknowns) {
-    SwarmState after = instructions().after();
+  private static <N> List<String> managers(NodeInventory<N> cluster) {
+    return cluster.managers().stream().map(cluster::name).toList();
+  }
+
+  public Map<String, Object> json() {
     return new JsonObject()
         .put("name", name)
         .put("works", works())
@@ -110,9 +111,20 @@ record RecoveryWay(String name, String heading, Runs<RecoveryAttempt.Result> run
                             .put("comment", step.comment())
                             .build())
                 .toList())
-        .put("losses", losses(unknowns).stream().map(Block.Paragraph::text).toList())
-        .put("managersAfter", after.managers().stream().map(after::name).toList())
-        .put("services", ServiceImpact.json(runs.map(RecoveryAttempt.Result::impacts)))
+        .put("losses", losses().stream().map(Block.Paragraph::text).toList())
+        .put("managersAfter", managers(instructions().after()))
+        .put(
+            "services",
+            ServiceImpact.json(runs.map(run -> List.<ServiceImpact>copyOf(run.impacts()))))
         .build();
+  }
+
+  /** Returns the advice to start enough of the machines that are down. */
+  public static String start(int needed, List<String> down) {
+    return "Start "
+        + (needed == 1
+            ? String.join(" or ", down)
+            : (needed < down.size() ? needed + " of " : "") + Prose.list(down))
+        + ".";
   }
 }

@@ -1,29 +1,30 @@
-package dev.swarmsim.simulator.kube.plane;
+package dev.swarmsim.simulator.kube.etcd;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
 import dev.swarmsim.kubernetes.apiserver.EtcdClient;
 import dev.swarmsim.kubernetes.etcd.DatabaseFile;
+import dev.swarmsim.kubernetes.etcd.EtcdError;
+import dev.swarmsim.kubernetes.etcd.EtcdPeer;
+import dev.swarmsim.kubernetes.etcd.MemberChange;
+import dev.swarmsim.kubernetes.etcd.MemberTable;
 import dev.swarmsim.kubernetes.etcd.RevisionStore;
 import dev.swarmsim.kubernetes.etcd.StoreChange;
-import dev.swarmsim.kubernetes.etcd.StoreCodec;
 import dev.swarmsim.kubernetes.etcd.StoreTransaction;
 import dev.swarmsim.kubernetes.object.Times;
-import dev.swarmsim.raft.DurableState;
+import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.Input;
-import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.Message;
+import dev.swarmsim.raft.RaftConfig;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.raft.storage.DiskException;
-import dev.swarmsim.raft.storage.WriteAheadLog;
 import dev.swarmsim.raft.transport.RaftEnvelope;
 import dev.swarmsim.simulator.kube.wire.KubeMessage;
 import dev.swarmsim.simulator.kube.wire.MessagePort;
+import dev.swarmsim.simulator.kube.wire.StorePosition;
 import dev.swarmsim.simulator.machine.Infrastructure;
-import dev.swarmsim.simulator.machine.SimMachine;
 import dev.swarmsim.simulator.machine.SimProcess;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
@@ -36,6 +37,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
@@ -51,10 +53,7 @@ import java.util.function.LongConsumer;
  * no room, it proposes the alarm NOSPACE, which then holds for all members.
  */
 public final class EtcdMember implements RaftHost.Application, MessagePort.Receiver {
-  public static final String LOG_DIRECTORY = "etcd";
-
-  /** How long a request may take: 5 s and two election timeouts. */
-  public static final long TIMEOUT_NANOS = 7 * Times.SECOND;
+  static final String REMOVED = "the member has been permanently removed from the cluster";
 
   /** The size of the log that causes a snapshot, and that is kept for slow followers after one. */
   private static final long MAX_LOG_BYTES = 6 << 20;
@@ -62,7 +61,7 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
   /** So much of each command is bounded by the number of entries between snapshots. */
   private static final int ORDINARY_COMMAND_BYTES = 512;
 
-  /** A request of the API server; a read has no command. */
+  /** A request; a read has no command. Those of operators have negative ids. */
   private record Waiting(long id, long deadlineNanos, Optional<ByteString> command) {}
 
   /** A read that waits until an index is applied. */
@@ -71,12 +70,18 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
   /** Before any other member's election timeout, and after the connections are open. */
   private static final long FIRST_ELECTION_NANOS = Times.SECOND / 2;
 
+  private final EtcdGroups world;
   private final Infrastructure infrastructure;
+  private final EtcdPod pod;
+  private final DataDirectory data;
   private final EtcdGroup group;
+  private final long timeoutNanos;
   private final SimProcess process;
-  private final Member self;
-  private final Runnable onFailure;
+  private final String name;
   private final MessagePort port;
+  private final PeerChannel peers;
+  private final MemberUpkeep upkeep;
+  private final OperatorRequests operators;
   private final String server;
   private final RaftHost host;
   private final DatabaseFile file;
@@ -91,67 +96,66 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
   private final Map<Long, LongConsumer> confirming = new TreeMap<>();
 
   private RevisionStore store;
+  private MemberTable table;
   private long snapshotIndex;
   private long appliedIndex;
+  private long appliedTerm;
   private long bytesSinceSnapshot;
   private boolean subscribed;
   private boolean failed;
+  private boolean hasSeenLeader;
 
   /**
    * Starts the member from its disk.
    *
-   * @param onFailure called when a disk error has stopped it
    * @throws DiskException if the log cannot be opened
    */
-  public EtcdMember(
-      Infrastructure infrastructure,
-      EtcdGroup group,
-      String name,
-      SimProcess process,
-      Runnable onFailure) {
-    this.infrastructure = infrastructure;
-    this.group = group;
+  EtcdMember(
+      EtcdGroups world, EtcdPod pod, DataDirectory data, EtcdFlags flags, SimProcess process) {
+    this.world = world;
+    this.infrastructure = world.infrastructure();
+    this.pod = pod;
+    this.data = data;
+    this.group = data.group();
+    this.timeoutNanos = flags.requestTimeoutNanos();
     this.process = process;
-    this.onFailure = onFailure;
-    this.self =
-        group.configuration().members().stream()
-            .filter(member -> member.name().equals(name))
-            .findFirst()
-            .orElseThrow();
-    this.file = group.file(name);
-    this.store = group.firstStore();
+    this.name = pod.machine();
+    this.file = pod.file();
     this.server = name + ":" + MessagePort.API_SERVER;
-    SimMachine machine = infrastructure.machine(name);
-    WriteAheadLog.Opened opened =
-        WriteAheadLog.open(machine.disk(), LOG_DIRECTORY, WriteAheadLog.Options.DEFAULT);
-    DurableState state = opened.state();
-    boolean founds = state.equals(DurableState.EMPTY);
-    if (founds) {
-      state = DurableState.founding(group.configuration());
-      opened
-          .log()
-          .write(
-              new Effect.Persist(
-                  1, Optional.of(state.hardState()), Optional.empty(), state.entries(), true));
-      opened.log().sync();
-    }
+    EtcdState first = group.firstState();
+    this.store = first.store();
+    this.table = first.table();
+    DataDirectory.Log log = data.open();
+    RaftConfig config = flags.appliedTo(world.config());
+    var id = new MemberId(data.self().number());
     var raft =
-        group
+        world
             .members()
             .make(
-                self.id(),
-                group.config(),
-                state,
+                id,
+                config,
+                log.state(),
                 infrastructure.randomNow("raft", name),
                 process.nowNanos());
-    RaftTrace.started(infrastructure.trace(), infrastructure.nowNanos(), name, state);
-    var start = new RaftStart(infrastructure.nowNanos(), name, state);
+    RaftTrace.started(infrastructure.trace(), infrastructure.nowNanos(), name, log.state());
+    var start = new RaftStart(infrastructure.nowNanos(), name, log.state());
+    group
+        .checks()
+        .history()
+        .includeElectionTimeout(2L * config.electionTicks() * config.tickNanos());
     group.checks().started(start);
-    group.events().publish(listener -> listener.started(start, self.id()));
+    world.events().publish(listener -> listener.started(group.history().number(), start, id));
     this.port = new MessagePort(infrastructure, process, MessagePort.ETCD, this);
-    this.host = new RaftHost(raft, opened.log(), machine, process, this);
+    this.peers = new PeerChannel(world, this, data, port);
+    EtcdPeer self = data.self().published(flags.text(EtcdFlags.NAME), world.urls().clientUrl(name));
+    this.operators = new OperatorRequests(this, process, world.links(), flags);
+    this.upkeep = new MemberUpkeep(this, process, peers, world.urls(), self);
+    this.host = new RaftHost(raft, log.file(), infrastructure.machine(name), process, this);
     host.input(new Input.Woken());
-    if (founds && self.equals(group.configuration().members().getFirst())) {
+    // While etcd replays its log, it connects to them. One that has removed it in turn says so.
+    peers.dial(data.formerPeers());
+    upkeep.tendIfNeeded();
+    if (log.isNew() && id.value() == 1) {
       // kubeadm starts etcd on the first control plane, which therefore leads a new cluster.
       process.after(
           FIRST_ELECTION_NANOS,
@@ -161,6 +165,56 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
             }
           });
     }
+  }
+
+  public String machine() {
+    return name;
+  }
+
+  /** Returns its id in etcd. */
+  public long id() {
+    return data.self().id();
+  }
+
+  public EtcdGroup group() {
+    return group;
+  }
+
+  /** Returns the members as of its last applied entry. */
+  public MemberTable table() {
+    return table;
+  }
+
+  public boolean isLearner() {
+    return table.member(id()).filter(EtcdPeer::learner).isPresent();
+  }
+
+  /** Returns whether it serves clients. etcd does that only after it has once reached a quorum. */
+  public boolean isReady() {
+    return hasSeenLeader && !failed && upkeep.isPublished();
+  }
+
+  boolean isPaused() {
+    return process.paused();
+  }
+
+  boolean isBlank() {
+    return raft().log().lastIndex() == 0;
+  }
+
+  /** Returns whether its peers have its address, as far as it knows. */
+  public boolean isFindable() {
+    Configuration configuration = raft().configuration();
+    return configuration.members().size() == 1
+        || configuration
+            .member(raft().id())
+            .map(self -> self.address().equals(name + ":" + MessagePort.ETCD))
+            .orElse(true);
+  }
+
+  /** Returns what {@code etcdctl snapshot save} receives from it. */
+  public DatabaseCopy copy() {
+    return DatabaseCopy.of(store, file.sizeBytes(), group.history());
   }
 
   public RaftNode raft() {
@@ -186,8 +240,17 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
   }
 
   /** Stops without replying to anything. */
-  public void stop() {
+  void stop() {
+    failed = true;
     host.stop();
+  }
+
+  /** Stops because of a fatal error. */
+  void exit(String error) {
+    if (!failed) {
+      stop();
+      pod.exit(process, error);
+    }
   }
 
   @Override
@@ -196,30 +259,91 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
       return;
     }
     switch (message) {
+      case KubeMessage.ToPeer fromPeer -> {
+        if (peers.accepts(from, fromPeer)) {
+          received(from, fromPeer.from(), fromPeer.body());
+        }
+      }
+      case KubeMessage.ToStore request when isLearner() -> {
+        // A learner rejects these, and the API server tries again until its requests time out.
+      }
+      case KubeMessage.Subscribe(var after, long watched) -> {
+        subscribed = true;
+        port.send(
+            server,
+            store
+                .since(after.revision())
+                .filter(changes -> after.history() == group.history().number())
+                .<KubeMessage>map(KubeMessage.Changes::new)
+                .orElseGet(() -> contents(watched)));
+      }
+      case KubeMessage.Commit(long id, var puts, long compactTo) ->
+          commit(id, new StoreTransaction(name + " " + id, puts, compactTo));
+      case KubeMessage.CatchUp(long id) ->
+          submit(new Waiting(id, process.routineNanos() + timeoutNanos, Optional.empty()));
+      default -> throw new IllegalStateException("etcd received " + message);
+    }
+  }
+
+  private void received(String from, long sender, KubeMessage.Peer message) {
+    switch (message) {
       case KubeMessage.Raft(var envelope) ->
           host.input(new Input.Received(envelope.from(), envelope.message()));
       case KubeMessage.Forwarded(var command) ->
           host.input(new Input.Propose(port.nextId(), command));
       case KubeMessage.ReadIndex(long id) ->
-          confirm(index -> port.send(from, new KubeMessage.ReadIndexReply(id, index)));
+          confirm(index -> peers.send(from, sender, new KubeMessage.ReadIndexReply(id, index)));
       case KubeMessage.ReadIndexReply(long id, long index) -> indexKnown(id, index);
-      case KubeMessage.Subscribe(long after) -> {
-        subscribed = true;
-        port.send(
-            server,
-            store
-                .since(after)
-                .filter(changes -> after > 0)
-                .<KubeMessage>map(KubeMessage.Changes::new)
-                .orElseGet(this::contents));
+      case KubeMessage.Dial() -> {
+        // Only a removed member gets a response.
       }
-      case KubeMessage.Commit(long id, var puts, long compactTo) ->
-          commit(id, new StoreTransaction(self.name() + " " + id, puts, compactTo));
-      case KubeMessage.CatchUp(long id) ->
-          submit(new Waiting(id, process.routineNanos() + TIMEOUT_NANOS, Optional.empty()));
-      default -> throw new IllegalStateException("etcd received " + message);
+      case KubeMessage.Gone() -> throw new IllegalStateException("PeerChannel handles this");
     }
   }
+
+  public OperatorRequests operators() {
+    return operators;
+  }
+
+  /** Returns a number that none of its requests has had. */
+  long nextId() {
+    return port.nextId();
+  }
+
+  void input(Input input) {
+    host.input(input);
+  }
+
+  /** Proposes a command, or without one begins a read. It waits for a leader at most that long. */
+  void submit(long id, long nanos, Optional<ByteString> command) {
+    submit(new Waiting(id, process.routineNanos() + nanos, command));
+  }
+
+  // ---- Membership
+
+  boolean hasFailed() {
+    return failed;
+  }
+
+  boolean leadsInAppliedTerm() {
+    return raft().role() == Effect.Role.LEADER && appliedTerm == raft().term();
+  }
+
+  private void apply(long index, MemberChange change) {
+    Optional<EtcdError> rejection = table.rejection(change);
+    if (rejection.isEmpty()) {
+      table = table.after(change);
+      group.history().check(check -> check.membersChanged(name, index, table));
+      if (group.applied(index, table) && change.kind() != MemberChange.Kind.PUBLISH) {
+        infrastructure.log(upkeep.describe(change));
+      }
+      upkeep.tableChanged();
+    }
+    file.write(index, store);
+    requestOf(change.request()).ifPresent(id -> operators.finish(id, rejection));
+  }
+
+  // ---- The store
 
   private void commit(long id, StoreTransaction transaction) {
     ByteString command =
@@ -232,7 +356,7 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
     if (command.size() > EtcdClient.MAX_REQUEST_BYTES) {
       reply(id, EtcdClient.Ending.TOO_LARGE);
     } else {
-      submit(new Waiting(id, process.routineNanos() + TIMEOUT_NANOS, Optional.of(command)));
+      submit(new Waiting(id, process.routineNanos() + timeoutNanos, Optional.of(command)));
     }
   }
 
@@ -251,14 +375,17 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
             });
   }
 
-  private KubeMessage contents() {
-    return new KubeMessage.Contents(store.revision(), store.entries());
+  private KubeMessage contents(long watched) {
+    return new KubeMessage.Contents(
+        new StorePosition(group.history().number(), store.revision()),
+        store.entries(),
+        watched > store.revision() ? Optional.of(List.of()) : store.since(watched));
   }
 
   @Override
   public void lost(String peer) {
     subscribed &= !peer.equals(server);
-    group.configuration().members().stream()
+    raft().configuration().members().stream()
         .filter(member -> member.address().equals(peer))
         .forEach(member -> host.input(new Input.Unreachable(member.id())));
   }
@@ -274,21 +401,22 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
     Optional<MemberId> leader = raft().leader();
     if (leader.isEmpty()) {
       unsent.add(request);
-    } else if (request.command().isPresent() && leader.get().equals(self.id())) {
+    } else if (request.command().isPresent() && leader.get().equals(raft().id())) {
       host.input(new Input.Propose(port.nextId(), request.command().get()));
     } else if (request.command().isPresent()) {
-      port.send(address(leader.get()), new KubeMessage.Forwarded(request.command().get()));
+      peers.send(leader.get(), new KubeMessage.Forwarded(request.command().get()));
     } else {
       asked.put(request.id(), request);
-      if (leader.get().equals(self.id())) {
+      if (leader.get().equals(raft().id())) {
         confirm(index -> indexKnown(request.id(), index));
       } else {
-        port.send(address(leader.get()), new KubeMessage.ReadIndex(request.id()));
+        peers.send(leader.get(), new KubeMessage.ReadIndex(request.id()));
       }
     }
   }
 
   private void leaderChanged() {
+    hasSeenLeader |= raft().leader().isPresent();
     var again = new ArrayList<>(asked.values());
     again.addAll(unsent);
     asked.clear();
@@ -323,29 +451,26 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
    */
   private void reply(long id, EtcdClient.Ending ending) {
     if (ending == EtcdClient.Ending.NO_SPACE) {
-      group.countWriteWithoutSpace();
+      world.countWriteWithoutSpace();
     }
-    if (subscribed) {
+    if (id < 0) {
+      operators.finish(id, Optional.empty());
+    } else if (subscribed) {
       port.send(server, new KubeMessage.StoreReply(id, ending, store.revision()));
     }
   }
 
-  private String address(MemberId member) {
-    return group.configuration().member(member).orElseThrow().address();
-  }
-
   @Override
   public void send(MemberId to, Message message) {
-    port.send(address(to), new KubeMessage.Raft(new RaftEnvelope(self.id(), to, message)));
+    peers.send(to, new KubeMessage.Raft(new RaftEnvelope(raft().id(), to, message)));
   }
 
   @Override
   public void stepped(Input input, List<Effect> effects) {
-    RaftTrace.stepped(
-        infrastructure.trace(), infrastructure.nowNanos(), self.name(), raft(), input);
-    var step = new RaftStep(infrastructure.nowNanos(), self.name(), raft(), input, effects);
+    RaftTrace.stepped(infrastructure.trace(), infrastructure.nowNanos(), name, raft(), input);
+    var step = new RaftStep(infrastructure.nowNanos(), name, raft(), input, effects);
     group.checks().stepped(step);
-    group.events().publish(listener -> listener.stepped(step));
+    world.events().publish(listener -> listener.stepped(group.history().number(), step));
     if (input instanceof Input.SnapshotTaken taken) {
       raft().evict(MAX_LOG_BYTES, taken.appliedIndex());
     }
@@ -353,7 +478,7 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
 
   @Override
   public void synced(long number) {
-    group.checks().synced(self.name(), number);
+    group.checks().synced(name, number);
   }
 
   @Override
@@ -361,23 +486,33 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
     switch (effect) {
       case Effect.Apply(var entries) -> {
         entries.forEach(this::apply);
+        data.applied(appliedIndex);
+        if (group.hasChanged() && raft().role() == Effect.Role.LEADER) {
+          group.history().check(check -> check.leads(name, raft(), table));
+        }
         finishReads();
-        if (appliedIndex - snapshotIndex >= group.snapshotEvery(store.size())
+        if (appliedIndex - snapshotIndex >= world.snapshotEvery(store.size())
             || bytesSinceSnapshot >= MAX_LOG_BYTES + (long) ORDINARY_COMMAND_BYTES * store.size()) {
           bytesSinceSnapshot = 0;
           snapshotIndex = appliedIndex;
-          host.input(
-              new Input.SnapshotTaken(
-                  appliedIndex, UnsafeByteOperations.unsafeWrap(StoreCodec.encode(store))));
+          host.input(new Input.SnapshotTaken(appliedIndex, new EtcdState(store, table).encode()));
         }
       }
       case Effect.Restore(var snapshot) -> {
-        store = StoreCodec.store(snapshot.data().toByteArray());
+        EtcdState state = EtcdState.decode(snapshot.data());
+        store = state.store();
+        group
+            .history()
+            .check(check -> check.membersLoaded(name, snapshot.last().index(), state.table()));
+        if (!table.equals(state.table())) {
+          table = state.table();
+          upkeep.tableChanged();
+        }
         snapshotIndex = snapshot.last().index();
         appliedIndex = snapshotIndex;
         file.write(appliedIndex, store);
         if (subscribed) {
-          port.send(server, contents());
+          port.send(server, contents(0));
         }
         finishReads();
       }
@@ -389,11 +524,10 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
       case Effect.Accepted accepted -> {
         // The result is known when the entry is applied.
       }
-      case Effect.MembershipChanged changed -> {
-        // The only configuration is the first.
+      case Effect.MembershipChanged changed -> upkeep.tendIfNeeded();
+      case Effect.TransferEnded ended -> {
+        // The operator's client looks at who leads.
       }
-      case Effect.TransferEnded ended ->
-          throw new IllegalStateException("no transfer was requested");
       case Effect.Persist persist -> throw new IllegalStateException("RaftHost handles writes");
       case Effect.Send send -> throw new IllegalStateException("RaftHost handles messages");
     }
@@ -401,20 +535,37 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
 
   private void apply(Entry entry) {
     appliedIndex = entry.index();
-    if (entry.payload() instanceof Entry.Command(var command)) {
+    boolean beginsTerm = entry.term() != appliedTerm;
+    appliedTerm = entry.term();
+    if (raft().role() == Effect.Role.LEADER) {
+      world.committed(group);
+      if (beginsTerm) {
+        upkeep.tendIfNeeded();
+      }
+    }
+    if (!(entry.payload() instanceof Entry.Command(var command))) {
+      return;
+    } else if (MemberChange.beginsWith(command.byteAt(0))) {
+      apply(entry.index(), MemberChange.decode(command.toByteArray()));
+    } else {
       bytesSinceSnapshot += Math.max(0, command.size() - ORDINARY_COMMAND_BYTES);
       StoreTransaction transaction = group.decode(command, store);
       long before = store.revision();
       EtcdClient.Ending ending = apply(entry.index(), transaction);
       List<StoreChange> changes = store.since(before).orElseThrow();
-      changes.forEach(change -> group.events().applied(self.name(), change));
+      changes.forEach(change -> world.events().applied(group.history(), name, change));
       if (subscribed && !changes.isEmpty()) {
         port.send(server, new KubeMessage.Changes(changes));
       }
-      if (transaction.id().startsWith(self.name() + " ")) {
-        reply(Long.parseLong(transaction.id().substring(self.name().length() + 1)), ending);
-      }
+      requestOf(transaction.id()).ifPresent(id -> reply(id, ending));
     }
+  }
+
+  /** Returns the id of the request in an entry, if this machine has proposed it. */
+  private OptionalLong requestOf(String request) {
+    return request.startsWith(name + " ")
+        ? OptionalLong.of(Long.parseLong(request.substring(name.length() + 1)))
+        : OptionalLong.empty();
   }
 
   private EtcdClient.Ending apply(long index, StoreTransaction transaction) {
@@ -440,7 +591,7 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
   @Override
   public void diskFailed(DiskException failure) {
     failed = true;
-    infrastructure.log("etcd on %s stops: %s".formatted(self.name(), failure.getMessage()));
-    onFailure.run();
+    infrastructure.log("etcd on %s stops: %s".formatted(name, failure.getMessage()));
+    pod.diskFailed();
   }
 }

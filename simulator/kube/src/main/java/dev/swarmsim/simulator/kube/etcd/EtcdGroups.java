@@ -1,0 +1,214 @@
+package dev.swarmsim.simulator.kube.etcd;
+
+import dev.swarmsim.kubernetes.etcd.MemberTable;
+import dev.swarmsim.kubernetes.etcd.StoreTransaction;
+import dev.swarmsim.raft.Effect;
+import dev.swarmsim.raft.RaftConfig;
+import dev.swarmsim.simulator.kube.plane.PlaneEvents;
+import dev.swarmsim.simulator.kube.plane.StoreHistory;
+import dev.swarmsim.simulator.machine.Infrastructure;
+import dev.swarmsim.simulator.machine.check.CheckFailure;
+import dev.swarmsim.simulator.machine.check.RaftChecks;
+import dev.swarmsim.simulator.machine.raft.RaftMembers;
+import dev.swarmsim.simulator.scenario.Settings;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** All of etcd in one world: its groups, the pod on each machine, and the links between those. */
+public final class EtcdGroups {
+  /** Each group keeps its objects for the checks, so their number is limited. */
+  public static final int MAX_GROUPS = 100;
+
+  private static final int DEFAULT_SNAPSHOT_EVERY = Settings.docker().snapshotEvery();
+
+  private final Infrastructure infrastructure;
+  private final PlaneEvents events;
+  private final RaftMembers members;
+  private final Consumer<CheckFailure> failures;
+  private final EtcdUrls urls;
+  private final int snapshotEvery;
+  private final RaftConfig config;
+  private final PeerLinks links;
+  private final EtcdBootstrap bootstrap = new EtcdBootstrap(this);
+  private final SnapshotFiles snapshots = new SnapshotFiles();
+  private final List<EtcdGroup> groups = new ArrayList<>();
+  private final Map<String, EtcdPod> pods = new LinkedHashMap<>();
+  private long lastNumber;
+  private long writesWithoutSpace;
+
+  /**
+   * Creates a world without a group.
+   *
+   * @param network whether the network passes packets between the peer ports of two machines
+   */
+  public EtcdGroups(
+      Infrastructure infrastructure,
+      Settings settings,
+      RaftMembers members,
+      PlaneEvents events,
+      BiPredicate<String, String> network,
+      Consumer<CheckFailure> failures) {
+    this.infrastructure = infrastructure;
+    this.events = events;
+    this.members = members;
+    this.failures = failures;
+    this.urls = new EtcdUrls(infrastructure);
+    this.snapshotEvery = settings.snapshotEvery();
+    this.links = new PeerLinks(this, network);
+    this.config =
+        settings
+            .ofEtcd()
+            .but()
+            .maxMessageBytes(2 << 20)
+            .entriesForSlowFollowers(snapshotEvery / 2)
+            // etcd has its own rule for this, which can be switched off.
+            .guardRemovals(false)
+            .build();
+  }
+
+  /** Gives machines the members that {@code kubeadm init} and {@code join} would leave on them. */
+  public void form(List<String> machines) {
+    bootstrap.form(machines);
+  }
+
+  /** Lets the first group begin with these keys. Call it before any member starts. */
+  public void beginWith(List<StoreTransaction.Put> puts, String machine) {
+    EtcdGroup first = groups.getFirst();
+    first.beginWith(puts);
+    first
+        .firstState()
+        .store()
+        .entries()
+        .forEach(change -> events.applied(first.history(), machine, change));
+  }
+
+  EtcdGroup add(StoreHistory history, long clusterId, MemberTable table) {
+    // Each member adds its own election timeout when it starts.
+    var group = new EtcdGroup(history, clusterId, table, RaftChecks.all(0, failures));
+    groups.add(group);
+    return group;
+  }
+
+  List<EtcdGroup> all() {
+    return Collections.unmodifiableList(groups);
+  }
+
+  /** Returns the group whose objects the cluster shows. */
+  public EtcdGroup shown() {
+    return groups.get(events.shown().number() - 1);
+  }
+
+  /** Turns to a group that commits, if it is newer than the shown one, or that has no leader. */
+  void committed(EtcdGroup group) {
+    EtcdGroup shown = shown();
+    if (group != shown
+        && (group.history().number() > shown.history().number() || leaderOf(shown).isEmpty())) {
+      events.show(group.history());
+    }
+  }
+
+  /** Returns the leader of a group with the highest term, unless it is paused. */
+  public Optional<EtcdMember> leaderOf(EtcdGroup group) {
+    return live(group)
+        .filter(member -> member.raft().role() == Effect.Role.LEADER)
+        .max(Comparator.comparingLong(member -> member.raft().term()));
+  }
+
+  /** Returns the members of a group that run and are not paused. */
+  Stream<EtcdMember> live(EtcdGroup group) {
+    return pods.values().stream()
+        .flatMap(pod -> pod.live().stream())
+        .filter(member -> member.group() == group);
+  }
+
+  /** Returns etcd on a machine, which may have neither a manifest nor data. */
+  public EtcdPod pod(String machine) {
+    return pods.computeIfAbsent(machine, name -> new EtcdPod(this, name));
+  }
+
+  /** Like {@link #pod}; empty if nothing has ever used etcd on that machine. */
+  public Optional<EtcdPod> find(String machine) {
+    return Optional.ofNullable(pods.get(machine));
+  }
+
+  /** Returns the pods that have been asked for, in that order. */
+  public Collection<EtcdPod> pods() {
+    return Collections.unmodifiableCollection(pods.values());
+  }
+
+  /** Notifies the links and the checks that machines, processes or links have changed. */
+  public void changed() {
+    links.update();
+    groups.forEach(group -> group.checks().changed(links.of(group)));
+  }
+
+  public void skipped(long fromNanos, long toNanos) {
+    groups.forEach(group -> group.checks().skipped(fromNanos, toNanos));
+  }
+
+  public PeerLinks links() {
+    return links;
+  }
+
+  public EtcdUrls urls() {
+    return urls;
+  }
+
+  public SnapshotFiles snapshots() {
+    return snapshots;
+  }
+
+  public Infrastructure infrastructure() {
+    return infrastructure;
+  }
+
+  /** Returns the configuration of a member whose flags have not been changed. */
+  public RaftConfig config() {
+    return config;
+  }
+
+  /** Returns an id for Raft that no member of any group has had. */
+  public long nextNumber() {
+    return ++lastNumber;
+  }
+
+  EtcdBootstrap bootstrap() {
+    return bootstrap;
+  }
+
+  PlaneEvents events() {
+    return events;
+  }
+
+  RaftMembers members() {
+    return members;
+  }
+
+  /**
+   * Returns the number of entries between snapshots. A snapshot costs as much as the store is
+   * large, so by default a large store has them less often.
+   */
+  int snapshotEvery(int keys) {
+    return snapshotEvery == DEFAULT_SNAPSHOT_EVERY
+        ? Math.max(snapshotEvery, 3 * keys)
+        : snapshotEvery;
+  }
+
+  /** Returns how many writes have failed for lack of space. */
+  public long writesWithoutSpace() {
+    return writesWithoutSpace;
+  }
+
+  void countWriteWithoutSpace() {
+    writesWithoutSpace++;
+  }
+}

@@ -1,0 +1,270 @@
+package dev.swarmsim.simulator.kube.etcd;
+
+import dev.swarmsim.kubernetes.etcd.DatabaseFile;
+import dev.swarmsim.kubernetes.etcd.EtcdPeer;
+import dev.swarmsim.kubernetes.etcd.RevisionStore;
+import dev.swarmsim.kubernetes.object.Times;
+import dev.swarmsim.raft.DurableState;
+import dev.swarmsim.raft.storage.CorruptLogException;
+import dev.swarmsim.raft.storage.DiskException;
+import dev.swarmsim.simulator.kube.plane.PlaneCertificates;
+import dev.swarmsim.simulator.machine.Infrastructure;
+import dev.swarmsim.simulator.machine.NodeSoftware;
+import dev.swarmsim.simulator.machine.SimProcess;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * etcd on one machine: the manifest of its static pod, its data directories, and the member that
+ * runs. If that exits by itself, it is started again after the kubelet's back-off.
+ */
+public final class EtcdPod {
+  public static final String PROGRAM = "etcd";
+
+  private static final long FIRST_BACK_OFF_NANOS = 10 * Times.SECOND;
+  private static final long MAX_BACK_OFF_NANOS = 5 * Times.MINUTE;
+
+  private final EtcdGroups world;
+  private final Infrastructure infrastructure;
+  private final String machine;
+  private final PlaneCertificates certificates;
+  private final DatabaseFile file = new DatabaseFile();
+
+  /** By their paths. */
+  private final Map<String, DataDirectory> directories = new TreeMap<>();
+
+  private Optional<EtcdFlags> flags = Optional.empty();
+  private Optional<EtcdMember> member = Optional.empty();
+  private Optional<DataDirectory> lastStarted = Optional.empty();
+  private Optional<String> exit = Optional.empty();
+  private int directoriesCreated;
+  private long backOffNanos;
+  private boolean diskFailed;
+
+  EtcdPod(EtcdGroups world, String machine) {
+    this.world = world;
+    this.infrastructure = world.infrastructure();
+    this.machine = machine;
+    this.certificates = new PlaneCertificates(infrastructure.network().clock(machine));
+  }
+
+  public String machine() {
+    return machine;
+  }
+
+  /** Returns those of the machine, which the other programs of a control plane use too. */
+  public PlaneCertificates certificates() {
+    return certificates;
+  }
+
+  public DatabaseFile file() {
+    return file;
+  }
+
+  // ---- Manifest and data
+
+  /** Returns the flags of the manifest; empty without one. */
+  public Optional<EtcdFlags> flags() {
+    return flags;
+  }
+
+  /** Returns the flags that kubeadm writes for a first member. */
+  public EtcdFlags defaultFlags() {
+    return EtcdFlags.of(machine, world.urls().peerUrl(machine), world.config());
+  }
+
+  /** Writes the manifest. It counts from the next start. */
+  public void install(EtcdFlags written) {
+    flags = Optional.of(written);
+  }
+
+  /** Deletes the manifest and its data directory, as {@code kubeadm reset} does. */
+  public void uninstall() {
+    delete(flags.map(one -> one.text(EtcdFlags.DATA_DIR)).orElse(EtcdFlags.DEFAULT_DATA_DIR));
+    flags = Optional.empty();
+  }
+
+  /** Forgets everything, because the disk is replaced. */
+  public void wipe() {
+    directories.clear();
+    flags = Optional.empty();
+  }
+
+  public boolean hasData(String path) {
+    return directories.containsKey(SnapshotFiles.normal(path));
+  }
+
+  /** Deletes a data directory, if it exists. No member may use it. */
+  public void delete(String path) {
+    Optional.ofNullable(directories.remove(SnapshotFiles.normal(path)))
+        .ifPresent(DataDirectory::delete);
+  }
+
+  /** Creates a data directory, in place of any at that path. */
+  DataDirectory create(String path, EtcdGroup group, EtcdPeer self, DurableState first) {
+    delete(path);
+    String directory = ++directoriesCreated == 1 ? PROGRAM : PROGRAM + "-" + directoriesCreated;
+    var data =
+        new DataDirectory(infrastructure.machine(machine).disk(), directory, group, self, first);
+    directories.put(SnapshotFiles.normal(path), data);
+    return data;
+  }
+
+  private Optional<DataDirectory> data() {
+    return flags.map(one -> directories.get(SnapshotFiles.normal(one.text(EtcdFlags.DATA_DIR))));
+  }
+
+  /** Returns the directory of its log on the disk; empty if it has no data. */
+  public Optional<String> logDirectory() {
+    return data().map(DataDirectory::directory);
+  }
+
+  /** Returns the group to which its data belongs. */
+  public Optional<EtcdGroup> group() {
+    return data().map(DataDirectory::group);
+  }
+
+  /** Returns whether its data is that of a voter of a group, whose peers have its address. */
+  public boolean isVoterOf(EtcdGroup group) {
+    List<EtcdPeer> voters = group.table().voters();
+    return data()
+        .flatMap(
+            own ->
+                voters.stream().filter(voter -> voter.number() == own.self().number()).findFirst())
+        .filter(self -> voters.size() == 1 || self.peerUrl().equals(world.urls().peerUrl(machine)))
+        .isPresent();
+  }
+
+  /**
+   * Creates a data directory from a copy, as {@code etcdutl snapshot restore} does.
+   *
+   * @param options its flags, which have the names of etcd's
+   * @param bump what is added to the revision
+   * @throws EtcdException if the flags do not agree, or the directory exists
+   */
+  public void restore(String name, DatabaseCopy copy, EtcdFlags options, long bump) {
+    String path = options.text(EtcdFlags.DATA_DIR);
+    if (hasData(path)) {
+      throw new EtcdException("data-dir \"%s\" not empty or could not be read".formatted(path));
+    }
+    world.bootstrap().found(this, options, Optional.of(copy), bump, "the restore of " + name);
+  }
+
+  /**
+   * Copies the database in a data directory, whether its member runs or not.
+   *
+   * @return empty if there is no such directory
+   * @throws EtcdException if the disk cannot be read
+   */
+  public Optional<DatabaseCopy> copy(String path) {
+    DataDirectory data = directories.get(SnapshotFiles.normal(path));
+    if (data == null) {
+      return Optional.empty();
+    } else if (member.isPresent() && lastStarted.equals(Optional.of(data))) {
+      return member.map(EtcdMember::copy);
+    }
+    try {
+      RevisionStore store = data.read().state().store();
+      return Optional.of(DatabaseCopy.of(store, store.usedBytes(), data.group().history()));
+    } catch (DiskException | CorruptLogException unreadable) {
+      throw new EtcdException(unreadable.getMessage());
+    }
+  }
+
+  // ---- The process
+
+  /** Returns the member, even while it is paused. */
+  public Optional<EtcdMember> started() {
+    return member;
+  }
+
+  /** Returns the member; empty while it is down or paused. */
+  public Optional<EtcdMember> live() {
+    return member.filter(one -> !one.isPaused());
+  }
+
+  /** Returns whether it has stopped, or cannot start, because of its disk. */
+  public boolean hasDiskFailed() {
+    return diskFailed;
+  }
+
+  /** Returns the error with which it has exited, while it waits for the next attempt. */
+  public Optional<String> exit() {
+    return exit.filter(error -> member.isEmpty());
+  }
+
+  /** Returns how long a new process must wait because the last one has exited; 0 if none has. */
+  public long backOffNanos() {
+    return exit.isPresent() ? backOffNanos : 0;
+  }
+
+  /** Starts the member. Call it on the process. */
+  public void start(SimProcess process) {
+    try {
+      if (flags.isEmpty()) {
+        infrastructure.addFinding(
+            "etcd on %s has lost its data, and stays down; remove its member with etcdctl, and run kubeadm join --control-plane"
+                .formatted(machine));
+      } else {
+        DataDirectory data = prepare(flags.get());
+        if (!lastStarted.equals(Optional.of(data))) {
+          file.clear();
+        }
+        lastStarted = Optional.of(data);
+        member = Optional.of(new EtcdMember(world, this, data, flags.get(), process));
+      }
+    } catch (DiskException | CorruptLogException unreadable) {
+      infrastructure.log("etcd on %s cannot start: %s".formatted(machine, unreadable.getMessage()));
+      diskFailed = true;
+    } catch (EtcdException fatal) {
+      exit(process, fatal.getMessage());
+    }
+    infrastructure.changed();
+  }
+
+  private DataDirectory prepare(EtcdFlags given) {
+    Optional<DataDirectory> data = data();
+    if (data.isEmpty()) {
+      return world.bootstrap().blank(this, given);
+    } else if (data.get().isRemoved()) {
+      throw new EtcdException(EtcdMember.REMOVED);
+    }
+    return given.isOn(EtcdFlags.FORCE)
+        ? world.bootstrap().forced(this, given, data.get())
+        : data.get();
+  }
+
+  /** Called when a disk error has stopped the member. */
+  void diskFailed() {
+    member = Optional.empty();
+    diskFailed = true;
+    infrastructure.changed();
+  }
+
+  /** Ends a process because of a fatal error, and leaves a new one that waits for its back-off. */
+  void exit(SimProcess process, String error) {
+    process.after(
+        0,
+        () -> {
+          if (!exit.equals(Optional.of(error))) {
+            infrastructure.log("etcd on %s exits: %s".formatted(machine, error));
+          }
+          long nextNanos = Math.clamp(2 * backOffNanos(), FIRST_BACK_OFF_NANOS, MAX_BACK_OFF_NANOS);
+          infrastructure.kill(machine, process);
+          exit = Optional.of(error);
+          backOffNanos = nextNanos;
+          infrastructure.start(machine, PROGRAM, NodeSoftware.Start.AFTER_KILL);
+          infrastructure.changed();
+        });
+  }
+
+  /** Called when its process has ended. */
+  public void killed() {
+    member.ifPresent(EtcdMember::stop);
+    member = Optional.empty();
+    exit = Optional.empty();
+    diskFailed = false;
+  }
+}

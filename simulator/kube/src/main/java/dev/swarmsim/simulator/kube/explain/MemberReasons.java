@@ -1,0 +1,154 @@
+package dev.swarmsim.simulator.kube.explain;
+
+import dev.swarmsim.kubernetes.etcd.EtcdPeer;
+import dev.swarmsim.simulator.explain.Conclusion;
+import dev.swarmsim.simulator.explain.Quantities;
+import dev.swarmsim.simulator.kube.KubeNode;
+import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.kube.etcd.EtcdMember;
+import dev.swarmsim.simulator.kube.wire.MessagePort;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Explains etcd's membership, expired certificates, and what a restore has left behind. */
+record MemberReasons(KubeSoftware cluster) {
+
+  private List<EtcdPeer> members() {
+    return cluster.etcd().shown().table().members();
+  }
+
+  private String name(EtcdPeer member) {
+    return cluster.etcd().urls().peerMachine(member.peerUrl()).orElse(member.peerUrl());
+  }
+
+  /**
+   * Returns why a running API server does not serve the cluster, if its own etcd or certificate is
+   * the cause.
+   */
+  Optional<String> ofServer(String name) {
+    KubeNode node = cluster.node(name);
+    Optional<EtcdMember> member = node.etcd();
+    if (!node.etcdPod().certificates().areValid()) {
+      return Optional.of("its certificates have expired, so no client connects");
+    } else if (node.etcdExit().isPresent()) {
+      return Optional.of("its etcd exits at each start: " + node.etcdExit().get());
+    } else if (member.filter(one -> one.group() != cluster.etcd().shown()).isPresent()) {
+      return Optional.of("its member of etcd belongs to another cluster, with other objects");
+    }
+    return member
+        .filter(EtcdMember::isLearner)
+        .map(learner -> "its member of etcd is a learner, which serves no request");
+  }
+
+  /** Returns lines about the members that are not ordinary voters, and about given-up writes. */
+  Stream<String> describe() {
+    var lines = new ArrayList<String>();
+    for (EtcdPeer member : members()) {
+      if (!member.isStarted()) {
+        lines.add(
+            "etcd has added %s, which has never started%s"
+                .formatted(name(member), member.learner() ? "" : ", but counts as a voter"));
+      } else if (member.learner()) {
+        lines.add(
+            "%s is a learner of etcd, and has no vote until it is promoted"
+                .formatted(name(member)));
+      }
+    }
+    cluster.events().abandoned().ifPresent(writes -> lines.add(writes.describe()));
+    return lines.stream();
+  }
+
+  /** Returns what brings back a lost quorum. */
+  String remedyForQuorum() {
+    String forced = "start etcd on a survivor with --force-new-cluster, or restore a snapshot";
+    return cluster.etcd().shown().table().voters().stream()
+        .filter(voter -> !voter.isStarted())
+        .findFirst()
+        .map(voter -> "start the member on %s; or %s".formatted(name(voter), forced))
+        .orElse("start or reconnect a control plane; if none can return, " + forced);
+  }
+
+  /** Returns the effect of expired certificates, in files or in running programs. */
+  Optional<Conclusion> ofCertificates() {
+    List<String> expired =
+        cluster.controlPlanes().stream()
+            .filter(name -> !cluster.node(name).etcdPod().certificates().areValid())
+            .toList();
+    if (!expired.isEmpty()) {
+      return Optional.of(
+          new Conclusion(
+              "the certificates of %s have expired, so kubectl, the scheduler and the controllers are rejected there; containers keep running"
+                  .formatted(Quantities.names(expired)),
+              "kubeadm's certificates last one year",
+              "run kubeadm certs renew all there, and restart the programs of the control plane"));
+    }
+    List<String> outdated =
+        cluster.controlPlanes().stream()
+            .flatMap(
+                name ->
+                    Stream.of(MessagePort.CONTROLLER_MANAGER, MessagePort.SCHEDULER)
+                        .map(port -> name + ":" + port)
+                        .filter(cluster.node(name).etcdPod().certificates()::isOutdatedIn))
+            .map(MessagePort::programAt)
+            .toList();
+    return outdated.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Conclusion(
+                "the old certificate is still in use by the " + Quantities.names(outdated),
+                "the scheduler and the controller manager read their certificate only when they"
+                    + " start",
+                "restart them"));
+  }
+
+  Stream<Conclusion> conclusions() {
+    return Stream.of(ofCertificates(), ofStaleCaches(), ofOtherClusters())
+        .flatMap(Optional::stream);
+  }
+
+  /** Returns the effect of the caches that have not noticed a restore. */
+  Optional<Conclusion> ofStaleCaches() {
+    var stale = new ArrayList<String>();
+    for (String name : cluster.controlPlanes()) {
+      cluster
+          .node(name)
+          .apiServer()
+          .ifPresent(
+              server -> {
+                if (server.isStale()) {
+                  stale.add("API server on " + name);
+                }
+                server.misledClients().forEach(client -> stale.add(MessagePort.programAt(client)));
+              });
+    }
+    return stale.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Conclusion(
+                "etcd has gone back in time unnoticed by the %s, whose caches keep what was given up, and miss new changes"
+                    .formatted(Quantities.names(stale.stream().distinct().toList())),
+                "a watch continues after the last revision that it has seen, even if that is in the"
+                    + " future",
+                "restart the API servers, and then the controllers, the schedulers and all"
+                    + " kubelets; or restore with --bump-revision and --mark-compacted"));
+  }
+
+  private Optional<Conclusion> ofOtherClusters() {
+    List<String> others =
+        cluster.liveMembers().stream()
+            .filter(
+                name -> cluster.node(name).etcd().orElseThrow().group() != cluster.etcd().shown())
+            .toList();
+    return others.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Conclusion(
+                "etcd on %s belongs to another cluster, so what a client sees depends on the API server that it reaches"
+                    .formatted(Quantities.names(others)),
+                "a restore or a forced start makes a new cluster, and changes no other member",
+                "run kubeadm reset --force there, and join again; or restore the same snapshot on"
+                    + " all members"));
+  }
+}

@@ -1,0 +1,76 @@
+package dev.swarmsim.simulator.kube.tools;
+
+import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.kube.etcd.EtcdException;
+import dev.swarmsim.simulator.machine.CommandClient;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Runs the commands of one tool on the machines.
+ *
+ * @param name etcdctl, etcdutl, etcd or kubeadm
+ */
+public record ToolClient(String name, KubeSoftware cluster) implements CommandClient {
+  private static final int INTERRUPTED = 130;
+
+  /** Returns what is wrong with the command or the flags of a line, without running it. */
+  public static Optional<String> validate(String program, String line) {
+    try {
+      ToolLine.parse(program, line);
+      return Optional.empty();
+    } catch (ToolException rejected) {
+      return Optional.of(rejected.getMessage());
+    }
+  }
+
+  @Override
+  public CompletableFuture<Result> run(String machine, String line) {
+    return start(machine, line).result();
+  }
+
+  @Override
+  public Running start(String machine, String text) {
+    ToolLine line;
+    try {
+      line = ToolLine.parse(name, text);
+    } catch (ToolException rejected) {
+      return failed(prefix() + rejected.getMessage());
+    }
+    Optional<String> inaccessible = cluster.node(machine).inaccessible();
+    if (inaccessible.isPresent()) {
+      return failed("swarmsim: " + inaccessible.get());
+    }
+    var run = new ToolRun(cluster, machine, line);
+    if (!line.unused().isEmpty()) {
+      run.note(
+          "not used: %s. Certificates and tokens have no keys here, and each program has kubeadm's ports"
+              .formatted(String.join(", ", line.unused())));
+    }
+    CompletableFuture<?> unused =
+        ToolRun.done()
+            .thenCompose(none -> line.command().action().apply(run))
+            .whenComplete((value, failure) -> end(run, failure));
+    return new Running(run.result(), () -> run.end(INTERRUPTED, ""));
+  }
+
+  private void end(ToolRun run, Throwable failure) {
+    switch (ToolException.cause(failure)) {
+      case null -> run.end(0, "");
+      case ToolException error ->
+          run.end(
+              error.exitCode(), error.getMessage().isEmpty() ? "" : prefix() + error.getMessage());
+      case EtcdException error -> run.end(1, prefix() + error.getMessage());
+      case Throwable bug -> run.result().completeExceptionally(bug);
+    }
+  }
+
+  private String prefix() {
+    return name.equals("kubeadm") ? "error: " : "Error: ";
+  }
+
+  private static Running failed(String error) {
+    return new Running(
+        CompletableFuture.completedFuture(new Result(1, "", error + "\n")), () -> {});
+  }
+}

@@ -1,0 +1,87 @@
+package dev.swarmsim.simulator.kube.tools;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * One row of the table of commands. A new command is one method and one row.
+ *
+ * @param name its words, beginning with the program
+ * @param flags their names without dashes; one that takes a value ends with {@code =}
+ * @param unused the flags that are accepted with a note, in the same form
+ */
+record ToolCommand(
+    String name,
+    List<String> flags,
+    List<String> unused,
+    Function<ToolRun, CompletableFuture<?>> action) {
+
+  private static final String CLIENT = "endpoints= command-timeout= ";
+  private static final String TLS =
+      "cacert= cert= key= insecure-skip-tls-verify insecure-transport dial-timeout=";
+  private static final String RESTORE =
+      "data-dir= name= initial-cluster= initial-cluster-token= initial-advertise-peer-urls="
+          + " skip-hash-check bump-revision= mark-compacted";
+
+  static final List<ToolCommand> ALL =
+      List.of(
+          etcdctl("member list", "write-out= consistency=", MemberCommands::list),
+          etcdctl("member add", "peer-urls= learner", MemberCommands::add),
+          etcdctl("member promote", "", MemberCommands::promote),
+          etcdctl("member remove", "", MemberCommands::remove),
+          etcdctl("member update", "peer-urls=", MemberCommands::update),
+          etcdctl("move-leader", "", MemberCommands::moveLeader),
+          etcdctl("endpoint status", "write-out= cluster", EndpointCommands::status),
+          etcdctl("endpoint health", "write-out= cluster", EndpointCommands::health),
+          etcdctl("defrag", "cluster", EndpointCommands::defragment),
+          etcdctl("alarm list", "", EndpointCommands::alarms),
+          etcdctl("alarm disarm", "", EndpointCommands::disarm),
+          etcdctl("snapshot save", "", SnapshotCommands::save),
+          of("etcdctl snapshot restore", RESTORE, CLIENT + TLS, SnapshotCommands::restore),
+          of("etcdctl snapshot status", "write-out=", CLIENT + TLS, SnapshotCommands::status),
+          of("etcdutl snapshot restore", RESTORE, "", SnapshotCommands::restore),
+          of("etcdutl snapshot status", "write-out=", "", SnapshotCommands::status),
+          of(
+              "etcd",
+              "name= data-dir= initial-cluster= initial-cluster-state= initial-cluster-token="
+                  + " initial-advertise-peer-urls= force-new-cluster strict-reconfig-check"
+                  + " heartbeat-interval= election-timeout= pre-vote",
+              "cert-file= key-file= trusted-ca-file= client-cert-auth peer-cert-file="
+                  + " peer-key-file= peer-trusted-ca-file= peer-client-cert-auth listen-peer-urls="
+                  + " listen-client-urls= advertise-client-urls= listen-metrics-urls=",
+              ManifestCommand::edit),
+          of(
+              "kubeadm join",
+              "control-plane",
+              "token= discovery-token= tls-bootstrap-token= discovery-token-ca-cert-hash="
+                  + " discovery-token-unsafe-skip-ca-verification discovery-file= certificate-key="
+                  + " cri-socket= v=",
+              KubeadmJoin::run),
+          of("kubeadm reset", "force skip-phases=", "cri-socket= v=", KubeadmReset::run),
+          of("kubeadm certs check-expiration", "", "", KubeadmCerts::check),
+          of("kubeadm certs renew all", "", "", KubeadmCerts::renew));
+
+  private static ToolCommand etcdctl(
+      String name, String flags, Function<ToolRun, CompletableFuture<?>> action) {
+    return of("etcdctl " + name, CLIENT + flags, TLS, action);
+  }
+
+  private static ToolCommand of(
+      String name, String flags, String unused, Function<ToolRun, CompletableFuture<?>> action) {
+    return new ToolCommand(name, words(flags), words(unused), action);
+  }
+
+  private static List<String> words(String text) {
+    return text.isEmpty() ? List.of() : List.of(text.strip().split(" "));
+  }
+
+  List<String> nameWords() {
+    return words(name);
+  }
+
+  /** Returns whether it accepts a flag, written as in {@link #flags}. */
+  boolean accepts(String flag) {
+    return flags.contains(flag) || unused.contains(flag);
+  }
+}

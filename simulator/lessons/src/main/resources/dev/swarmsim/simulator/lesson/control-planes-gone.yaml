@@ -1,0 +1,104 @@
+lesson: 1
+name: control-planes-gone
+title: Two control planes are gone for good
+about: Bring etcd back from the one member that is left, and make it three again.
+cluster: {orchestrator: kubernetes, managers: 3, workers: 2, spare: 2}
+layers: [quorum, operator]
+setup:
+  - wait: 5s
+  - kubectl: create deployment web --image nginx --replicas 2
+  - until: running(web) == 2
+steps:
+  - title: The majority is lost
+    say:
+      - say: Each control plane has a member of etcd. cp2 and cp3 are about to be lost with their disks.
+        point: [cp2, cp3]
+    ask: Can cp1 remove the two members, so that it is a majority alone?
+    options:
+      - text: Yes, a dead member can always be removed
+        why: Only with a quorum. Otherwise each side of a cut could remove the other.
+      - {text: "No", shows: context deadline exceeded}
+    task: Crash cp2 and cp3.
+    do: {crash: [cp2, cp3]}
+    goal: not up(cp2) and not up(cp3)
+    then:
+      - wait: 5s
+      - {on: cp1, etcdctl: member remove cp2, exit: 1}
+    stops:
+      - event: reply
+        say: The command times out, because etcd has no leader.
+        point: operator
+    why:
+      - say: The list of members is stored in etcd itself. Changing it needs the quorum that is missing.
+        point: quorum
+  - title: The last resort
+    say:
+      - say: One flag needs no votes. A member that starts with `--force-new-cluster` removes all others from its own copy.
+        point: cp1
+    ask: Which objects exist afterwards?
+    options:
+      - text: None, because it is a new cluster
+        why: Despite its name, the flag keeps the data. Only the list of members is new.
+      - {text: All that had reached cp1, if: replicas(web) == 2 and writable}
+    task: On cp1, start etcd with `etcd --force-new-cluster`.
+    do: {on: cp1, etcd: --force-new-cluster}
+    goal: control-planes == 1 and writable
+    then:
+      - wait: 3s
+      - {on: cp1, etcd: --force-new-cluster=false}
+      - until: writable
+      - {on: cp1, kubectl: get deployment web}
+    stops:
+      - when: control-planes == 1 and writable
+        say: cp1 is now 1 of 1, and leads.
+        point: quorum
+    why:
+      - say: We have taken the flag out again. Otherwise each restart of cp1 would remove the other members once more.
+        point: cp1
+      - say: The pods of web kept running all the time.
+        point: web
+        holds: running(web) == 2
+  - title: Three members again
+    say:
+      - say: One member tolerates no failure. n1 and n2 are new machines.
+        point: [n1, n2]
+    ask: n1 joins first. How many members may fail then?
+    options:
+      - {text: None, if: control-planes == 2}
+      - text: One
+        why: The majority of two is two. Only the third member makes etcd tolerate a failure.
+    task: On n1, run `kubeadm join --control-plane`.
+    do: {on: n1, kubeadm: join --control-plane}
+    goal: control-planes == 2
+    then:
+      - wait: 5s
+      - {on: cp1, etcdctl: member list}
+    why:
+      - say: kubeadm added n1 as a learner without a vote, and promoted it once it had the data. So a join that fails cannot cost the quorum.
+        point: n1
+  - title: A lost member turns up
+    say:
+      - say: n2 joins too. Then cp2 is repaired after all, and starts with its old data.
+        point: cp2
+    ask: What does its member of etcd do?
+    options:
+      - text: It joins as a fourth member
+        why: The forced start has removed it, and a removed member can never return.
+      - text: It overwrites the new cluster with its old data
+        why: It is only one of three in its own list, so it cannot even elect a leader.
+      - {text: It exits, if: control-planes == 3 and up(control-planes) == 3, shows: permanently removed}
+    task: On n2, run `kubeadm join --control-plane`.
+    do: {on: n2, kubeadm: join --control-plane}
+    goal: control-planes == 3
+    then:
+      - restart: cp2
+      - wait: 10s
+      - explain: etcd
+    why:
+      - say: cp1 has told cp2 that it was removed. Had cp2 and cp3 both returned without reaching cp1, they would have formed a second cluster.
+        point: cp2
+remember:
+  - Without a quorum, etcd cannot even change its members.
+  - "`--force-new-cluster` keeps the data of one member, and loses what had not reached it."
+  - Remove the flag afterwards, join new control planes one at a time, and keep the old ones off.
+next: [demo restore-back-in-time]

@@ -1,0 +1,107 @@
+package dev.swarmsim.simulator.kube.advisor;
+
+import static dev.swarmsim.simulator.kube.advisor.Questions.assertSays;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.advice.Advice;
+import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
+import dev.swarmsim.simulator.kube.rehearsal.TestClusters;
+import dev.swarmsim.simulator.rehearsal.RehearsalException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.swarm.rehearsal.TestSwarms;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+
+class EtcdRecoveryTest {
+  private static final String WEB = TestClusters.deployment("web", 2, "100m", "");
+
+  private static Advice recover(ScenarioSpec cluster, String... lost) {
+    return new KubeAdvisor()
+        .recover(TestClusters.open(cluster), List.of(lost), Optional.empty(), OptionalInt.of(1));
+  }
+
+  private static List<Object> ofWays(Advice advice, String field) {
+    return ((List<?>) advice.data().get("ways"))
+        .stream().<Object>map(way -> ((Map<?, ?>) way).get(field)).toList();
+  }
+
+  @Test
+  void everyWayWorksAndTheOtherSurvivorJoinsAgain() {
+    Advice advice = recover(TestClusters.cluster(WEB, 5), "cp1", "cp2", "cp3");
+
+    assertEquals(Tone.WARNING, advice.tone());
+    assertEquals(List.of("restart", "force-new-cluster", "restore"), ofWays(advice, "name"));
+    assertEquals(List.of(true, true, true), ofWays(advice, "works"));
+    assertEquals(List.of("cp4", "cp5"), ofWays(advice, "managersAfter").getLast());
+    assertSays("assume kubeadm's layout", advice);
+    assertEquals(
+        Optional.empty(),
+        ScenarioRun.run(advice.run().orElseThrow(), RunSettings.DEFAULT).failure());
+  }
+
+  @Test
+  void survivorThatWasBehindLosesAWrite() {
+    ScenarioSpec cluster =
+        TestSwarms.read(
+            """
+            scenario: 1
+            name: behind
+            cluster: {orchestrator: kubernetes, control-planes: 3, workers: 1}
+            steps:
+              - {at: 5s, isolate: cp3}
+              - {at: 6s, on: cp1, kubectl: create configmap late}
+              - {at: 7s, crash: [cp1, cp2]}
+              - {at: 8s, heal: all}
+            """);
+
+    Advice advice = recover(cluster);
+
+    assertEquals(List.of(), ofWays(advice, "losses").getFirst());
+    assertTrue(ofWays(advice, "losses").get(1).toString().contains("configmap late was created"));
+  }
+
+  @Test
+  void workloadThatOnlyALostMachineCanRunIsNamed() {
+    String pinned =
+        TestClusters.deployment(
+            "pinned",
+            1,
+            "100m",
+            ", nodeSelector: {kubernetes.io/hostname: cp2}, tolerations: [{operator: Exists}]");
+
+    Advice advice = recover(TestClusters.cluster(pinned, 3), "cp2", "cp3");
+
+    assertTrue(
+        ofWays(advice, "losses").get(1).toString().contains("default/pinned"),
+        advice.data()::toString);
+  }
+
+  @Test
+  void managedControlPlaneIsDeclined() {
+    KubeRehearsal copy =
+        Questions.copy(
+            WEB,
+            objects ->
+                objects.put(
+                    ApiKind.NODE,
+                    objects.get(ApiKind.NODE).stream()
+                        .filter(node -> !node.name().equals("cp1"))
+                        .toList()));
+
+    var declined =
+        assertThrows(
+            RehearsalException.class,
+            () -> new KubeAdvisor().recover(copy, List.of(), Optional.empty(), OptionalInt.of(1)));
+
+    assertTrue(declined.getMessage().contains("only the provider can restore it"));
+  }
+}

@@ -1,0 +1,85 @@
+package dev.swarmsim.simulator.planted;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import java.util.List;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The campaign for etcd finds bugs that are planted in its changes of members, and in restores. */
+@Tag("slow")
+class PlantedEtcdBugTest {
+  private static final long FIRST_SEED = Long.getLong("swarmsim.seed", 0);
+  private static final int SEEDS = 80;
+
+  static Stream<Arguments> bugs() {
+    return Stream.of(
+        bug(
+            "a removed member keeps its vote",
+            "members-agree",
+            "RaftMembership",
+            "return Optional.of(new MembershipChange.Remove(member.id()));",
+            "return Optional.empty();"),
+        bug(
+            "a snapshot of Raft lacks the removed members",
+            "members-agree",
+            "EtcdState",
+            "table.encode();",
+            "new MemberTable(table.members(), java.util.List.of()).encode();"),
+        bug(
+            "a forced cluster keeps entries that were not committed",
+            "stores-agree",
+            "DataDirectory",
+            "if (entry.index() > commit) {",
+            "if (entry.index() < 0) {"),
+        bug(
+            "a forced cluster ignores its snapshot",
+            "stores-agree",
+            "DataDirectory",
+            ".map(one -> EtcdState.decode(one.data()))",
+            ".map(one -> group.firstState())"));
+  }
+
+  private static Arguments bug(String what, String check, String name, String right, String wrong) {
+    return Arguments.of(
+        what,
+        check,
+        new SourceBug("simulator/kube", "dev.swarmsim.simulator.kube.etcd." + name, right, wrong));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("bugs")
+  @SuppressWarnings("unchecked") // A class object knows no type arguments.
+  void bugIsFoundByItsCheck(String what, String check, SourceBug bug) {
+    LongFunction<String> trial = bug.plant(KubeCampaignTrial.OfEtcd.class, LongFunction.class);
+
+    String failed =
+        LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS)
+            .mapToObj(trial)
+            .filter(name -> !name.isEmpty())
+            .findFirst()
+            .orElse("none");
+
+    assertTrue(failed.contains(check), () -> what + ": the check that failed is " + failed);
+  }
+
+  @Test
+  void firstSeedsPassWithoutABug() throws ScenarioException {
+    var trial = new KubeCampaignTrial.OfEtcd();
+
+    assertEquals(
+        List.of(),
+        LongStream.range(FIRST_SEED, FIRST_SEED + 20)
+            .mapToObj(trial)
+            .filter(name -> !name.isEmpty())
+            .toList());
+  }
+}
