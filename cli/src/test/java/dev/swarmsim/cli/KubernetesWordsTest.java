@@ -26,9 +26,10 @@ class KubernetesWordsTest {
 
   /**
    * Kubernetes' own words, and the value that chooses Swarm. Its name, with a capital, passes too.
+   * kubeadm certs renew prints "scheduler manager".
    */
   private static final Pattern ALLOWED =
-      Pattern.compile("(?i)(controller|taint)[- ]manager|orchestrator swarm");
+      Pattern.compile("(?i)(controller|taint|scheduler)[- ]manager|orchestrator swarm");
 
   private final TestTerminal shell = new TestTerminal(new WorldSimulator());
 

@@ -25,8 +25,8 @@ class PlantedEtcdBugTest {
         bug(
             "a removed member keeps its vote",
             "members-agree",
-            "RaftMembership",
-            "return Optional.of(new MembershipChange.Remove(member.id()));",
+            "MemberUpkeep",
+            "return Optional.of(new MembershipChange.Remove(known.id()));",
             "return Optional.empty();"),
         bug(
             "a snapshot of Raft lacks the removed members",
