@@ -5,44 +5,40 @@ import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.Message;
 import dev.swarmsim.raft.RaftNode;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /**
  * Sends a follower the entries that a leader has evicted from its heap. The core asks for them with
- * an append without entries, and again after each acknowledgement. This class adds them from the
- * disk, and after the first acknowledgement keeps {@code maxInflightBytes} under way.
+ * an append without entries, and again after each acknowledgement. This class reads them from the
+ * disk, for as long as the follower's {@link SentLog} has room.
  *
  * <p>Evicted entries are committed and never change, so such an append is correct however late it
  * is sent. The core repeats its request until the follower replies, so any may be ignored.
  */
 final class EvictedEntrySender {
-  private record InFlight(long lastIndex, long bytes) {}
-
   private final RaftServerOptions options;
   private final RaftNode raft;
   private final LogStore store;
   private final Background thread;
-  private final BiConsumer<MemberId, Message> network;
+  private final FollowerLinks links;
   private final LongSupplier clock;
-  private final SortedMap<MemberId, Transfer> transfers = new TreeMap<>();
+  private final SortedMap<MemberId, Reader> readers = new TreeMap<>();
 
   EvictedEntrySender(
       RaftServerOptions options,
       RaftNode raft,
       LogStore store,
       Background thread,
-      BiConsumer<MemberId, Message> network,
+      FollowerLinks links,
       LongSupplier clock) {
     this.options = options;
     this.raft = raft;
     this.store = store;
     this.thread = thread;
-    this.network = network;
+    this.links = links;
     this.clock = clock;
   }
 
@@ -56,93 +52,70 @@ final class EvictedEntrySender {
 
   /** Sends the entries that an append lacks, unless they are under way. */
   void send(MemberId to, Message.AppendRequest append) {
-    Transfer transfer = transfers.get(to);
-    if (transfer != null && transfer.isContinuedBy(append)) {
-      transfer.acknowledge(append);
-    } else if (transfer == null || !transfer.reading) {
-      transfer = new Transfer(to, append);
-      transfers.put(to, transfer);
+    Reader reader = readers.computeIfAbsent(to, Reader::new);
+    reader.request = append;
+    reader.askedNanos = clock.getAsLong();
+    reader.advance();
+    if (reader.isCurrent() && reader.lastSent().index() > append.previous().index()) {
+      links.probe(to);
     }
-    transfer.advance();
   }
 
-  /** Makes the next request start again, because entries that were sent are missing. */
-  void lost(MemberId to) {
-    transfers.remove(to);
+  /** Ends the work for a follower, because the core sends it something else. */
+  void superseded(MemberId to) {
+    Reader reader = readers.get(to);
+    if (reader != null) {
+      reader.request = null;
+      reader.ahead = List.of();
+    }
   }
 
   /** Frees the entries of followers that have stopped asking. */
   void dropIdle() {
-    transfers.values().removeIf(transfer -> !transfer.reading && timedOut(transfer.askedNanos));
+    long idleSince = clock.getAsLong() - options.electionTimeoutNanos();
+    readers.values().removeIf(reader -> !reader.reading && reader.askedNanos <= idleSince);
   }
 
-  private boolean timedOut(long sinceNanos) {
-    return clock.getAsLong() - sinceNanos >= options.electionTimeoutNanos();
-  }
-
-  private final class Transfer {
+  private final class Reader {
     private final MemberId to;
-    private final ArrayDeque<InFlight> inFlight = new ArrayDeque<>();
+
+    /** Null if it is superseded. */
     private Message.AppendRequest request;
-    private LogPosition sent;
-    private long progressNanos = clock.getAsLong();
-    private long askedNanos = progressNanos;
-    private boolean matches;
+
+    private long askedNanos;
     private boolean reading;
 
     /** Read and not sent yet, because one record of the log may fill many messages. */
     private List<Entry> ahead = List.of();
 
-    Transfer(MemberId to, Message.AppendRequest request) {
+    Reader(MemberId to) {
       this.to = to;
-      this.request = request;
-      this.sent = request.previous();
     }
 
-    boolean isContinuedBy(Message.AppendRequest next) {
-      long index = next.previous().index();
-      long before = request.previous().index();
-      return next.term() == request.term() && index >= before && index <= sent.index();
+    boolean isCurrent() {
+      return request != null && request.term() == raft.term();
     }
 
-    void acknowledge(Message.AppendRequest next) {
-      request = next;
-      askedNanos = clock.getAsLong();
-      while (!inFlight.isEmpty() && inFlight.getFirst().lastIndex() <= next.previous().index()) {
-        inFlight.removeFirst();
-        matches = true;
-        progressNanos = clock.getAsLong();
-      }
-      if (!inFlight.isEmpty() && timedOut(progressNanos)) {
-        // The follower rejects this if it lacks an entry that was sent.
-        progressNanos = askedNanos;
-        network.accept(to, new Message.AppendRequest(next.term(), sent, List.of(), next.commit()));
-      }
+    LogPosition lastSent() {
+      return links.sentTo(to).continueAfter(request.previous());
     }
 
     void advance() {
-      while (!reading && hasRoom() && raft.term() == request.term()) {
-        if (!ahead.isEmpty()) {
-          sendNext();
-        } else if (sent.index() < raft.appliedIndex()) {
-          read();
-        } else {
+      while (!reading && isCurrent()) {
+        LogPosition previous = lastSent();
+        if (!links.sentTo(to).hasRoom(options.raft()) || previous.index() >= raft.appliedIndex()) {
+          return;
+        }
+        if (ahead.isEmpty() || ahead.getFirst().index() != previous.index() + 1) {
+          read(previous.index() + 1);
+        } else if (!sendAfter(previous)) {
           return;
         }
       }
     }
 
-    private boolean hasRoom() {
-      return inFlight.isEmpty()
-          || (matches
-              && inFlight.size() < options.raft().maxInflight()
-              && inFlight.stream().mapToLong(InFlight::bytes).sum()
-                  < options.raft().maxInflightBytes());
-    }
-
-    private void read() {
+    private void read(long from) {
       reading = true;
-      long from = sent.index() + 1;
       // Also beyond the evicted entries, so that the follower does not trail the eviction for ever.
       long through = raft.appliedIndex();
       thread.run(
@@ -156,15 +129,13 @@ final class EvictedEntrySender {
     private void loaded(List<Entry> entries) {
       reading = false;
       ahead = entries;
-      if (inFlight.isEmpty()) {
-        progressNanos = clock.getAsLong();
-      }
-      if (!entries.isEmpty() && equals(transfers.get(to))) {
+      if (!entries.isEmpty()) {
         advance();
       }
     }
 
-    private void sendNext() {
+    /** Returns false if the append is withheld. */
+    private boolean sendAfter(LogPosition previous) {
       int count = 1;
       long bytes = RaftNode.heapBytes(ahead.getFirst());
       while (count < ahead.size()
@@ -173,11 +144,13 @@ final class EvictedEntrySender {
       }
       var append =
           new Message.AppendRequest(
-              request.term(), sent, ahead.subList(0, count), request.commit());
-      sent = append.entries().getLast().position();
+              request.term(), previous, ahead.subList(0, count), request.commit());
+      if (!links.send(to, append)) {
+        return false;
+      }
+      links.sentTo(to).sentFromDisk(bytes);
       ahead = count == ahead.size() ? List.of() : ahead.subList(count, ahead.size());
-      inFlight.add(new InFlight(sent.index(), bytes));
-      network.accept(to, append);
+      return true;
     }
   }
 }

@@ -50,6 +50,11 @@ public interface HostedState {
     return 0;
   }
 
+  /** Returns the version that a member needs to apply a command. */
+  default int versionFor(ByteString command) {
+    return 0;
+  }
+
   /** Returns a command of the supported version that a leader should log now, if any. */
   default Optional<ByteString> upkeep(long maxResultBytes) {
     return Optional.empty();

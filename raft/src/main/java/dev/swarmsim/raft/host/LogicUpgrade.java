@@ -6,12 +6,15 @@ import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.Input;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.Message;
 import dev.swarmsim.raft.RaftNode;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -25,7 +28,9 @@ import java.util.stream.Stream;
  * read.
  *
  * <p>A new group logs such an entry before its first command, unless a member has reported an older
- * version. Any other group must assume that a silent member is old.
+ * version. Any other group must assume that a silent member is old. A member may therefore turn out
+ * to be old after the entry is logged, so it is sent only to those that have reported the version
+ * since they were last unreachable.
  */
 final class LogicUpgrade {
   private final RaftServerOptions options;
@@ -36,6 +41,9 @@ final class LogicUpgrade {
 
   /** From each member's latest message. Never iterated. */
   private final Map<MemberId, Integer> versions = new HashMap<>();
+
+  /** The members that have sent a message since they were last unreachable. Never iterated. */
+  private final Set<MemberId> connected = new HashSet<>();
 
   private boolean proposing;
 
@@ -59,11 +67,39 @@ final class LogicUpgrade {
   /** Notes the version of a message, and returns whether it may be handled. */
   boolean accepts(MemberId from, int version) {
     versions.put(from, version);
+    connected.add(from);
     if (version < state.requiredVersion()) {
       events.outdatedPeer(from);
       return false;
     }
     return true;
+  }
+
+  /** Notes that a member may come back with another release. */
+  void disconnected(MemberId member) {
+    connected.remove(member);
+  }
+
+  /** Returns whether a member is known to be able to apply the entries or snapshot in a message. */
+  boolean canApply(MemberId member, Message message) {
+    int version = connected.contains(member) ? versions.get(member) : 0;
+    if (version >= ownVersion()) {
+      return true;
+    }
+    if (message instanceof Message.SnapshotChunk chunk) {
+      // What a snapshot needs is known only once it is restored.
+      return version >= state.requiredVersion()
+          && application.appliedIndex() >= chunk.last().index();
+    }
+    if (message instanceof Message.AppendRequest append && !append.entries().isEmpty()) {
+      return version >= state.requiredVersion()
+          && append.entries().stream().allMatch(entry -> version >= versionFor(entry));
+    }
+    return true;
+  }
+
+  private int versionFor(Entry entry) {
+    return entry.payload() instanceof Entry.Command(var command) ? state.versionFor(command) : 0;
   }
 
   /** Returns the requests that a leader may log, and ends the others. */

@@ -55,7 +55,7 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
   private final LogLimits limits;
   private final LogicUpgrade upgrade;
   private final EvictedEntrySender evictedSender;
-  private final SentEntries sentEntries = new SentEntries();
+  private final FollowerLinks links;
   private final LogCompactor compactor;
   private final SnapshotSender sender;
   private final SnapshotReceiver receiver;
@@ -121,18 +121,7 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
     long rate = options.snapshotBytesPerSecond();
     this.compactor =
         new LogCompactor(options, pump, store, snapshotThread, runtime.throttle(rate), events);
-    this.sender =
-        new SnapshotSender(
-            options,
-            raft,
-            snapshots,
-            transferThread,
-            runtime.throttle(rate),
-            this::transmit,
-            events,
-            compactor);
-    this.evictedSender =
-        new EvictedEntrySender(options, raft, store, readThread, this::transmit, this::nowNanos);
+
     this.receiver = new SnapshotReceiver(pump, snapshots, transferThread, this::transmit, events);
     HostedState state = machine.hosted();
     Runnable resumeLater = () -> backlogAlarm.setNoLaterThan(nowNanos());
@@ -149,6 +138,25 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
             resumeLater);
     this.limits = new LogLimits(options, raft, store.durable(), application, events);
     this.upgrade = new LogicUpgrade(options, state, raft, application, events);
+    this.links =
+        new FollowerLinks(
+            raft,
+            options.electionTimeoutNanos(),
+            this::nowNanos,
+            upgrade::canApply,
+            this::transmit);
+    this.sender =
+        new SnapshotSender(
+            options,
+            raft,
+            snapshots,
+            transferThread,
+            runtime.throttle(rate),
+            links,
+            events,
+            compactor);
+    this.evictedSender =
+        new EvictedEntrySender(options, raft, store, readThread, links, this::nowNanos);
     this.transport =
         new NettyTransport<>(
             wiring,
@@ -251,9 +259,7 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
   }
 
   private void dispatch(MemberId from, Message message) {
-    if (sentEntries.showsLoss(from, message)) {
-      entriesLost(from);
-    }
+    links.received(from, message);
     if (message instanceof Message.SnapshotChunk chunk) {
       receiver.received(from, chunk);
     } else if (message instanceof Message.SnapshotReply reply) {
@@ -266,11 +272,6 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
         compactor.compactIfDue();
       }
     }
-  }
-
-  private void entriesLost(MemberId follower) {
-    sentEntries.lost(follower);
-    evictedSender.lost(follower);
   }
 
   /**
@@ -305,7 +306,9 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
           events.unreachable(peer, transport.lastError(peer).orElse("the connection was closed"));
           for (Member member : pump.raft().configuration().members()) {
             if (member.address().equals(peer)) {
-              entriesLost(member.id());
+              links.sentTo(member.id()).entriesLost();
+              evictedSender.superseded(member.id());
+              upgrade.disconnected(member.id());
               pump.input(new Input.Unreachable(member.id()));
             }
           }
@@ -372,20 +375,29 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
   @Override
   public void send(MemberId to, Message message) {
     if (message instanceof Message.SnapshotChunk) {
+      evictedSender.superseded(to);
       sender.requested(to);
-    } else if (message instanceof Message.AppendRequest append
-        && evictedSender.lacksEntries(append)) {
-      evictedSender.send(to, append);
+    } else if (message instanceof Message.AppendRequest append) {
+      sendAppend(to, append);
     } else if (!(message instanceof Message.SnapshotReply)) {
       // The core's replies count the bytes of a snapshot without data.
-      transmit(to, message);
+      var unused = links.send(to, message);
+    }
+  }
+
+  private void sendAppend(MemberId to, Message.AppendRequest append) {
+    if (evictedSender.lacksEntries(append)) {
+      evictedSender.send(to, append);
+    } else {
+      evictedSender.superseded(to);
+      var unused = links.send(to, append);
     }
   }
 
   private void transmit(MemberId to, Message message) {
     String address = addresses.get(to);
     if (address != null) {
-      var envelope = new RaftEnvelope(options.id(), to, sentEntries.withoutRepeats(to, message));
+      var envelope = new RaftEnvelope(options.id(), to, message);
       transport.send(address, new VersionedCodec.Versioned(envelope, upgrade.ownVersion()));
     }
   }

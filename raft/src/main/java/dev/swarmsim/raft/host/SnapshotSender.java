@@ -12,7 +12,6 @@ import dev.swarmsim.raft.storage.StoredSnapshot;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
 
 /**
@@ -24,9 +23,6 @@ import java.util.function.IntConsumer;
  * safety does not depend on it. A follower that asks for the end of the data gets an empty last
  * chunk, which its core answers with the acknowledgement.
  *
- * <p>A chunk without a reply may only wait for a slow link or disk. An empty chunk then asks for
- * the follower's offset, and the data is repeated only if the reply shows that it is missing.
- *
  * <p>A follower that asks for the start after it got the end has found a wrong checksum. The file
  * is then verified, and replaced if it is damaged.
  */
@@ -36,7 +32,7 @@ final class SnapshotSender {
   private final SnapshotStore snapshots;
   private final Background thread;
   private final IntConsumer throttle;
-  private final BiConsumer<MemberId, Message> network;
+  private final FollowerLinks links;
   private final MemberEvents events;
   private final LogCompactor compactor;
   private final SortedMap<MemberId, Transfer> transfers = new TreeMap<>();
@@ -47,7 +43,7 @@ final class SnapshotSender {
       SnapshotStore snapshots,
       Background thread,
       IntConsumer throttle,
-      BiConsumer<MemberId, Message> network,
+      FollowerLinks links,
       MemberEvents events,
       LogCompactor compactor) {
     this.compactor = compactor;
@@ -56,7 +52,7 @@ final class SnapshotSender {
     this.snapshots = snapshots;
     this.thread = thread;
     this.throttle = throttle;
-    this.network = network;
+    this.links = links;
     this.events = events;
   }
 
@@ -65,9 +61,7 @@ final class SnapshotSender {
     endObsolete();
     Transfer transfer = transfers.get(to);
     if (transfer != null) {
-      if (events.nowNanos() - transfer.sentNanos >= options.electionTimeoutNanos()) {
-        transfer.probe();
-      }
+      transfer.repeat();
     } else if (needsSnapshot(to) && !compactor.damaged()) {
       transfer = new Transfer(to);
       transfers.put(to, transfer);
@@ -79,12 +73,12 @@ final class SnapshotSender {
 
   void replied(MemberId from, Message.SnapshotReply reply) {
     Transfer transfer = transfers.get(from);
-    // Before a probe, a reply that asks for the chunk in flight is one to an earlier message.
+
     if (transfer != null
         && reply.term() == transfer.term
         && reply.last().equals(transfer.last)
         && reply.next() >= 0
-        && (reply.next() != transfer.offset || transfer.probed)) {
+        && links.sentTo(from).needsChunk(reply)) {
       transfer.offset = reply.next();
       transfer.send();
     }
@@ -112,14 +106,12 @@ final class SnapshotSender {
     private final MemberId to;
     private final long term = raft.term();
     private final LogPosition last = raft.log().snapshotPosition();
+
+    /** Where the follower has asked for data. */
     private long offset;
-    private long sentNanos;
+
     private boolean reading;
     private boolean ended;
-    private boolean probed;
-
-    /** An empty chunk that follows the one in flight; null before the first. */
-    private Message.SnapshotChunk probe;
 
     /** Confined to the transfer thread; null before the first chunk. */
     private StoredSnapshot file;
@@ -136,16 +128,15 @@ final class SnapshotSender {
       return !ended && term == raft.term() && last.equals(raft.log().snapshotPosition());
     }
 
-    void probe() {
-      if (!reading) {
-        probed = true;
-        sentNanos = events.nowNanos();
-        network.accept(to, probe);
+    void repeat() {
+      if (!links.sentTo(to).hasChunkOf(last)) {
+        send();
+      } else if (!reading) {
+        links.probe(to);
       }
     }
 
     void send() {
-      probed = false;
       if (reading) {
         return;
       }
@@ -196,17 +187,7 @@ final class SnapshotSender {
     private void sendIfWanted(long from, Message.SnapshotChunk chunk) {
       reading = false;
       if (from == offset) {
-        sentNanos = events.nowNanos();
-        probe =
-            new Message.SnapshotChunk(
-                term,
-                last,
-                chunk.configuration(),
-                chunk.offset() + chunk.data().size(),
-                ByteString.EMPTY,
-                false,
-                chunk.checksum());
-        network.accept(to, chunk);
+        var unused = links.send(to, chunk);
       } else {
         send();
       }

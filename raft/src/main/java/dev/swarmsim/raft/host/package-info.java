@@ -12,8 +12,9 @@
  * LogCompactor} writes snapshots, {@code SnapshotSender} and {@code SnapshotReceiver} transfer
  * them, and {@code MemberEvents} logs and reports metrics. Their file work runs on the threads of a
  * {@link dev.swarmsim.raft.host.HostRuntime}. {@code LogLimits} bounds the log; {@code
- * EvictedEntrySender} and {@code ApplyBacklog} read what has left the heap. {@code LogicUpgrade}
- * delays new replicated logic until all members have it.
+ * EvictedEntrySender} and {@code ApplyBacklog} read what has left the heap. {@code FollowerLinks}
+ * keeps track of what each follower was sent. {@code LogicUpgrade} delays new replicated logic
+ * until all members have it.
  *
  * <p>Supported API: {@code CannotListenException}, {@code FollowerLag}, {@code LocalGroup}, {@code
  * LostLogException}, {@code RaftException}, {@code RaftMetrics}, {@code RaftServer}, {@code

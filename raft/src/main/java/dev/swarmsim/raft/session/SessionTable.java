@@ -89,6 +89,11 @@ final class SessionTable implements HostedState {
     return maxResultBytes == NO_LIMIT ? 0 : SessionUpkeep.VERSION;
   }
 
+  @Override
+  public int versionFor(ByteString command) {
+    return SessionUpkeep.decode(command).isPresent() ? SessionUpkeep.VERSION : 0;
+  }
+
   /** Asks for the limit only when it is near, so that an upgrade can be undone until then. */
   @Override
   public Optional<ByteString> upkeep(long limit) {

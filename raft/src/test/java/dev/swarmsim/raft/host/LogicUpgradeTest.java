@@ -14,6 +14,8 @@ import dev.swarmsim.raft.session.SessionAnswer;
 import dev.swarmsim.raft.session.SessionCommand;
 import dev.swarmsim.raft.session.SessionMachine;
 import dev.swarmsim.raft.session.SessionUpkeep;
+import dev.swarmsim.raft.storage.ReadingDisk;
+import dev.swarmsim.raft.storage.Verdict;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -78,6 +80,32 @@ class LogicUpgradeTest {
     restartLeader();
 
     assertTrue(closes(session));
+  }
+
+  @Test
+  void lateOldFounderGetsNoCommandUntilItIsUpgraded() throws Exception {
+    start(1, sessions);
+    start(2, new SessionMachine(new ListMachine()));
+    leader = group.leader();
+    OptionsGroup.await(() -> leader.status().appliedIndex() == 2);
+    group.stop(2);
+    var result = leader.propose(new SessionCommand.Open().encode());
+
+    RaftServer old = start(3, new ListMachine());
+    OptionsGroup.await(() -> old.status().leader().isPresent());
+    RaftServer second = start(2, new SessionMachine(new ListMachine()));
+    OptionsGroup.await(() -> result.isDone() && second.status().appliedIndex() > 2);
+    group.stop(3);
+
+    // The founders, and at most the leader's no-op.
+    assertTrue(lastStoredIndex(3) <= 2);
+    RaftServer upgraded = start(3, new SessionMachine(new ListMachine()));
+    OptionsGroup.await(() -> upgraded.status().appliedIndex() > 2);
+  }
+
+  private long lastStoredIndex(long id) {
+    var disk = new ReadingDisk(directory.resolve(Long.toString(id)));
+    return ((Verdict.Accepted) Verdict.of(disk, LogStore.DIRECTORY)).lastIndex();
   }
 
   @Test
