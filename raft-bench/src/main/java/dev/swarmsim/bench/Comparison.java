@@ -36,6 +36,8 @@ public final class Comparison {
   /** The subject that is another build of our library. */
   private static final String BEFORE = "before";
 
+  private static final String SWARMSIM = Subject.SWARMSIM.toString();
+
   private static final String OURS = System.getProperty("java.class.path");
 
   /** A trial may take this much longer than its warm-up and its measurements. */
@@ -85,6 +87,10 @@ public final class Comparison {
         System.exit(2);
       }
     }
+    if (comparison.hasBefore() && !comparison.values("subjects").contains(SWARMSIM)) {
+      System.err.println("scripts/bench-raft: before needs swarmsim among the subjects");
+      System.exit(2);
+    }
     comparison.run();
     System.exit(comparison.failed ? 1 : 0);
   }
@@ -119,16 +125,12 @@ public final class Comparison {
   }
 
   private void run() throws IOException {
-    var subjects = new ArrayList<>(values("subjects"));
-    if (!options.get(BEFORE).values().isEmpty()) {
-      subjects.add(1, BEFORE);
-    }
     for (String bytes : values("bytes")) {
       for (String storage : values("storage")) {
         for (int group = 0; group < number("groups"); group++) {
-          for (String subject : subjects) {
-            System.err.printf("%s, %s, %s bytes%n", subject, storage, bytes);
-            trial(subject, storage, bytes);
+          for (List<String> subjects : turns()) {
+            System.err.printf("%s, %s, %s bytes%n", String.join(" and ", subjects), storage, bytes);
+            trial(subjects, storage, bytes);
           }
         }
         tables.flushLoads();
@@ -137,63 +139,106 @@ public final class Comparison {
     }
   }
 
+  /** Returns the subjects that run together: each alone, but the other build beside ours. */
+  private List<List<String>> turns() {
+    var turns = new ArrayList<List<String>>();
+    for (String subject : values("subjects")) {
+      turns.add(
+          subject.equals(SWARMSIM) && hasBefore() ? List.of(subject, BEFORE) : List.of(subject));
+    }
+    return turns;
+  }
+
+  private boolean hasBefore() {
+    return !options.get(BEFORE).values().isEmpty();
+  }
+
   private long number(String key) {
     return Long.parseLong(values(key).getFirst());
   }
 
-  /** Adds no results if the members end with a wrong state, or the trial fails before. */
-  private void trial(String name, String storage, String bytes) throws IOException {
-    Subject subject =
-        name.equals(BEFORE) ? Subject.SWARMSIM : Subject.valueOf(name.toUpperCase(Locale.ROOT));
+  /** Adds no results if any members end with a wrong state, or the trial fails before. */
+  private void trial(List<String> names, String storage, String bytes) throws IOException {
+    Subject subject = Subject.valueOf(names.getFirst().toUpperCase(Locale.ROOT));
     long maxWarmUp = Long.parseLong(values("warm-up").getLast());
     int loads = values("in-flight").size() + values("rate").size();
-    var limit =
-        Duration.ofSeconds(
-            maxWarmUp + loads * (1 + number("rounds") * number("seconds")) + SPARE_SECONDS);
-    try (var trial = new GroupTrial(storage.equals("synced") ? DISK : MEMORY, MEMORY, limit)) {
-      try {
-        trial.start(subject, classPath(name), storage, bytes);
-        WarmUp warmUp = WarmUp.run(trial, number("warm-up"), maxWarmUp);
-        measure(trial, storage + ", " + bytes + " bytes")
-            .forEach((title, rounds) -> tables.add(title, name, warmUp, rounds));
-        // The time depends on timeouts, not on the size of earlier commands.
-        if (subject.elects() && bytes.equals(values("bytes").getFirst())) {
-          tables.addFailover(name, trial.killLeader());
-        }
-      } catch (Exception e) {
-        failed = true;
-        System.out.printf("%n%s failed (%s, %s bytes): %s%n", name, storage, bytes, e);
-        trial.printOutput();
+    long seconds = maxWarmUp + loads * number("rounds") * (1 + number("seconds")) + SPARE_SECONDS;
+    var limit = Duration.ofSeconds(names.size() * seconds);
+    var groups = new ArrayList<GroupTrial>();
+    try {
+      var warmUps = new ArrayList<WarmUp>();
+      for (String name : names) {
+        groups.add(new GroupTrial(storage.equals("synced") ? DISK : MEMORY, MEMORY, limit));
+        groups.getLast().start(subject, classPath(name), storage, bytes);
+        warmUps.add(WarmUp.run(groups.getLast(), number("warm-up"), maxWarmUp));
       }
+      for (var table : measure(groups, storage + ", " + bytes + " bytes").entrySet()) {
+        for (int i = 0; i < names.size(); i++) {
+          tables.add(table.getKey(), names.get(i), warmUps.get(i), table.getValue().get(i));
+        }
+      }
+      // The time depends on timeouts, not on the size of earlier commands.
+      if (subject.elects() && bytes.equals(values("bytes").getFirst())) {
+        for (int i = 0; i < names.size(); i++) {
+          tables.addFailover(names.get(i), groups.get(i).killLeader());
+        }
+      }
+    } catch (Exception e) {
+      failed = true;
+      System.out.printf(
+          "%n%s failed (%s, %s bytes): %s%n", String.join(" or ", names), storage, bytes, e);
+      for (GroupTrial group : groups) {
+        group.printOutput();
+      }
+    } finally {
+      groups.forEach(GroupTrial::close);
     }
   }
 
-  /** Returns the rounds of each load, by the title of its table. */
-  private Map<String, List<GroupTrial.Measurement>> measure(GroupTrial trial, String setUp)
-      throws Exception {
-    var results = new LinkedHashMap<String, List<GroupTrial.Measurement>>();
+  /** Returns the rounds of each group under each load, by the title of the load's table. */
+  private Map<String, List<List<GroupTrial.Measurement>>> measure(
+      List<GroupTrial> groups, String setUp) throws Exception {
+    var results = new LinkedHashMap<String, List<List<GroupTrial.Measurement>>>();
     for (String kind : List.of("in-flight", "rate")) {
       for (String value : values(kind)) {
-        // A follower that lags from the previous load would seem to keep up with this one.
-        trial.verify();
-        var unused = trial.measure(kind + " " + value, SETTLE_MILLIS);
-        var rounds = new ArrayList<GroupTrial.Measurement>();
-        while (rounds.size() < number("rounds")) {
-          rounds.add(trial.measure(kind + " " + value, 1000 * number("seconds")));
-        }
         results.put(
-            setUp + ", " + value + (kind.equals("rate") ? " a second" : " in flight"), rounds);
+            setUp + ", " + value + (kind.equals("rate") ? " a second" : " in flight"),
+            rounds(groups, kind + " " + value));
       }
     }
-    trial.verify();
     return results;
+  }
+
+  /** The groups take turns, so that a machine whose speed drifts favours none. */
+  private List<List<GroupTrial.Measurement>> rounds(List<GroupTrial> groups, String load)
+      throws Exception {
+    var rounds = new ArrayList<List<GroupTrial.Measurement>>();
+    for (GroupTrial group : groups) {
+      // A follower that lags from the warm-up would seem to keep up with this load.
+      group.verify();
+      rounds.add(new ArrayList<>());
+    }
+    boolean alternate = groups.size() > 1;
+    for (int round = 0; round < number("rounds"); round++) {
+      for (int i = 0; i < groups.size(); i++) {
+        GroupTrial group = groups.get(i);
+        if (round == 0 || alternate) {
+          var unused = group.measure(load, SETTLE_MILLIS);
+        }
+        rounds.get(i).add(group.measure(load, 1000 * number("seconds")));
+        if (round == number("rounds") - 1 || alternate) {
+          group.verify();
+        }
+      }
+    }
+    return rounds;
   }
 
   private String classPath(String subject) {
     if (subject.equals(BEFORE)) {
       return options.get(BEFORE).values() + File.pathSeparator + OURS;
     }
-    return subject.equals(Subject.SWARMSIM.toString()) ? OURS : System.getProperty("bench.others");
+    return subject.equals(SWARMSIM) ? OURS : System.getProperty("bench.others");
   }
 
   /** Prepares a JVM with the options that all subjects get. */
