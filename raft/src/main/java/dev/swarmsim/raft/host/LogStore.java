@@ -68,7 +68,10 @@ final class LogStore implements AutoCloseable {
               Math.clamp(options.logCacheBytes() / 2, MIN_SEGMENT_BYTES, usual));
       // Only a checkpoint needs entries again, and rarely any but the newest.
       long cacheBytes = Math.min(options.logCacheBytes(), LogLimits.SPARE_BYTES);
-      var opened = WriteAheadLog.openWithCache(disk, DIRECTORY, segments, cacheBytes);
+      var opened =
+          options.reuseSegments()
+              ? WriteAheadLog.openReusingSegments(disk, DIRECTORY, segments, cacheBytes)
+              : WriteAheadLog.openWithCache(disk, DIRECTORY, segments, cacheBytes);
       DurableState found = opened.state();
       if (found.equals(DurableState.EMPTY) && !options.founders().voters().isEmpty()) {
         found = initialState(options);

@@ -32,6 +32,7 @@ public final class RaftServerOptions {
   private final long maxResultBytes;
   private final long maxClientBytes;
   private final int maxClientConnections;
+  private final boolean reuseSegments;
   private final System.Logger logger;
 
   /**
@@ -47,6 +48,7 @@ public final class RaftServerOptions {
     maxResultBytes = DEFAULT_MAX_RESULT_BYTES;
     maxClientBytes = Math.max(16L << 20, Runtime.getRuntime().maxMemory() / 8);
     maxClientConnections = DEFAULT_MAX_CLIENT_CONNECTIONS;
+    reuseSegments = settings.storage() instanceof Storage.Files;
     logger = System.getLogger("dev.swarmsim.raft");
   }
 
@@ -60,6 +62,7 @@ public final class RaftServerOptions {
     maxResultBytes = atLeast(1, builder.maxResultBytes, "maxResultBytes");
     maxClientBytes = atLeast(1 << 20, builder.maxClientBytes, "maxClientBytes");
     maxClientConnections = (int) atLeast(1, builder.maxClientConnections, "maxClientConnections");
+    reuseSegments = builder.reuseSegments;
     logger = Objects.requireNonNull(builder.logger, "logger");
   }
 
@@ -194,6 +197,11 @@ public final class RaftServerOptions {
     return maxClientConnections;
   }
 
+  /** Returns the value of {@link Builder#reuseSegments}. */
+  public boolean reuseSegments() {
+    return reuseSegments;
+  }
+
   /** Returns the value of {@link Builder#logger}. */
   public System.Logger logger() {
     return logger;
@@ -227,6 +235,7 @@ public final class RaftServerOptions {
     private long maxResultBytes;
     private long maxClientBytes;
     private int maxClientConnections;
+    private boolean reuseSegments;
     private System.Logger logger;
 
     private Builder(RaftServerOptions from) {
@@ -244,6 +253,7 @@ public final class RaftServerOptions {
       maxResultBytes = from.maxResultBytes();
       maxClientBytes = from.maxClientBytes();
       maxClientConnections = from.maxClientConnections();
+      reuseSegments = from.reuseSegments();
       logger = from.logger();
     }
 
@@ -356,6 +366,16 @@ public final class RaftServerOptions {
      */
     public Builder maxClientConnections(int value) {
       maxClientConnections = value;
+      return this;
+    }
+
+    /**
+     * Sets whether the log overwrites the files of its old segments, which is faster than writing
+     * new ones. Releases before 0.4.0 cannot read such a log. By default true for {@link
+     * Storage.Files}, and false otherwise.
+     */
+    public Builder reuseSegments(boolean value) {
+      reuseSegments = value;
       return this;
     }
 

@@ -91,6 +91,9 @@ public final class LogDump {
   }
 
   private static String describeFile(Disk disk, String directory, String name) {
+    if (SpareSegments.isName(name)) {
+      return "kept for a later segment";
+    }
     if (!SnapshotFile.isName(name)) {
       return name.endsWith(".part") ? "partly received snapshot" : "not part of the log";
     }

@@ -12,7 +12,8 @@ import java.util.Optional;
  * <p>Replay starts at the latest segment that begins with a checkpoint; earlier segments are left
  * over from an interrupted compaction. A provisional checkpoint counts only if its snapshot exists.
  * Only the last segment may end in a broken record, and only if no valid record follows and it
- * looks like a torn write ({@link BrokenRecord}). Any other inconsistency is corruption.
+ * looks like a torn write ({@link BrokenRecord}, {@link BlockReader}). Any other inconsistency is
+ * corruption.
  */
 final class LogReader {
   private final Disk disk;
@@ -94,11 +95,7 @@ final class LogReader {
     long bytes = 0;
     for (String name : names.reversed()) {
       Segment segment = segment(name);
-      segment
-          .content()
-          .broken()
-          .ifPresent(broken -> requireTornTail(name, broken, segments.isEmpty()));
-      requireNoZeroedRecords(segment);
+      checkEnd(segment);
       bytes += segment.fileBytes();
       segments.addFirst(
           segments.isEmpty() || bytes <= cacheBytes / 2 ? segment : segment.withoutContent());
@@ -124,7 +121,21 @@ final class LogReader {
         Optional.of(content));
   }
 
-  private void requireTornTail(String name, SegmentFormat.Break broken, boolean last) {
+  private void checkEnd(Segment segment) {
+    boolean last = segments.isEmpty();
+    boolean continued = !last && segment.nextSequence() == segments.getFirst().firstSequence();
+    if (continued && segment.content().blocks().isPresent()) {
+      // No record is missing. The rest of the file is older, or a torn record that was dropped.
+      return;
+    }
+    segment.content().broken().ifPresent(broken -> requireTornTail(segment, broken, last));
+    if (!last && !continued) {
+      requireNoUnwrittenEnd(segment);
+    }
+  }
+
+  private void requireTornTail(Segment segment, SegmentFormat.Break broken, boolean last) {
+    String name = segment.name();
     if (broken.validAfter().isPresent()) {
       throw new CorruptLogException(
           path(name),
@@ -136,10 +147,12 @@ final class LogReader {
           path(name), broken.offset(), broken.problem() + ", but later segments follow");
     }
     if (broken.damaged()) {
+      String trace =
+          segment.content().blocks().isPresent() ? "a part of it unwritten" : "zeros in it";
       throw new CorruptLogException(
           path(name),
           broken.offset(),
-          broken.problem() + ": its checksum is wrong, and a crash would have left zeros in it");
+          broken.problem() + ": its checksum is wrong, and a crash would have left " + trace);
     }
   }
 
@@ -147,13 +160,16 @@ final class LogReader {
    * Zeros at the end are harmless if the next segment continues the records. They return if the
    * sync of a truncation failed, and the member went on after a restart.
    */
-  private void requireNoZeroedRecords(Segment segment) {
+  private void requireNoUnwrittenEnd(Segment segment) {
     long whole = segment.content().validBytes();
-    if (!segments.isEmpty()
-        && segment.fileBytes() > whole
-        && segment.nextSequence() != segments.getFirst().firstSequence()) {
+    if (segment.fileBytes() > whole) {
       throw new CorruptLogException(
-          path(segment.name()), whole, "only zeros follow, but later segments follow too");
+          path(segment.name()),
+          whole,
+          segment.content().blocks().isPresent()
+              ? "record %d is not here, and the next segment is %s"
+                  .formatted(segment.nextSequence(), segments.getFirst().name())
+              : "only zeros follow, but later segments follow too");
     }
   }
 
@@ -198,12 +214,16 @@ final class LogReader {
         RecordBody body = first ? stored.body().confirmed() : stored.body();
         image.apply(body);
         if (image.stored().isPresent()) {
-          long end = stored.offset() + SegmentFormat.RECORD_HEADER_BYTES + stored.lengthBytes();
+
           image
               .stored()
               .get()
               .add(
-                  segment.firstSequence(), stored.sequence(), stored.offset(), end, body.entries());
+                  segment.firstSequence(),
+                  stored.sequence(),
+                  stored.offset(),
+                  stored.end(),
+                  body.entries());
           image.evict();
         }
       } catch (IllegalArgumentException e) {

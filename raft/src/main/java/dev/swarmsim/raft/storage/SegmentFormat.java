@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
- * Binary format of a segment, big-endian.
+ * Format SWL1 of a segment, big-endian. {@link BlockFormat} holds the same records in blocks.
  *
  * <pre>
  * header   magic "SWL1" (4)   CRC-32C (4)   sequence of the first record (8)
@@ -48,10 +48,19 @@ final class SegmentFormat {
    * The records of a segment, up to its end or the first break.
    *
    * @param validBytes end of the last intact record
-   * @param usedBytes length without trailing zeros
+   * @param usedBytes length without the unwritten space at the end
+   * @param blocks empty for the format SWL1
    */
   record Content(
-      List<StoredRecord> records, long validBytes, long usedBytes, Optional<Break> broken) {}
+      List<StoredRecord> records,
+      long validBytes,
+      long usedBytes,
+      Optional<Break> broken,
+      Optional<BlockFormat> blocks) {
+    Content(List<StoredRecord> records, long validBytes, long usedBytes, Optional<Break> broken) {
+      this(records, validBytes, usedBytes, broken, Optional.empty());
+    }
+  }
 
   static String name(long firstSequence) {
     return PREFIX + padded(firstSequence) + SUFFIX;
@@ -93,13 +102,32 @@ final class SegmentFormat {
     putLong(record, 8, sequence);
   }
 
+  /** Returns the sequence in the header of a record. */
+  static long sequenceOf(byte[] bytes, int at) {
+    return ByteBuffer.wrap(bytes).getLong(at + 8);
+  }
+
+  /** Returns whether the bytes are exactly one intact record, written to this place. */
+  static boolean isRecord(byte[] record, long firstSequence, long sequence, long offset) {
+    var in = ByteBuffer.wrap(record);
+    int length = record.length - RECORD_HEADER_BYTES;
+    return in.getInt(0) == length
+        && in.getLong(8) == sequence
+        && in.getInt(4)
+            == checksum(firstSequence, offset, sequence, record, RECORD_HEADER_BYTES, length);
+  }
+
   /**
-   * Reads a segment.
+   * Reads a segment of either format.
    *
    * @throws CorruptLogException if a record has a valid checksum but cannot be parsed, or data
    *     follows a broken header
    */
   static Content read(String path, long firstSequence, byte[] bytes) {
+    Optional<BlockFormat> blocks = BlockFormat.of(path, firstSequence, bytes);
+    if (blocks.isPresent()) {
+      return new BlockReader(path, blocks.get(), bytes, 0).content();
+    }
     int used = usedBytes(bytes);
     var segment = ByteBuffer.wrap(bytes);
     if (!headerHolds(segment, firstSequence)) {
@@ -115,7 +143,7 @@ final class SegmentFormat {
       }
       int start = offset + RECORD_HEADER_BYTES;
       int length = segment.getInt(offset);
-      records.add(new StoredRecord(path, offset, sequence, bytes, length));
+      records.add(new StoredRecord(path, offset, start + length, bytes, offset));
       offset = start + length;
       sequence++;
     }
@@ -144,7 +172,7 @@ final class SegmentFormat {
               != checksum(firstSequence, offset + at, expected, bytes, start, length)) {
         throw new CorruptLogException(path, offset + at, "record " + expected + " is damaged");
       }
-      records.add(new StoredRecord(path, at, expected, bytes, length));
+      records.add(new StoredRecord(path, offset + at, offset + start + length, bytes, at));
       at = start + length;
     }
     return records;

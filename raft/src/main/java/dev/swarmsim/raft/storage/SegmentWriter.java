@@ -1,5 +1,8 @@
 package dev.swarmsim.raft.storage;
 
+import static dev.swarmsim.raft.storage.BlockWriter.PAGE_BYTES;
+import static dev.swarmsim.raft.storage.BlockWriter.pages;
+
 import dev.swarmsim.raft.codec.FieldWriter;
 import java.util.Optional;
 
@@ -11,9 +14,12 @@ import java.util.Optional;
  *
  * <p>A write that extends the file also preallocates zeros, doubling its size by up to 1 MiB, so
  * that most syncs need no length update. The zeros are truncated when the segment is full.
+ *
+ * <p>A writer that reuses segments writes {@link BlockFormat} to the files of {@link
+ * SpareSegments}, and keeps their length.
  */
 final class SegmentWriter {
-  private static final int PAGE_BYTES = 4096;
+
   private static final int FIRST_RESERVE_DIVISOR = 1024;
   private static final long MAX_RESERVE_BYTES = 1 << 20;
 
@@ -29,6 +35,15 @@ final class SegmentWriter {
   private final String directory;
   private final long segmentBytes;
   private final Optional<StoredEntries> stored;
+  private final SpareSegments spares;
+  private final boolean reuses;
+
+  /** Null until a segment has blocks. */
+  private BlockWriter blockWriter;
+
+  /** Empty if the segment has the format SWL1. */
+  private Optional<BlockFormat> blocks = Optional.empty();
+
   private DiskFile file;
   private long firstSequence;
   private long nextSequence;
@@ -37,7 +52,14 @@ final class SegmentWriter {
   private boolean unsynced;
   private FieldWriter buffer = new FieldWriter(0);
 
-  SegmentWriter(Disk disk, String directory, long segmentBytes, Optional<StoredEntries> stored) {
+  SegmentWriter(
+      Disk disk,
+      String directory,
+      long segmentBytes,
+      boolean reuses,
+      Optional<StoredEntries> stored) {
+    this.reuses = reuses;
+    this.spares = new SpareSegments(disk, directory);
     this.stored = stored;
     this.disk = disk;
     this.directory = directory;
@@ -48,26 +70,48 @@ final class SegmentWriter {
   void begin(long sequence) {
     firstSequence = sequence;
     nextSequence = sequence;
-    file = disk.open(directory + "/" + name());
-    writeHeader();
+    blocks = reuses ? Optional.of(spares.begin(sequence)) : Optional.empty();
+    file = disk.open(path());
+    if (reuses) {
+      offset = BlockFormat.BLOCK_BYTES;
+      fileBytes = disk.length(path());
+    } else {
+      writeHeader();
+    }
   }
 
-  /** Reopens a recovered segment and truncates a torn tail. Everything is durable on return. */
+  /**
+   * Reopens a recovered segment and truncates a torn tail. Everything is durable on return.
+   *
+   * <p>A segment with blocks is not continued. A crash could undo the truncation, and mix the
+   * blocks of the torn record with those of its successor, which has the same sequence.
+   */
   void resume(LogReader.Segment last) {
     firstSequence = last.firstSequence();
     nextSequence = last.nextSequence();
     offset = last.content().validBytes();
     fileBytes = last.fileBytes();
-    file = disk.open(directory + "/" + name());
-    if (last.content().records().isEmpty()) {
+    blocks = last.content().blocks();
+    boolean continues = !reuses && blocks.isEmpty();
+    if (last.records() == 0 && !continues) {
+      disk.delete(path());
+      disk.syncDirectory(directory);
+      begin(firstSequence);
+      return;
+    }
+    file = disk.open(path());
+    if (last.records() == 0) {
       writeHeader();
       return;
     }
-    if (last.content().broken().isPresent()) {
+    if (last.content().broken().isPresent() || !continues) {
       cutTail();
     }
     writeAgain(last.content().records().getLast());
     disk.syncDirectory(directory);
+    if (!continues) {
+      roll();
+    }
   }
 
   /**
@@ -76,13 +120,26 @@ final class SegmentWriter {
    * write it.
    */
   private void writeAgain(StoredRecord record) {
-    file.write(record.offset(), record.encoded());
+    byte[] encoded = record.encoded();
+    if (blocks.isPresent()) {
+      writeBlocks(record.offset(), encoded, encoded.length, 0);
+    } else {
+      file.write(record.offset(), encoded);
+    }
     file.sync();
   }
 
   /** Returns the name of the segment. */
   String name() {
     return SegmentFormat.name(firstSequence);
+  }
+
+  private String path() {
+    return directory + "/" + name();
+  }
+
+  SpareSegments spares() {
+    return spares;
   }
 
   /** Returns whether the next record needs a new segment. */
@@ -93,10 +150,14 @@ final class SegmentWriter {
   /** Writes a record at the end. The one before it must be durable. */
   void append(RecordBody body) {
     encode(body);
-    long end = offset + buffer.size();
+    long end =
+        offset + (blocks.isPresent() ? BlockFormat.storedBytes(buffer.size()) : buffer.size());
     long newFileBytes = end > fileBytes ? reservedFor(end) : fileBytes;
     unsynced = true;
-    if (end > fileBytes) {
+    if (blocks.isPresent()) {
+      newFileBytes = pages(newFileBytes);
+      writeBlocks(offset, buffer.array(), buffer.size(), end > fileBytes ? newFileBytes : 0);
+    } else if (end > fileBytes) {
       file.write(offset, buffer.array(), buffer.size(), Math.toIntExact(newFileBytes - end));
     } else {
       file.write(offset, buffer.array(), buffer.size());
@@ -112,6 +173,13 @@ final class SegmentWriter {
     nextSequence++;
   }
 
+  private void writeBlocks(long at, byte[] record, int length, long zerosUntil) {
+    if (blockWriter == null) {
+      blockWriter = new BlockWriter();
+    }
+    blockWriter.write(file, blocks.orElseThrow(), at, record, length, zerosUntil);
+  }
+
   /** Makes the last record durable. */
   void sync() {
     if (unsynced) {
@@ -125,10 +193,12 @@ final class SegmentWriter {
     if (nextSequence == firstSequence) {
       return;
     }
-    cutTail();
+    if (blocks.isEmpty()) {
+      cutTail();
+      unsynced = true;
+    }
     // Only the last segment may be torn: the one before it must be whole first.
-    file.sync();
-    unsynced = false;
+    sync();
     file.close();
     begin(nextSequence);
   }
@@ -164,10 +234,6 @@ final class SegmentWriter {
     long least = Math.max(PAGE_BYTES, segmentBytes / FIRST_RESERVE_DIVISOR);
     long ahead = Math.min(MAX_RESERVE_BYTES, Math.max(least, end));
     return Math.max(end, Math.min(pages(end + ahead), pages(segmentBytes)));
-  }
-
-  private static long pages(long bytes) {
-    return Math.ceilDiv(bytes, PAGE_BYTES) * PAGE_BYTES;
   }
 
   private void encode(RecordBody body) {

@@ -97,8 +97,9 @@ public final class StoredEntries {
       try {
         entries.addAll(load(span.get(), next, Math.min(through, span.get().lastIndex())));
         bytes += span.get().end() - span.get().offset();
-      } catch (DiskException e) {
-        // A checkpoint may have moved or replaced the entry meanwhile, and deleted its segment.
+      } catch (DiskException | CorruptLogException e) {
+        // A checkpoint may have moved or replaced the entry meanwhile, and its segment may be
+        // deleted or overwritten.
         if (locate(next).filter(now -> now.segment() == span.get().segment()).isPresent()) {
           throw e;
         }
@@ -121,14 +122,20 @@ public final class StoredEntries {
   private List<Entry> load(Span span, long from, long through) {
     String path = directory + "/" + SegmentFormat.name(span.segment());
     byte[] bytes = new byte[Math.toIntExact(span.end() - span.offset())];
+    byte[] header = new byte[BlockFormat.HEADER_BYTES];
     try (DiskReader file = disk.openForReading(path)) {
       if (file.length() < span.end()) {
         throw new CorruptLogException(path, file.length(), "the segment has lost its end");
       }
+      file.read(0, header, header.length);
       file.read(span.offset(), bytes, bytes.length);
     }
-    return SegmentFormat.readPart(path, span.segment(), span.sequence(), span.offset(), bytes)
-        .stream()
+    Optional<BlockFormat> blocks = BlockFormat.of(path, span.segment(), header);
+    List<StoredRecord> records =
+        blocks.isPresent()
+            ? new BlockReader(path, blocks.get(), bytes, span.offset()).part(span.sequence())
+            : SegmentFormat.readPart(path, span.segment(), span.sequence(), span.offset(), bytes);
+    return records.stream()
         .flatMap(record -> record.body().entries().stream())
         .filter(entry -> entry.index() >= from && entry.index() <= through)
         .toList();

@@ -4,13 +4,16 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.codec.FieldReader;
 import dev.swarmsim.raft.wire.WireRecord;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 
 /** An intact record of a segment, and its location. */
 final class StoredRecord {
   private final String path;
-  private final int offset;
+  private final long offset;
+  private final long end;
+  private final int at;
   private final long sequence;
   private final byte[] segment;
   private final int length;
@@ -20,22 +23,30 @@ final class StoredRecord {
   /**
    * Parses a record.
    *
+   * @param offset where it begins in its file
+   * @param end where the next record would begin
    * @param segment must not change afterwards, because commands are views of it
-   * @param length of the body
+   * @param at where its header is in that array
    * @throws CorruptLogException if it is no {@code WireRecord}
    */
-  StoredRecord(String path, int offset, long sequence, byte[] segment, int length) {
+  StoredRecord(String path, long offset, long end, byte[] segment, int at) {
     this.path = path;
     this.offset = offset;
-    this.sequence = sequence;
+    this.end = end;
+    this.at = at;
+    this.sequence = SegmentFormat.sequenceOf(segment, at);
     this.segment = segment;
-    this.length = length;
+    this.length = ByteBuffer.wrap(segment).getInt(at);
     this.usual = RecordBody.read(new FieldReader(segment, bodyOffset(), bodyOffset() + length));
     this.checkpoint = usual.isPresent() ? usual.get().snapshot().isPresent() : wire().hasSnapshot();
   }
 
   long offset() {
     return offset;
+  }
+
+  long end() {
+    return end;
   }
 
   long sequence() {
@@ -48,7 +59,7 @@ final class StoredRecord {
   }
 
   private int bodyOffset() {
-    return offset + SegmentFormat.RECORD_HEADER_BYTES;
+    return at + SegmentFormat.RECORD_HEADER_BYTES;
   }
 
   /** Returns the position of the snapshot if this is a valid provisional checkpoint. */
@@ -79,8 +90,8 @@ final class StoredRecord {
     }
   }
 
-  /** Returns header and body as they are in the segment. */
+  /** Returns header and body. */
   byte[] encoded() {
-    return Arrays.copyOfRange(segment, offset, bodyOffset() + length);
+    return Arrays.copyOfRange(segment, at, bodyOffset() + length);
   }
 }

@@ -29,11 +29,14 @@ import java.util.Optional;
  * {@link #prepareCheckpoint} when a snapshot begins. That provisional checkpoint takes effect when
  * the snapshot's file appears, and is an ordinary record otherwise.
  *
+ * <p>A log from {@link #openReusingSegments} overwrites the files of older segments, in the format
+ * of {@link BlockFormat}. Any log reads both formats.
+ *
  * <p>After a {@link DiskException} the state of the disk is unknown, so the log rejects further
  * writes and the member must stop and recover. A failed write or sync is never retried.
  *
  * <p>Limits of recovery: damage to the last record that looks like a torn write is truncated as one
- * ({@link BrokenRecord}), and deletion of the newest segment is not detected.
+ * ({@link BrokenRecord}, {@link BlockReader}), and deletion of the newest segment is not detected.
  *
  * <p>Not thread-safe. Keeps the entries after the snapshot in memory, unless it is opened with
  * {@link #openWithCache}.
@@ -83,12 +86,18 @@ public final class WriteAheadLog implements AutoCloseable {
   public record Opened(WriteAheadLog log, DurableState state, Recovery recovery) {}
 
   private WriteAheadLog(
-      Disk disk, String directory, Options options, LogImage image, boolean ownsSnapshots) {
+      Disk disk,
+      String directory,
+      Options options,
+      LogImage image,
+      boolean ownsSnapshots,
+      boolean reuses) {
     this.ownsSnapshots = ownsSnapshots;
     this.disk = disk;
     this.directory = directory;
     this.image = image;
-    this.segments = new SegmentWriter(disk, directory, options.segmentBytes(), image.stored());
+    this.segments =
+        new SegmentWriter(disk, directory, options.segmentBytes(), reuses, image.stored());
   }
 
   /**
@@ -99,7 +108,7 @@ public final class WriteAheadLog implements AutoCloseable {
    * @throws DiskException if the disk fails
    */
   public static Opened open(Disk disk, String directory, Options options) {
-    return open(disk, directory, options, true, Long.MAX_VALUE);
+    return open(disk, directory, options, true, Long.MAX_VALUE, false);
   }
 
   /**
@@ -108,7 +117,7 @@ public final class WriteAheadLog implements AutoCloseable {
    * and the host deletes older ones once that write is durable.
    */
   public static Opened openWithoutSnapshotData(Disk disk, String directory, Options options) {
-    return open(disk, directory, options, false, Long.MAX_VALUE);
+    return open(disk, directory, options, false, Long.MAX_VALUE, false);
   }
 
   /**
@@ -118,7 +127,16 @@ public final class WriteAheadLog implements AutoCloseable {
    */
   public static Opened openWithCache(
       Disk disk, String directory, Options options, long cacheBytes) {
-    return open(disk, directory, options, false, Math.min(cacheBytes, Long.MAX_VALUE - 1));
+    return open(disk, directory, options, false, Math.min(cacheBytes, Long.MAX_VALUE - 1), false);
+  }
+
+  /**
+   * Like {@link #openWithCache}, but overwrites the files of segments that are no longer needed.
+   * Releases before 0.4.0 cannot read what it writes.
+   */
+  public static Opened openReusingSegments(
+      Disk disk, String directory, Options options, long cacheBytes) {
+    return open(disk, directory, options, false, Math.min(cacheBytes, Long.MAX_VALUE - 1), true);
   }
 
   /**
@@ -134,20 +152,25 @@ public final class WriteAheadLog implements AutoCloseable {
     return image.stored().orElseThrow();
   }
 
-  private static Opened open(
-      Disk disk, String directory, Options options, boolean ownsSnapshots, long cacheBytes) {
+  static Opened open(
+      Disk disk,
+      String directory,
+      Options options,
+      boolean ownsSnapshots,
+      long cacheBytes,
+      boolean reuses) {
     disk.createDirectory(directory);
     var reader = new LogReader(disk, directory, cacheBytes);
     var snapshot = reader.read(ownsSnapshots);
-    var log = new WriteAheadLog(disk, directory, options, reader.image(), ownsSnapshots);
+    var log = new WriteAheadLog(disk, directory, options, reader.image(), ownsSnapshots, reuses);
+    var removed = new ArrayList<>(log.segments.spares().deleteAll());
     if (reader.segments().isEmpty()) {
       log.segments.begin(1);
-      return new Opened(
-          log, DurableState.EMPTY, new Recovery(0, 0, 0, Optional.empty(), List.of()));
+      return new Opened(log, DurableState.EMPTY, new Recovery(0, 0, 0, Optional.empty(), removed));
     }
     LogReader.Segment last = reader.segments().getLast();
     log.segments.resume(last);
-    List<String> removed = log.removeUnneeded(reader.segments().getFirst().name(), true);
+    removed.addAll(log.removeUnneeded(reader.segments().getFirst().name(), true));
     long cutBytes = last.content().usedBytes() - last.content().validBytes();
     long records = reader.segments().stream().mapToLong(LogReader.Segment::records).sum();
     var recovery =
@@ -234,6 +257,7 @@ public final class WriteAheadLog implements AutoCloseable {
       try {
         writeBatch();
         segments.cutTail();
+        var unused = segments.spares().deleteAll();
       } catch (DiskException e) {
         // Only sync guarantees durability.
       }
@@ -307,7 +331,7 @@ public final class WriteAheadLog implements AutoCloseable {
     }
   }
 
-  /** Deletes the files that recovery from the given segment does not need. It must be durable. */
+  /** Removes the files that recovery from the given segment does not need. It must be durable. */
   private List<String> removeUnneeded(String firstSegment, boolean snapshotsToo) {
     String snapshot = SnapshotFile.name(image.snapshot());
     var removed = new ArrayList<String>();
@@ -315,7 +339,10 @@ public final class WriteAheadLog implements AutoCloseable {
       boolean oldSegment = SegmentFormat.isName(name) && name.compareTo(firstSegment) < 0;
       boolean oldSnapshot = SnapshotFile.isName(name) && !name.equals(snapshot);
       boolean unfinished = name.endsWith(SnapshotFile.TEMPORARY_SUFFIX);
-      if (oldSegment || (snapshotsToo && (oldSnapshot || unfinished))) {
+      if (oldSegment) {
+        segments.spares().retire(name);
+        removed.add(name);
+      } else if (snapshotsToo && (oldSnapshot || unfinished)) {
         disk.delete(directory + "/" + name);
         removed.add(name);
       }

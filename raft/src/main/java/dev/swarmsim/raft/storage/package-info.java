@@ -8,10 +8,11 @@
  * thread or clock.
  *
  * <p>A log consists of segments ({@code log-SEQUENCE.wal}) and at most one current snapshot ({@code
- * snapshot-INDEX-TERM.snap}). See {@link dev.swarmsim.raft.storage.SegmentFormat} and
- * docs/internals/raft-storage.md for the formats. {@link dev.swarmsim.raft.storage.SnapshotStore}
- * streams snapshots to and from their files. {@link dev.swarmsim.raft.storage.StoredEntries} reads
- * entries that are no longer in memory.
+ * snapshot-INDEX-TERM.snap}). See {@link dev.swarmsim.raft.storage.SegmentFormat}, {@link
+ * dev.swarmsim.raft.storage.BlockFormat} and docs/internals/raft-storage.md for the formats. {@link
+ * dev.swarmsim.raft.storage.SnapshotStore} streams snapshots to and from their files. {@link
+ * dev.swarmsim.raft.storage.StoredEntries} reads entries that are no longer in memory. {@link
+ * dev.swarmsim.raft.storage.SpareSegments} keeps old files for new segments.
  *
  * <p>Supported API: {@code CorruptLogException}, {@code DiskException}. The other types are
  * internal.

@@ -2,6 +2,7 @@ package dev.swarmsim.raft.kv;
 
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftConfig;
+import dev.swarmsim.raft.host.RaftServerOptions;
 import dev.swarmsim.raft.host.RaftSettings;
 import dev.swarmsim.raft.host.Storage;
 import java.io.IOException;
@@ -10,6 +11,9 @@ import java.util.List;
 
 /** A node in its own process, which exits when its standard input is closed. */
 final class KeyValueProcess {
+  /** The system property with which the log writes the format that earlier releases read. */
+  static final String NO_REUSE = "noReuse";
+
   private static final int SNAPSHOT_EVERY = 500;
 
   private KeyValueProcess() {}
@@ -22,7 +26,12 @@ final class KeyValueProcess {
         RaftSettings.founder(self.id(), "crash", members, new Storage.Files(Path.of(arguments[1])))
             .withSnapshotEveryEntries(SNAPSHOT_EVERY)
             .withRaft(RaftConfig.local().but().entriesForSlowFollowers(SNAPSHOT_EVERY / 5).build());
-    try (var node = KeyValueNode.start(settings.toOptions(), self.name())) {
+    RaftServerOptions options = settings.toOptions();
+    // Only on request, because an earlier release runs this class too.
+    if (Boolean.getBoolean(NO_REUSE)) {
+      options = options.but().reuseSegments(false).build();
+    }
+    try (var node = KeyValueNode.start(options, self.name())) {
       while (System.in.read() >= 0) {
         if (node.status().failure().isPresent()) {
           throw new IllegalStateException(node.status().failure().get());

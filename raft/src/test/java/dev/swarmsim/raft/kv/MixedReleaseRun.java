@@ -3,7 +3,10 @@ package dev.swarmsim.raft.kv;
 import dev.swarmsim.raft.session.SessionUpkeep;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
@@ -75,6 +78,7 @@ final class MixedReleaseRun {
     expectAppliedOnce();
     System.out.println("all upgraded: the session ends, and a late retry is rejected");
 
+    returnToTheOldFormat(2, old);
     restart(2, old);
     if (oldEndsSessions) {
       expectAppliedOnce();
@@ -88,6 +92,41 @@ final class MixedReleaseRun {
                 .contains("ignores member 3"));
     expect("ok", ask("put other last"));
     System.out.println("one downgraded: the others ignore it and keep working");
+  }
+
+  /** The old release must reject a log of reused segments, and not start with a part of it. */
+  private void returnToTheOldFormat(int node, String old) throws Exception {
+    nodes.kill(node);
+    nodes.start(node, old);
+    await("the old release gives up", () -> !nodes.runs(node));
+    if (!Files.readString(nodes.log(node)).contains("the header is not that of this segment")) {
+      throw new AssertionError("the old release has ended for another reason");
+    }
+    nodes.start(node, "", "-D" + KeyValueProcess.NO_REUSE + "=true");
+    await(
+        "a snapshot replaces the reused segments",
+        () -> {
+          for (int i = 0; i < 50; i++) {
+            expect("ok", ask("put other " + i));
+          }
+          return hasOnlyOldSegments(node);
+        });
+    System.out.println(
+        "one to be downgraded: the old release rejects its log until it is rewritten");
+  }
+
+  private boolean hasOnlyOldSegments(int node) throws IOException {
+    try (DirectoryStream<Path> segments =
+        Files.newDirectoryStream(nodes.data(node).resolve("raft"), "*.wal")) {
+      for (Path segment : segments) {
+        if (!Files.readString(segment, StandardCharsets.ISO_8859_1).startsWith("SWL1")) {
+          return false;
+        }
+      }
+      return true;
+    } catch (NoSuchFileException deletedMeanwhile) {
+      return false;
+    }
   }
 
   /** Lets a follower miss more commands than the leader keeps. */

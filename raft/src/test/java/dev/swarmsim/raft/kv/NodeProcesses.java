@@ -43,14 +43,15 @@ final class NodeProcesses implements AutoCloseable {
     start(node, "");
   }
 
-  void start(int node, String library) throws IOException {
+  void start(int node, String library, String... jvmOptions) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of(jvmOptions));
     command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx128m", "-cp"));
     command.add(library + System.getProperty("java.class.path"));
     command.add(KeyValueProcess.class.getName());
     command.add(Integer.toString(node + 1));
-    command.add(directory.resolve("node-" + (node + 1)).toString());
+    command.add(data(node).toString());
     command.addAll(members);
     processes[node] =
         new ProcessBuilder(command)
@@ -102,6 +103,14 @@ final class NodeProcesses implements AutoCloseable {
       }
     }
     return leader;
+  }
+
+  boolean runs(int node) {
+    return processes[node].isAlive();
+  }
+
+  Path data(int node) {
+    return directory.resolve("node-" + (node + 1));
   }
 
   Path log(int node) {

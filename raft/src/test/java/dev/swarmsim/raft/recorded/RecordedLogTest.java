@@ -16,6 +16,7 @@ import dev.swarmsim.raft.session.SessionAnswer;
 import dev.swarmsim.raft.session.SessionMachine;
 import dev.swarmsim.raft.session.SessionUpkeep;
 import dev.swarmsim.raft.storage.FileDisk;
+import dev.swarmsim.raft.storage.MemoryDisk;
 import dev.swarmsim.raft.storage.WriteAheadLog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,6 +25,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Logs of earlier versions are read and continued. */
 class RecordedLogTest {
@@ -96,6 +99,34 @@ class RecordedLogTest {
     assertEquals(
         new SessionAnswer.Done(ByteString.copyFromUtf8("a")), SessionAnswer.decode(retried));
     assertEquals("ab", transcript.text());
+  }
+
+  /** The release 6a13389 wrote the same formats as 70f2199. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "swl1-ssn1-70f2199/entries",
+        "swl1-ssn1-70f2199/cut",
+        "swl1-ssn1-70f2199/snapshot",
+        "ssn2-078c7a8/member",
+        "ended-sessions-393dc52/member",
+        "new-group-7c0d0f5/member"
+      })
+  void logIsContinuedInSegmentsThatCanBeReused(String name) {
+    Recording recording = Recording.in(Path.of("src/test/resources/recorded", name));
+    var options = WriteAheadLog.Options.DEFAULT;
+    DurableState recorded = WriteAheadLog.open(recording.disk(), "raft", options).state();
+    MemoryDisk disk = recording.disk();
+    HardState later = state(99, 3, recorded.hardState().commit());
+
+    try (var log = WriteAheadLog.openReusingSegments(disk, "raft", options, 1 << 20).log()) {
+      log.write(new Effect.Persist(1, Optional.of(later), Optional.empty(), List.of(), true));
+      log.sync();
+    }
+
+    assertEquals(
+        new DurableState(later, recorded.snapshot(), recorded.entries()),
+        WriteAheadLog.open(disk, "raft", options).state());
   }
 
   private void assertReadAndContinued(String name, DurableState expected, long cutBytes)

@@ -15,6 +15,14 @@ public final class MemoryDisk implements Disk {
     failing = true;
   }
 
+  /** Returns a disk with the same files. */
+  MemoryDisk copy() {
+    var copy = new MemoryDisk();
+    // No array is changed in place.
+    copy.files.putAll(files);
+    return copy;
+  }
+
   /** Replaces a file, or makes one. */
   public void put(String path, byte[] content) {
     files.put(path, content.clone());

@@ -23,16 +23,36 @@ final class RecoverableStates {
   private final Disk disk;
   private final WriteAheadLog.Options options;
   private final List<DurableState> possible = new ArrayList<>(List.of(DurableState.EMPTY));
+  private boolean reuses;
+
   private WriteAheadLog log;
 
   RecoverableStates(Disk disk, long segmentBytes) {
+    this(disk, segmentBytes, false);
+  }
+
+  RecoverableStates(Disk disk, long segmentBytes, boolean reuses) {
+    this.reuses = reuses;
     this.disk = disk;
     this.options = new WriteAheadLog.Options(segmentBytes);
   }
 
+  /** Returns the same possible states for a log on another disk, which is not open yet. */
+  RecoverableStates on(Disk other) {
+    var copy = new RecoverableStates(other, options.segmentBytes(), reuses);
+    copy.possible.clear();
+    copy.possible.addAll(possible);
+    return copy;
+  }
+
+  /** Makes the log write the other format from the next time that it is opened. */
+  void switchFormat() {
+    reuses = !reuses;
+  }
+
   /** Opens the log and asserts that its state is possible. That state is then the only one. */
   WriteAheadLog.Opened open() {
-    var opened = WriteAheadLog.open(disk, "raft", options);
+    var opened = WriteAheadLog.open(disk, "raft", options, true, Long.MAX_VALUE, reuses);
     assertTrue(
         possible.contains(opened.state()),
         () -> "came back with " + opened.state() + ", possible were " + possible);
