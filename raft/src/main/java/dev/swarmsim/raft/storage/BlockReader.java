@@ -40,7 +40,12 @@ final class BlockReader {
   /** Reads a whole segment. */
   SegmentFormat.Content content() {
     List<StoredRecord> records = recordsFrom(BLOCK_BYTES, format.firstSequence());
-    long valid = records.isEmpty() ? BLOCK_BYTES : records.getLast().end();
+    if (records.isEmpty()) {
+      // The first record is synced before the file gets its name.
+      throw new CorruptLogException(
+          path, BLOCK_BYTES, "record " + format.firstSequence() + " is damaged");
+    }
+    long valid = records.getLast().end();
     long sequence = format.firstSequence() + records.size();
     String problem = "record " + sequence + " is incomplete or its checksum is wrong";
 

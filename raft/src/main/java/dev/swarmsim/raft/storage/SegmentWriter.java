@@ -4,6 +4,7 @@ import static dev.swarmsim.raft.storage.BlockWriter.PAGE_BYTES;
 import static dev.swarmsim.raft.storage.BlockWriter.pages;
 
 import dev.swarmsim.raft.codec.FieldWriter;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -44,7 +45,9 @@ final class SegmentWriter {
   /** Empty if the segment has the format SWL1. */
   private Optional<BlockFormat> blocks = Optional.empty();
 
+  /** Null while a segment with blocks has no record. */
   private DiskFile file;
+
   private long firstSequence;
   private long nextSequence;
   private long offset;
@@ -66,16 +69,20 @@ final class SegmentWriter {
     this.segmentBytes = segmentBytes;
   }
 
-  /** Creates a segment whose first record will have the given sequence. */
+  /**
+   * Begins a segment whose first record will have the given sequence. One with blocks gets its file
+   * with that record, which saves a sync.
+   */
   void begin(long sequence) {
     firstSequence = sequence;
     nextSequence = sequence;
-    blocks = reuses ? Optional.of(spares.begin(sequence)) : Optional.empty();
-    file = disk.open(path());
+    blocks = Optional.empty();
     if (reuses) {
+      file = null;
       offset = BlockFormat.BLOCK_BYTES;
-      fileBytes = disk.length(path());
+      fileBytes = 0;
     } else {
+      file = disk.open(path());
       writeHeader();
     }
   }
@@ -93,17 +100,11 @@ final class SegmentWriter {
     fileBytes = last.fileBytes();
     blocks = last.content().blocks();
     boolean continues = !reuses && blocks.isEmpty();
-    if (last.records() == 0 && !continues) {
-      disk.delete(path());
-      disk.syncDirectory(directory);
+    if (last.records() == 0) {
       begin(firstSequence);
       return;
     }
     file = disk.open(path());
-    if (last.records() == 0) {
-      writeHeader();
-      return;
-    }
     if (last.content().broken().isPresent() || !continues) {
       cutTail();
     }
@@ -142,6 +143,10 @@ final class SegmentWriter {
     return spares;
   }
 
+  boolean reuses() {
+    return reuses;
+  }
+
   /** Returns whether the next record needs a new segment. */
   boolean full() {
     return offset >= segmentBytes;
@@ -150,6 +155,10 @@ final class SegmentWriter {
   /** Writes a record at the end. The one before it must be durable. */
   void append(RecordBody body) {
     encode(body);
+    boolean unnamed = file == null;
+    if (unnamed) {
+      openSpare();
+    }
     long end =
         offset + (blocks.isPresent() ? BlockFormat.storedBytes(buffer.size()) : buffer.size());
     long newFileBytes = end > fileBytes ? reservedFor(end) : fileBytes;
@@ -162,6 +171,9 @@ final class SegmentWriter {
     } else {
       file.write(offset, buffer.array(), buffer.size());
     }
+    if (unnamed) {
+      nameSpare();
+    }
     if (buffer.array().length > KEPT_BUFFER_BYTES) {
       buffer = new FieldWriter(0);
     }
@@ -171,6 +183,23 @@ final class SegmentWriter {
     fileBytes = newFileBytes;
     offset = end;
     nextSequence++;
+  }
+
+  private void openSpare() {
+    BlockFormat format = spares.take(firstSequence);
+    String path = spares.path(format.fileId());
+    blocks = Optional.of(format);
+    file = disk.open(path);
+    file.write(0, Arrays.copyOf(format.header(), PAGE_BYTES));
+    fileBytes = disk.length(path);
+  }
+
+  /** Not later, because other threads may read the first record as soon as it is written. */
+  private void nameSpare() {
+    sync();
+    file.close();
+    spares.name(blocks.orElseThrow());
+    file = disk.open(path());
   }
 
   private void writeBlocks(long at, byte[] record, int length, long zerosUntil) {
@@ -213,7 +242,9 @@ final class SegmentWriter {
 
   /** Closes the file; never fails. */
   void close() {
-    file.close();
+    if (file != null) {
+      file.close();
+    }
   }
 
   private void writeHeader() {

@@ -1,7 +1,6 @@
 package dev.swarmsim.raft.storage;
 
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +10,7 @@ import java.util.regex.Pattern;
  * The files of segments that a checkpoint has replaced, kept for the next segments. Overwriting a
  * file changes no metadata, so its syncs are faster than those of a file that grows.
  *
- * <p>Only the segments that this object has begun are kept. One from before a restart may have a
+ * <p>Only the segments that this object has named are kept. One from before a restart may have a
  * torn block, which a later recovery would take for damage.
  */
 final class SpareSegments {
@@ -39,22 +38,21 @@ final class SpareSegments {
     return NAME.matcher(name).matches();
   }
 
-  /**
-   * Makes a spare file, or else a new one, a durable segment without records. It gets its name only
-   * when its header is synced, so that a crash never leaves old records under a new name.
-   */
-  BlockFormat begin(long firstSequence) {
+  /** Returns the format of a new segment in a spare file, or else in a new one. */
+  BlockFormat take(long firstSequence) {
     long fileId = spares.isEmpty() ? firstSequence : spares.removeFirst().fileId();
-    var format = new BlockFormat(fileId, firstSequence);
-    try (DiskFile file = disk.open(path(fileId))) {
-      file.write(0, Arrays.copyOf(format.header(), BlockWriter.PAGE_BYTES));
-      file.sync();
-    }
-    String name = SegmentFormat.name(firstSequence);
-    disk.rename(path(fileId), directory + "/" + name);
+    return new BlockFormat(fileId, firstSequence);
+  }
+
+  /**
+   * Gives a segment its name, durably. Its header and first record must be synced, so that a crash
+   * never leaves only old records under a new name.
+   */
+  void name(BlockFormat segment) {
+    String name = SegmentFormat.name(segment.firstSequence());
+    disk.rename(path(segment.fileId()), directory + "/" + name);
     disk.syncDirectory(directory);
-    fileIds.put(name, fileId);
-    return format;
+    fileIds.put(name, segment.fileId());
   }
 
   /** Keeps or deletes a segment that recovery no longer reads. */
@@ -80,7 +78,8 @@ final class SpareSegments {
     return names;
   }
 
-  private String path(long fileId) {
+  /** Returns the path of a file while it is no segment. */
+  String path(long fileId) {
     return directory + "/log-" + SegmentFormat.padded(fileId) + ".spare";
   }
 }

@@ -347,7 +347,9 @@ public final class WriteAheadLog implements AutoCloseable {
         removed.add(name);
       }
     }
-    if (!removed.isEmpty()) {
+    // Recovery ignores the files that a crash brings back, and naming the next segment syncs
+    // anyway.
+    if (!removed.isEmpty() && !segments.reuses()) {
       disk.syncDirectory(directory);
     }
     return removed;

@@ -69,7 +69,7 @@ class EveryOperationFailsTest {
   }
 
   @Test
-  void segmentThatIsNamedBeforeItsHeaderIsSyncedIsFound() {
+  void segmentThatIsNamedBeforeItIsSyncedIsFound() {
     Throwable found =
         findPlanted(
             disk ->
@@ -81,11 +81,12 @@ class EveryOperationFailsTest {
                 });
 
     assertTrue(
-        found.getMessage().contains("the header is not that of this segment"), found.toString());
+        found instanceof CorruptLogException || found.getMessage().startsWith("came back with"),
+        found.toString());
   }
 
   @Test
-  void segmentThatIsWrittenBeforeItsNameIsSyncedIsFound() {
+  void segmentWhoseNameIsNotSyncedIsFound() {
     Throwable found =
         findPlanted(
             disk ->

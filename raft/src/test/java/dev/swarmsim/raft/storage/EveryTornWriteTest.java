@@ -57,6 +57,8 @@ class EveryTornWriteTest {
     strideBytes = stride;
     ledger = new RecoverableStates(disk, SEGMENT_BYTES, true);
     ledger.open();
+    ledger.write(Writes.persist(Writes.state(1, 1, 0)));
+    ledger.sync();
 
     for (int index = 1; index <= steps; index++) {
       var command = new Entry.Command(ByteString.copyFrom(command(random)));

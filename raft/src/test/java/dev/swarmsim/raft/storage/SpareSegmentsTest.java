@@ -83,7 +83,10 @@ class SpareSegmentsTest {
           }
         };
     var spares = new SpareSegments(large, "raft");
-    LongStream.rangeClosed(1, 3).forEach(spares::begin);
+    for (long sequence = 1; sequence <= 3; sequence++) {
+      disk.put(spares.path(sequence), new byte[0]);
+      spares.name(spares.take(sequence));
+    }
 
     LongStream.rangeClosed(1, 3).mapToObj(SegmentFormat::name).forEach(spares::retire);
 
