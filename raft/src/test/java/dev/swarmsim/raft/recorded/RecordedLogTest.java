@@ -101,6 +101,22 @@ class RecordedLogTest {
     assertEquals("ab", transcript.text());
   }
 
+  @Test
+  void reusedSegmentIsReadWithoutItsOlderRecords() {
+    MemoryDisk disk =
+        Recording.in(Path.of("src/test/resources/recorded/swl2-d3509ad/member")).disk();
+
+    var opened = WriteAheadLog.open(disk, "raft", WriteAheadLog.Options.DEFAULT);
+
+    var snapshot =
+        new Snapshot(new LogPosition(20, 1), ReusedSegmentRecorder.GROUP, ByteString.EMPTY);
+    List<Entry> entries = List.of(ReusedSegmentRecorder.entry(21), ReusedSegmentRecorder.entry(22));
+    assertEquals(
+        new DurableState(ReusedSegmentRecorder.STATE, Optional.of(snapshot), entries),
+        opened.state());
+    assertEquals(0, opened.recovery().cutBytes());
+  }
+
   /** The release 6a13389 wrote the same formats as 70f2199. */
   @ParameterizedTest
   @ValueSource(
