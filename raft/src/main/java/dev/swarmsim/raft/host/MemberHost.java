@@ -121,7 +121,6 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
     long rate = options.snapshotBytesPerSecond();
     this.compactor =
         new LogCompactor(options, pump, store, snapshotThread, runtime.throttle(rate), events);
-
     this.receiver = new SnapshotReceiver(pump, snapshots, transferThread, this::transmit, events);
     HostedState state = machine.hosted();
     Runnable resumeLater = () -> backlogAlarm.setNoLaterThan(nowNanos());

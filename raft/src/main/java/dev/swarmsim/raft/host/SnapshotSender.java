@@ -73,7 +73,6 @@ final class SnapshotSender {
 
   void replied(MemberId from, Message.SnapshotReply reply) {
     Transfer transfer = transfers.get(from);
-
     if (transfer != null
         && reply.term() == transfer.term
         && reply.last().equals(transfer.last)

@@ -214,7 +214,6 @@ final class LogReader {
         RecordBody body = first ? stored.body().confirmed() : stored.body();
         image.apply(body);
         if (image.stored().isPresent()) {
-
           image
               .stored()
               .get()

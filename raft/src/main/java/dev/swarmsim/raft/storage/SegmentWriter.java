@@ -98,12 +98,16 @@ final class SegmentWriter {
     nextSequence = last.nextSequence();
     offset = last.content().validBytes();
     fileBytes = last.fileBytes();
-    blocks = last.content().blocks();
-    boolean continues = !reuses && blocks.isEmpty();
     if (last.records() == 0) {
       begin(firstSequence);
+      if (reuses) {
+        // No header was synced, and the recovered state may depend on the name of a snapshot.
+        disk.syncDirectory(directory);
+      }
       return;
     }
+    blocks = last.content().blocks();
+    boolean continues = !reuses && blocks.isEmpty();
     file = disk.open(path());
     if (last.content().broken().isPresent() || !continues) {
       cutTail();

@@ -347,8 +347,7 @@ public final class WriteAheadLog implements AutoCloseable {
         removed.add(name);
       }
     }
-    // Recovery ignores the files that a crash brings back, and naming the next segment syncs
-    // anyway.
+    // Recovery ignores the files that a crash brings back, so a log can save this sync.
     if (!removed.isEmpty() && !segments.reuses()) {
       disk.syncDirectory(directory);
     }
