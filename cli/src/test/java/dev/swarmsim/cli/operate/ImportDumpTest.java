@@ -17,6 +17,7 @@ import dev.swarmsim.simulator.kube.imported.ClusterCapture;
 import dev.swarmsim.simulator.kube.imported.ClusterCollector;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kubectl.text.GoYaml;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,12 +30,14 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Dumps in the layouts of common collectors. */
@@ -144,6 +147,70 @@ class ImportDumpTest {
 
     assertRejected(
         "cut off", type(Files.write(home.resolve("tar"), Arrays.copyOf(whole, whole.length / 2))));
+  }
+
+  private static final class UncompressedGzip extends GZIPOutputStream {
+    UncompressedGzip(ByteArrayOutputStream out) throws IOException {
+      super(out);
+      def.setLevel(Deflater.NO_COMPRESSION);
+    }
+  }
+
+  /** Writes a zip or gzip file without compression, and then changes a text in it. */
+  private Path damaged(String name, byte[] content, String from, String to) throws IOException {
+    var bytes = new ByteArrayOutputStream();
+    if (name.endsWith(".zip")) {
+      try (var zip = new ZipOutputStream(bytes)) {
+        zip.setLevel(Deflater.NO_COMPRESSION);
+        zip.putNextEntry(new ZipEntry("all.json"));
+        zip.write(content);
+      }
+    } else {
+      try (var gzip = new UncompressedGzip(bytes)) {
+        gzip.write(content);
+      }
+    }
+    String changed = bytes.toString(StandardCharsets.ISO_8859_1).replace(from, to);
+    return Files.writeString(home.resolve(name), changed, StandardCharsets.ISO_8859_1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "dump.zip, v1.34.1, v1.34.3, the checksum of all.json is wrong",
+    "dump.zip, kind, 'k\"nd', the checksum of all.json is wrong",
+    "dump.tgz, v1.34.1, v1.34.3, CRC32",
+    "dump.json.gz, v1.34.1, v1.34.3, CRC32",
+    "dump.json.gz, kind, 'k\"nd', CRC32"
+  })
+  void wrongChecksumIsReportedAsDamage(String name, String from, String to, String reason)
+      throws IOException {
+    files.put("/all.json", cluster.saved());
+    byte[] content =
+        name.endsWith(".tgz")
+            ? FileContent.bytes(Tar.write(files))
+            : cluster.saved().getBytes(StandardCharsets.UTF_8);
+    Path dump = damaged(name, content, from, to);
+    Path output = home.resolve("my.cluster");
+
+    var result =
+        ImportFixtures.shell(home).type("import", dump.toString(), "-o", output.toString());
+
+    assertRejected(name + "\": it is damaged", result);
+    assertTrue(result.err().contains(reason), result.err());
+    assertFalse(Files.exists(output));
+  }
+
+  @Test
+  void damagedGzipInADirectoryIsRejectedUnlessItIsALog() throws IOException {
+    saveAll();
+    Path dump = directory();
+    byte[] content = "cpu: 8".getBytes(StandardCharsets.UTF_8);
+
+    damaged("dump/web.log.gz", content, "cpu: 8", "cpu: 9");
+    assertEquals(0, type(dump).exitCode());
+
+    damaged("dump/more.yaml.gz", content, "cpu: 8", "cpu: 9");
+    assertRejected("more.yaml.gz\": it is damaged", type(dump));
   }
 
   @Test

@@ -3,7 +3,9 @@ package dev.swarmsim.cli.operate.source;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.text.IoErrorText;
 import dev.swarmsim.simulator.archive.ArchiveFiles;
+import dev.swarmsim.simulator.archive.UnsupportedInputException;
 import dev.swarmsim.simulator.imported.ImportException;
+import dev.swarmsim.simulator.text.Prose;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.EOFException;
@@ -47,6 +49,10 @@ public final class SavedInput implements AutoCloseable {
       Pattern.compile(
           "(?is).*(\\.log(\\.[\\d-]+)?|(^|/)logs?\\.txt|\\.cluster|\\.swarm)(\\.gz)?|(.*/)?(\\.git/|\\._|__MACOSX/).*");
 
+  /** How Commons Compress reports an early end of its input. */
+  private static final Pattern CUT_OFF =
+      Pattern.compile("(?i)truncated|unexpected end|premature end");
+
   /**
    * One text.
    *
@@ -55,6 +61,12 @@ public final class SavedInput implements AutoCloseable {
    */
   public record SavedText(
       String name, boolean named, Instant modified, String head, Reader content) {}
+
+  /** Receives the files of a directory tree, and returns true to end the walk. */
+  @FunctionalInterface
+  private interface FileVisitor {
+    boolean visit(Path file, InputStream content) throws IOException;
+  }
 
   private final List<Path> paths;
   private final CliContext context;
@@ -65,6 +77,7 @@ public final class SavedInput implements AutoCloseable {
 
   private final Set<String> unopened = new TreeSet<>();
   private boolean hasArchive;
+  private boolean verified;
   private long bytes;
   private int files;
 
@@ -114,16 +127,24 @@ public final class SavedInput implements AutoCloseable {
    * Passes on each text except logs, until the predicate holds for one. The content of a pipe can
    * be read only once.
    *
-   * @throws ImportException if something is unreadable or exceeds a limit
+   * @throws ImportException if something is unreadable or damaged, or exceeds a limit
    */
   public boolean anyMatch(Predicate<SavedText> selected) {
+    if (!verified) {
+      paths.forEach(this::verify);
+      verified = true;
+    }
+    FileVisitor found =
+        (file, content) ->
+            inFoundFile(
+                file.toString(), Files.getLastModifiedTime(file).toInstant(), content, selected);
     bytes = 0;
     files = 0;
     for (Path path : paths) {
       try {
         if (isPiped(path)
             ? selected.test(pipe(path))
-            : Files.isDirectory(path) ? inDirectory(path, selected) : inNamedFile(path, selected)) {
+            : Files.isDirectory(path) ? inDirectory(path, found) : inNamedFile(path, selected)) {
           return true;
         }
       } catch (IOException failed) {
@@ -135,15 +156,97 @@ public final class SavedInput implements AutoCloseable {
     return false;
   }
 
+  /**
+   * Reads archives and compressed files to their ends. This is a pass of its own, because a
+   * checksum follows its data: a parser would first report the damage as bad syntax, or leave the
+   * file out.
+   */
+  private void verify(Path path) {
+    try {
+      if (Files.isDirectory(path)) {
+        inDirectory(
+            path,
+            (file, content) -> {
+              verifyFound(file.toString(), content);
+              return false;
+            });
+      } else if (!isPiped(path)) {
+        try (var in = new BufferedInputStream(Files.newInputStream(path))) {
+          if (ArchiveFiles.isCompressed(in) || ArchiveFiles.isArchive(in)) {
+            verifyNamed(path.toString(), in);
+          }
+        }
+      }
+    } catch (IOException failed) {
+      throw unreadable(path, failed);
+    }
+  }
+
+  private void verifyNamed(String name, InputStream raw) throws UnsupportedInputException {
+    try {
+      InputStream in = ArchiveFiles.decompressed(raw);
+      if (ArchiveFiles.isArchive(in)) {
+        ArchiveFiles.read(
+            in,
+            (entry, modified, content) -> {
+              countFile();
+              verifyFound(name + "/" + entry, content);
+              skipRest(content);
+              return true;
+            });
+      }
+      skipRest(in);
+    } catch (UnsupportedInputException unsupported) {
+      throw unsupported;
+    } catch (IOException | IllegalArgumentException failed) {
+      throw damaged(name, failed);
+    }
+  }
+
+  /**
+   * Verifies a compressed text. Logs and inner archives are not imported, so they may be damaged.
+   */
+  private void verifyFound(String path, InputStream content) throws IOException {
+    var raw = new BufferedInputStream(content);
+    if (isSkipped(path) || !ArchiveFiles.isCompressed(raw)) {
+      return;
+    }
+    try {
+      InputStream in = ArchiveFiles.decompressed(raw);
+      if (!ArchiveFiles.isArchive(in)) {
+        skipRest(in);
+      }
+    } catch (UnsupportedInputException unsupported) {
+      throw unsupported;
+    } catch (IOException | IllegalArgumentException failed) {
+      throw damaged(path, failed);
+    }
+  }
+
+  private void skipRest(InputStream in) throws IOException {
+    new Counted(in).transferTo(OutputStream.nullOutputStream());
+  }
+
+  private static boolean isSkipped(String path) {
+    return SKIPPED.matcher(path.replace('\\', '/')).matches();
+  }
+
+  private static ImportException damaged(String name, Exception failed) {
+    String reason = String.valueOf(failed.getMessage()).replaceFirst("\\.$", "");
+    String problem =
+        failed instanceof EOFException || CUT_OFF.matcher(reason).lookingAt()
+            ? "it is cut off"
+            : "it is damaged (%s)".formatted(reason);
+    return new ImportException(
+        Prose.oneLine("cannot read \"%s\": %s; copy or create it again".formatted(name, problem)));
+  }
+
   private static ImportException unreadable(Path path, IOException failed) {
-    boolean cutOff =
-        failed instanceof EOFException
-            || String.valueOf(failed.getMessage()).startsWith("Truncated");
     return new ImportException(
         "cannot read \"%s\": %s%s"
             .formatted(
                 path,
-                cutOff ? "it is cut off; copy it again" : IoErrorText.of(failed),
+                IoErrorText.of(failed),
                 path.toString().matches("(tcp|ssh|unix):.*") ? "; put -H before an address" : ""));
   }
 
@@ -187,13 +290,13 @@ public final class SavedInput implements AutoCloseable {
             if (inFoundFile(file + "/" + name, modified, content, selected)) {
               return false;
             }
-            new Counted(content).transferTo(OutputStream.nullOutputStream());
+            skipRest(content);
             return true;
           });
     }
   }
 
-  private boolean inDirectory(Path directory, Predicate<SavedText> selected) throws IOException {
+  private boolean inDirectory(Path directory, FileVisitor visitor) throws IOException {
     List<Path> content;
     try (Stream<Path> listed = Files.list(directory)) {
       content = listed.limit(MAX_FILES + 1L).sorted().toList();
@@ -202,14 +305,12 @@ public final class SavedInput implements AutoCloseable {
       countFile();
       if (!Files.isReadable(path)) {
         unopened.add(path.toString());
-      } else if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)
-          && inDirectory(path, selected)) {
+      } else if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) && inDirectory(path, visitor)) {
         return true;
       } else if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
           || (paths.contains(directory) && Files.isRegularFile(path))) {
         try (InputStream in = Files.newInputStream(path)) {
-          if (inFoundFile(
-              path.toString(), Files.getLastModifiedTime(path).toInstant(), in, selected)) {
+          if (visitor.visit(path, in)) {
             return true;
           }
         }
@@ -222,7 +323,7 @@ public final class SavedInput implements AutoCloseable {
       String path, Instant modified, InputStream raw, Predicate<SavedText> selected)
       throws IOException {
     String name = path.replace('\\', '/');
-    if (SKIPPED.matcher(name).matches()) {
+    if (isSkipped(name)) {
       return false;
     }
     Optional<InputStream> plain = plain(raw);
@@ -234,10 +335,7 @@ public final class SavedInput implements AutoCloseable {
     return text.head().indexOf(0) < 0 && selected.test(text);
   }
 
-  /**
-   * An inner archive may be a backup or an older dump. If the outer one is damaged, its next read
-   * fails too.
-   */
+  /** An inner archive may be a backup or an older dump. */
   private static Optional<InputStream> plain(InputStream raw) {
     try {
       InputStream in = ArchiveFiles.decompressed(raw);
@@ -249,7 +347,7 @@ public final class SavedInput implements AutoCloseable {
 
   private void countFile() throws IOException {
     if (++files > MAX_FILES) {
-      throw new IOException(
+      throw new UnsupportedInputException(
           "it has more than 1,000,000 files, swarmsim's limit; name only the directories with"
               + " objects");
     }
@@ -303,7 +401,7 @@ public final class SavedInput implements AutoCloseable {
       if (context.interrupted().getAsBoolean()) {
         throw new CancellationException();
       } else if (bytes > maxBytes) {
-        throw new IOException(
+        throw new UnsupportedInputException(
             "it unpacks to more than 16 GiB, swarmsim's limit; unpack it without the logs, and name"
                 + " the directory");
       }

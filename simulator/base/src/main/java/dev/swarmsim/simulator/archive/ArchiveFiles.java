@@ -4,11 +4,11 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
-import org.apache.commons.compress.archivers.ArchiveEntry;
-import org.apache.commons.compress.archivers.ArchiveInputStream;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import java.util.Arrays;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
+import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
+import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 import org.apache.commons.compress.compressors.xz.XZUtils;
 import org.apache.commons.compress.compressors.zstandard.ZstdUtils;
 
@@ -19,6 +19,10 @@ import org.apache.commons.compress.compressors.zstandard.ZstdUtils;
 public final class ArchiveFiles {
   private static final int SIGNATURE_BYTES = 512;
   private static final int BUFFER_BYTES = 1 << 16;
+  private static final byte[] ZEROS = new byte[SIGNATURE_BYTES];
+
+  /** Far more than any block size of tar. The receiver cannot count padding against its limits. */
+  private static final int MAX_PADDING_BYTES = 64 << 20;
 
   /** Receives the files. */
   @FunctionalInterface
@@ -39,20 +43,34 @@ public final class ArchiveFiles {
   }
 
   /**
-   * Returns a stream that supports marks, and is decompressed if it was gzip or bzip2.
+   * Returns a stream that supports marks, and is decompressed if it was gzip or bzip2. Reading it
+   * to its end verifies the checksums.
    *
-   * @throws IOException also for another compression
+   * @throws UnsupportedInputException for another compression
    */
   public static InputStream decompressed(InputStream raw) throws IOException {
     var in = new BufferedInputStream(raw, BUFFER_BYTES);
     byte[] start = signature(in);
     boolean xz = XZUtils.matches(start, start.length);
     if (xz || ZstdUtils.matches(start, start.length)) {
-      throw new IOException(
+      throw new UnsupportedInputException(
           "it is compressed with %s, which swarmsim cannot read; unpack it with tar xf, and name the directory"
               .formatted(xz ? "xz" : "zstd"));
     }
-    return Tar.decompressed(in);
+    if (GzipCompressorInputStream.matches(start, start.length)) {
+      return new BufferedInputStream(new CompressedMembers(in, GzipCompressorInputStream::new));
+    }
+    if (BZip2CompressorInputStream.matches(start, start.length)) {
+      return new BufferedInputStream(new CompressedMembers(in, BZip2CompressorInputStream::new));
+    }
+    return in;
+  }
+
+  /** Returns whether a stream that supports marks is gzip or bzip2, without consuming it. */
+  public static boolean isCompressed(InputStream in) throws IOException {
+    byte[] start = signature(in);
+    return GzipCompressorInputStream.matches(start, start.length)
+        || BZip2CompressorInputStream.matches(start, start.length);
   }
 
   /** Returns whether a {@link #decompressed} stream is an archive, without consuming it. */
@@ -62,25 +80,27 @@ public final class ArchiveFiles {
         || TarArchiveInputStream.matches(start, start.length);
   }
 
-  /** Passes on the entries of an archive; returns false if the receiver has ended that. */
+  /**
+   * Passes on the entries of an archive; returns false if the receiver has ended that.
+   *
+   * @throws IOException also for damage, which may show only after the last entry
+   */
   public static boolean read(InputStream in, FileReceiver receiver) throws IOException {
     byte[] start = signature(in);
-    ArchiveInputStream<?> archive =
-        ZipArchiveInputStream.matches(start, start.length)
-            ? new ZipArchiveInputStream(in, "UTF-8", true, true)
-            : new TarArchiveInputStream(in, "UTF-8");
-    for (ArchiveEntry entry = archive.getNextEntry();
-        entry != null;
-        entry = archive.getNextEntry()) {
-      if (!archive.canReadEntryData(entry) && !(entry instanceof TarArchiveEntry)) {
-        throw new IOException(
-            "it is encrypted, or has a rare compression; unpack it, and name the directory");
-      }
-      // A directory or a link has no content, and still counts against the receiver's limits.
-      if (!receiver.accept(entry.getName(), entry.getLastModifiedDate().toInstant(), archive)) {
-        return false;
+    return ZipArchiveInputStream.matches(start, start.length)
+        ? CheckedZip.read(in, receiver)
+        : CheckedTar.read(in, receiver);
+  }
+
+  /** Reads the rest of a stream, which must be zeros. */
+  static void requireOnlyPadding(InputStream in) throws IOException {
+    byte[] buffer = new byte[SIGNATURE_BYTES];
+    long total = 0;
+    for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+      total += count;
+      if (total > MAX_PADDING_BYTES || !Arrays.equals(buffer, 0, count, ZEROS, 0, count)) {
+        throw new IOException("there is data after its end marker");
       }
     }
-    return true;
   }
 }

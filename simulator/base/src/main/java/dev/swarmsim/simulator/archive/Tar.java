@@ -142,7 +142,7 @@ public final class Tar {
     return start;
   }
 
-  static InputStream decompressed(InputStream raw) throws IOException {
+  private static InputStream decompressed(InputStream raw) throws IOException {
     var in = new BufferedInputStream(raw, 1 << 16);
     byte[] start = peek(in);
     if (GzipCompressorInputStream.matches(start, start.length)) {

@@ -5,7 +5,7 @@
  * a string, which {@link FileContent} also uses for binary data, links and files that are too large
  * to keep. {@link Tar} reads an archive of any size within an {@link ArchiveBudget}, and writes the
  * same bytes for the same tree. {@link ArchiveFiles} streams a tar or zip archive without keeping
- * it.
+ * it, and verifies its checksums.
  *
  * <p>Owners, modes and times are not kept. No real file is accessed. Internal: not a supported API.
  */
