@@ -25,14 +25,19 @@ public final class TreeEncoder {
     for (SchemaField field : type.fields()) {
       Object value = valueOf(object, field);
       if (value != null) {
-        writeValue(field.type(), value, TreeJson.key(field.name(), text));
+        writeValue(field, value, TreeJson.key(field.name(), text));
       }
     }
     text.append('}');
   }
 
-  private static void writeValue(SchemaType type, Object value, StringBuilder text) {
-    if (type != null && value instanceof Tree tree) {
+  private static void writeValue(SchemaField field, Object value, StringBuilder text) {
+    SchemaType type = field.type();
+    if (type != null && field.arity() == SchemaField.Arity.MAP && value instanceof Tree map) {
+      text.append('{');
+      map.forEach((key, item) -> write(type, (Tree) item, false, TreeJson.key(key, text)));
+      text.append('}');
+    } else if (type != null && value instanceof Tree tree) {
       write(type, tree, false, text);
     } else if (type != null && value instanceof List<?> items) {
       text.append('[');
@@ -56,7 +61,9 @@ public final class TreeEncoder {
     Tree whole = object;
     for (SchemaField field : type.fields()) {
       whole = whole.put(field.name(), valueOf(object, field));
-      if (field.type() != null && whole.get(field.name()) != Tree.Null.NULL) {
+      if (field.type() != null
+          && field.arity() != SchemaField.Arity.MAP
+          && whole.get(field.name()) != Tree.Null.NULL) {
         whole = whole.edit(field.name(), inner -> expanded(field.type(), inner));
       }
     }
