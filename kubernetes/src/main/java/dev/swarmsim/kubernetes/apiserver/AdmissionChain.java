@@ -51,7 +51,7 @@ record AdmissionChain(
     }
     Tree object = kind == ApiKind.POD ? LimitRanges.withDefaults(given, context.objects()) : given;
     callWebhooks(ApiKind.MUTATING_WEBHOOKS, "CREATE", List.of(object));
-    object = validated(rules.admit(pruned(object), context), Tree.EMPTY);
+    object = validated(rules.admit(pruned(object, Tree.EMPTY), context), Tree.EMPTY);
     if ((kind == ApiKind.POD || kind == ApiKind.CLAIM) && !request.isAcknowledged()) {
       LimitRanges.require(kind, object, context.objects());
     }
@@ -62,7 +62,7 @@ record AdmissionChain(
   /** The same for the new version of an object. */
   Tree update(Tree given, Tree old) {
     callWebhooks(ApiKind.MUTATING_WEBHOOKS, "UPDATE", List.of(given, old));
-    Tree object = pruned(given);
+    Tree object = pruned(given, old);
     boolean writesSpec =
         request.subresource().isEmpty()
             || request.subresource().equals("scale")
@@ -122,14 +122,14 @@ record AdmissionChain(
   }
 
   /** Drops what Kubernetes drops from a user's object. */
-  private Tree pruned(Tree given) {
+  private Tree pruned(Tree given, Tree old) {
     if (!request.isFromUser() || request.isAcknowledged()) {
       return given;
     }
     Tree object = withDistinctOwners(given);
     return request.kind() == ApiKind.CUSTOM
         ? object
-        : GatedFields.dropped(request.kind().type(), object, warnings::add);
+        : GatedFields.dropped(request.kind(), object, old, warnings::add);
   }
 
   private Tree withDistinctOwners(Tree object) {

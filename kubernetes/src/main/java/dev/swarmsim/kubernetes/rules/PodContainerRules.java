@@ -18,6 +18,13 @@ record PodContainerRules(Part spec, Map<String, Tree> volumes) {
   private static final List<String> HANDLERS =
       List.of("exec", "httpGet", "tcpSocket", "grpc", "sleep");
 
+  /**
+   * {@link GatedFields} leaves only the policy of a sidecar, unless the stored object has others.
+   */
+  private static void checkRestartPolicy(Part container) {
+    container.optionalOf("restartPolicy", "Always", "Never", "OnFailure");
+  }
+
   void check() {
     var names = new LinkedHashSet<Object>();
     spec.at("containers").required();
@@ -27,7 +34,7 @@ record PodContainerRules(Part spec, Map<String, Tree> volumes) {
           checkCommon(container);
           container.at("name").unique(names);
           checkHooks(container);
-          container.at("restartPolicy").absentIf(true, "may not be set for non-init containers");
+          checkRestartPolicy(container);
         });
     var hostPorts = new LinkedHashSet<Object>();
     spec.each("containers", container -> checkHostPorts(container, hostPorts));
@@ -35,7 +42,7 @@ record PodContainerRules(Part spec, Map<String, Tree> volumes) {
         "initContainers",
         container -> {
           checkCommon(container);
-          container.optionalOf("restartPolicy", "Always");
+          checkRestartPolicy(container);
           if (container.has("name") || names.contains("")) {
             container.at("name").unique(names);
           }
