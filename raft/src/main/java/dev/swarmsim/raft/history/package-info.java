@@ -3,9 +3,9 @@
  *
  * <p>Record {@link dev.swarmsim.raft.history.Operation}s, with {@link
  * dev.swarmsim.raft.history.Recorder} if the clients are threads, and pass them to {@link
- * dev.swarmsim.raft.history.Linearizability#check} with a {@link dev.swarmsim.raft.history.Model}
- * such as {@link dev.swarmsim.raft.history.Register}. The {@link dev.swarmsim.raft.history.Verdict}
- * is linearizable, not linearizable (with a diagram of the violation) or undecided.
+ * dev.swarmsim.raft.history.Linearizability#check} with a {@link dev.swarmsim.raft.history.Model}.
+ * The {@link dev.swarmsim.raft.history.Verdict} is linearizable, not linearizable (with a diagram
+ * of the violation) or undecided.
  *
  * <p>Keys are checked separately: a history is linearizable if and only if the history of each
  * object is (Herlihy and Wing, "Linearizability", theorem 1).
