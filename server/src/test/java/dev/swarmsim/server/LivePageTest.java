@@ -184,7 +184,9 @@ class LivePageTest {
         Json.parse(
             swarm
                 .world()
-                .enter(stage -> LiveState.json(swarm.world(), stage, "", "./swarmsim"))
+                .enter(
+                    stage ->
+                        LiveState.json(swarm.world(), stage, "", "./swarmsim", LiveState.Links.ALL))
                 .join());
   }
 

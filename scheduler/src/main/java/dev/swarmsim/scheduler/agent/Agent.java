@@ -47,16 +47,6 @@ public final class Agent {
   /** Whether the tasks saved on disk have been resumed. */
   private boolean resumed;
 
-  /** Starts or restarts an agent whose wall clock equals its monotonic clock. */
-  public Agent(
-      String nodeId,
-      NodeDescription description,
-      AgentState state,
-      OptionalInt lostContainersExit,
-      RandomGenerator random) {
-    this(nodeId, description, state, lostContainersExit, random, () -> 0);
-  }
-
   /**
    * Starts or restarts the agent.
    *

@@ -5,7 +5,6 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.placement.NodeVerdict.PortHolder;
 import dev.swarmsim.scheduler.placement.PlacementExplanation.BranchShare;
-import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -184,11 +183,5 @@ public final class PlacementExplainer {
   /** Returns the plugins that a task needs, such as "volume driver nfs". */
   public static List<String> requiredPlugins(Task task) {
     return PluginFilter.required(task);
-  }
-
-  /** Explains the task with the given id; empty if there is none. */
-  public static Optional<PlacementExplanation> explain(
-      StoreView view, String taskId, long nowNanos) {
-    return view.get(ObjectKind.TASK, taskId).map(task -> explain(view, task, nowNanos));
   }
 }

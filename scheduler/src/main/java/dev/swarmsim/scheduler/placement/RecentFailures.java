@@ -82,17 +82,12 @@ public final class RecentFailures {
     failures.values().removeIf(Map::isEmpty);
   }
 
-  /** Returns the node's failures within the window for the task's service and spec version. */
-  public int count(String nodeId, Task task, long nowNanos) {
-    return counts(task, nowNanos).applyAsInt(nodeId);
-  }
-
   /** Returns whether any failure is recorded for the task's service and spec version. */
   boolean knowsAny(Task task) {
     return !failures.isEmpty() && failures.containsKey(Key.of(task));
   }
 
-  /** Returns {@link #count} as a function of the node id, for querying many nodes. */
+  /** Returns each node's failures within the window for the task's service and spec version. */
   ToIntFunction<String> counts(Task task, long nowNanos) {
     Map<String, Deque<Long>> ofTask =
         failures.isEmpty() ? Map.of() : failures.getOrDefault(Key.of(task), Map.of());

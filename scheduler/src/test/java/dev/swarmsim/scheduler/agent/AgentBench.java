@@ -37,7 +37,8 @@ final class AgentBench {
 
   static Agent agent(long seed, AgentState state, OptionalInt lostContainersExit) {
     var description = NodeDescription.newBuilder().setHostname("host").build();
-    return new Agent("n1", description, state, lostContainersExit, new SplittableRandom(seed));
+    return new Agent(
+        "n1", description, state, lostContainersExit, new SplittableRandom(seed), () -> 0);
   }
 
   static Peer manager(String address) {

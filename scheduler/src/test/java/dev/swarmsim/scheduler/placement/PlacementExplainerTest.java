@@ -1,7 +1,6 @@
 package dev.swarmsim.scheduler.placement;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.Service;
@@ -175,13 +174,9 @@ final class PlacementExplainerTest {
     assertEquals(0, explain("web.6").nodes().get(0).failures());
   }
 
-  @Test
-  void unknownTaskHasNoExplanation() {
-    assertTrue(PlacementExplainer.explain(swarm.view(), "nothing", 0).isEmpty());
-  }
-
   private PlacementExplanation explain(String id) {
-    return PlacementExplainer.explain(swarm.view(), id, swarm.host().now()).orElseThrow();
+    Task task = swarm.view().get(ObjectKind.TASK, id).orElseThrow();
+    return PlacementExplainer.explain(swarm.view(), task, swarm.host().now());
   }
 
   private void zoned(String id, String zone) {

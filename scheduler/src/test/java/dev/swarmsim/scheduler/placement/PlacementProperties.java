@@ -9,6 +9,7 @@ import dev.swarmsim.scheduler.model.NodeStatus;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
+import dev.swarmsim.scheduler.store.ObjectKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -213,8 +214,8 @@ final class PlacementProperties {
         task -> store.addTask(task.getServiceId(), task.getSlot(), own -> own.mergeFrom(task)));
     Task task = swarm.group.get(0);
     store.addTask("s0", task.getSlot(), own -> own.clear().mergeFrom(task));
-    PlacementExplanation why =
-        PlacementExplainer.explain(store.view(), task.getId(), NOW).orElseThrow();
+    Task stored = store.view().get(ObjectKind.TASK, task.getId()).orElseThrow();
+    PlacementExplanation why = PlacementExplainer.explain(store.view(), stored, NOW);
 
     store.settle();
 

@@ -215,7 +215,7 @@ class SchedulerTest {
     failures.record(failed, NOW);
 
     assertEquals("{b=1}", perNode(place(tasks("web", 1))));
-    assertEquals(0, failures.count("a", failed, NOW + RecentFailures.WINDOW_NANOS + 1));
+    assertEquals(0, failures.counts(failed, NOW + RecentFailures.WINDOW_NANOS + 1).applyAsInt("a"));
   }
 
   @Test

@@ -53,12 +53,8 @@ public final class LiveState {
    *
    * @param recording status line of the session's recording
    * @param command how swarmsim is invoked on this machine, for the commands that the page shows
+   * @param links which of the cut links it lists
    */
-  public static String json(LiveWorld world, SimStage stage, String recording, String command) {
-    return json(world, stage, recording, command, Links.ALL);
-  }
-
-  /** Returns the state as JSON, with some of the cut links. */
   public static String json(
       LiveWorld world, SimStage stage, String recording, String command, Links links) {
     return Json.compact(

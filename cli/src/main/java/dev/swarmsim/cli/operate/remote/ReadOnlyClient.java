@@ -43,11 +43,6 @@ public final class ReadOnlyClient implements EngineQueries, Closeable {
   private final BooleanSupplier interrupted;
   private volatile Optional<EngineStream> stream = Optional.empty();
 
-  /** Creates a client without extra headers. */
-  public ReadOnlyClient(DockerHost host, long timeoutNanos, BooleanSupplier interrupted) {
-    this(host, Map.of(), timeoutNanos, interrupted);
-  }
-
   /**
    * Creates a client that connects on its first request.
    *

@@ -24,7 +24,6 @@ public final class StoredLines implements Closeable {
   private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
   private boolean sealed;
   private long number;
-  private long wholeBytes;
   private long lineBegan;
   private long bytes;
 
@@ -74,19 +73,10 @@ public final class StoredLines implements Closeable {
       String text = buffer.toString(StandardCharsets.UTF_8);
       // A file copied through another system may have CRLF line endings.
       text = text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
-      State state = text.isEmpty() ? State.WHOLE : state(text, ended);
-      if (state == State.WHOLE) {
-        wholeBytes = bytes;
-      }
       if (!text.isEmpty()) {
-        return Optional.of(new Line(number, text, state));
+        return Optional.of(new Line(number, text, state(text, ended)));
       }
     }
-  }
-
-  /** Returns the byte offset of the end of the last intact line read. */
-  public long wholeBytes() {
-    return wholeBytes;
   }
 
   /** Returns the byte offset of the start of the last line read. */

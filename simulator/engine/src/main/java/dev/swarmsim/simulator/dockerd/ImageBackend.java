@@ -43,11 +43,6 @@ public final class ImageBackend {
   /** An image that a search found. Simulated images have no stars and no description. */
   public record SearchResult(String name, boolean official) {}
 
-  /** Returns the matching images, without intermediate ones. */
-  public List<ImageInfo> list(ImageFilter filter) {
-    return list(filter, false).stream().map(LocalImage::info).toList();
-  }
-
   /** Returns the matching images, newest first; intermediate ones only with {@code all}. */
   public List<LocalImage> list(ImageFilter filter, boolean all) {
     return filter.select(
@@ -137,11 +132,6 @@ public final class ImageBackend {
     request.tags().forEach(ImageBackend::requireTag);
     return new ImageBuild(
         request, engine, clock, (base, login, progress) -> pull(base, login).report(progress));
-  }
-
-  /** Starts a pull without credentials. */
-  public ImagePull pull(String reference) {
-    return pull(reference, RegistryLogin.NONE);
   }
 
   /** Starts a pull. */

@@ -5,7 +5,6 @@ import dev.swarmsim.raft.transport.Frame;
 import dev.swarmsim.raft.transport.LinkConfig;
 import dev.swarmsim.raft.transport.Switchboard;
 import dev.swarmsim.raft.transport.Transport;
-import dev.swarmsim.raft.transport.TransportCounters;
 import dev.swarmsim.raft.transport.WireCodec;
 import dev.swarmsim.simulator.time.LocalClock;
 
@@ -64,10 +63,6 @@ final class DirectTransport<M> implements Transport<M> {
 
   void tick() {
     switchboard.tick(nowNanos());
-  }
-
-  TransportCounters counters() {
-    return switchboard.counters();
   }
 
   @Override

@@ -28,8 +28,6 @@ public final class EventRecord {
   /** A hash of each event so far; never iterated. */
   private final Set<Long> known = new HashSet<>();
 
-  private long lastNanos;
-
   /**
    * Adds an event.
    *
@@ -47,7 +45,6 @@ public final class EventRecord {
           "there are more than 2,000,000 events, swarmsim's limit; save only the time of the"
               + " outage");
     }
-    lastNanos = Math.max(lastNanos, nanos);
     String name =
         values.isPresent() || counts.containsKey(kind) || counts.size() < MAX_KINDS
             ? shared(kind)
@@ -79,11 +76,6 @@ public final class EventRecord {
 
   public int size() {
     return known.size();
-  }
-
-  /** Returns the time of the last event of any kind. */
-  public long lastNanos() {
-    return lastNanos;
   }
 
   /** Returns the kept events in order of time. */

@@ -13,9 +13,4 @@ public record CauseSample(long timeNanos, int runs, int failed, int failedOtherw
   public boolean inevitable() {
     return failed == runs;
   }
-
-  /** Returns the percentage of runs that failed in the same way, rounded down. */
-  public int percent() {
-    return runs == 0 ? 0 : failed * 100 / runs;
-  }
 }

@@ -3,13 +3,11 @@ package dev.swarmsim.simulator.record;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.inspect.NodePage;
 import dev.swarmsim.simulator.inspect.NodeReport;
 import dev.swarmsim.simulator.machine.TraceHash;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.RunLogLine;
-import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.ArrayList;
@@ -128,15 +126,10 @@ public final class RunStepper {
   }
 
   /**
-   * Returns the full current state of a node.
+   * Returns the current state of a node, with all that the orchestrator knows, in its words.
    *
    * @throws IllegalArgumentException if the node does not exist
    */
-  public NodePage page(String node) {
-    return run.stage().view().page(node, 0);
-  }
-
-  /** Like {@link #page}, with all that the orchestrator knows, in its words. */
   public NodeReport report(String node) {
     return run.stage().view().report(node, 0);
   }
@@ -226,11 +219,6 @@ public final class RunStepper {
     var kinds = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     all.since(1).forEach(event -> kinds.add(event.what()));
     return kinds;
-  }
-
-  /** Ends the run at the current position and returns its result. */
-  public RunResult end() {
-    return run.end();
   }
 
   private boolean step() {

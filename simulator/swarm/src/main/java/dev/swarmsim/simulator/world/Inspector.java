@@ -27,11 +27,6 @@ public final class Inspector {
   private final SimWorld world;
   private final NodeInspector common;
 
-  /** Creates an inspector for a world that started at virtual time 0. */
-  public Inspector(SimWorld world) {
-    this(world, 0);
-  }
-
   /**
    * Creates an inspector that reports times relative to an origin.
    *

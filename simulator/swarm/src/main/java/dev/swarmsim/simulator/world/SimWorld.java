@@ -458,8 +458,4 @@ public class SimWorld implements Connectivity, Environment {
   public boolean reaches(String from, String to) {
     return !network().blocked(from, to) && (from.equals(to) || !machine(to).hasMoved());
   }
-
-  static String hostOf(String address) {
-    return address.substring(0, address.lastIndexOf(':'));
-  }
 }

@@ -40,9 +40,4 @@ final class AddressOptions {
   ListenAddress listen() {
     return ListenAddress.parse(listen);
   }
-
-  /** Returns the given values, for messages. */
-  String given() {
-    return (advertise + " " + listen + " " + dataPath).strip();
-  }
 }

@@ -44,6 +44,7 @@ final class SystemInspectCommand extends InspectingCommand {
   @Option(
       names = {"-s", "--size"},
       description = "Accepted; containers have no size here.")
+  @SuppressWarnings("UnusedVariable") // The option is only accepted.
   private boolean size;
 
   @Override
@@ -52,11 +53,6 @@ final class SystemInspectCommand extends InspectingCommand {
     if (!type.isEmpty() && !TYPES.contains(type) && !type.equals(CONFIG)) {
       throw DockerException.refusal("\"" + type + "\" is not a valid value for --type");
     }
-  }
-
-  /** Whether sizes were asked for; nothing depends on it. */
-  boolean size() {
-    return size;
   }
 
   @Override

@@ -22,10 +22,6 @@ public final class LiveSwarmReader {
   private final Optional<String> apiVersion;
   private String prefix = "";
 
-  public LiveSwarmReader(EngineQueries engine) {
-    this(engine, Optional.empty());
-  }
-
   /** Creates a reader that uses the given API version; without one, the Engine's newest. */
   public LiveSwarmReader(EngineQueries engine, Optional<String> apiVersion) {
     this.apiVersion = apiVersion;

@@ -220,14 +220,6 @@ public final class PodHost {
         .flatMap(one -> one.lifecycle().memoryKill());
   }
 
-  /** Returns the running containers of the pods that have a name, or were generated from it. */
-  public List<StandaloneContainer> running(String workload) {
-    return sandboxes.values().stream()
-        .filter(one -> belongs(one.pod(), workload))
-        .flatMap(one -> one.running().stream())
-        .toList();
-  }
-
   /**
    * Returns whether a pod has a name, or belongs to the workload of that name. The name may begin
    * with a namespace and a slash; the empty name matches all.

@@ -7,7 +7,6 @@ import dev.swarmsim.simulator.rehearsal.LevelLog;
 import dev.swarmsim.simulator.rehearsal.RunningReplicas;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -91,30 +90,11 @@ public final class WorkloadWatch {
 
   /** Returns what could make the real result of the steps worse, and does not run on the copy. */
   public List<String> doubts() {
-    return doubts(writes, gauges.keySet());
-  }
-
-  /** Returns those of the {@link #doubts()} that concern one workload. */
-  public List<String> doubts(KubeWorkload workload) {
-    return doubts(
-        writes.stream().filter(write -> concerns(write, workload)).toList(), List.of(workload));
-  }
-
-  private boolean concerns(UserWrite write, KubeWorkload workload) {
-    PodGauge ofPod = byPod.get(write.before().uid());
-    return ofPod != null
-        ? ofPod.workload.equals(workload)
-        : workload.equals(
-            new KubeWorkload(
-                write.request().kind().kind(), write.request().namespace(), write.name()));
-  }
-
-  private List<String> doubts(List<UserWrite> some, Collection<KubeWorkload> workloads) {
     var doubts = new TreeSet<>(ofRun.get());
-    some.forEach(write -> doubts.addAll(unknowns.ofWrite(before, write)));
+    writes.forEach(write -> doubts.addAll(unknowns.ofWrite(before, write)));
     var created = new TreeMap<KubeWorkload, List<Tree>>();
-    workloads.stream()
-        .filter(workload -> gauges.containsKey(workload) && !workload.is(ApiKind.CRON_JOB))
+    gauges.keySet().stream()
+        .filter(workload -> !workload.is(ApiKind.CRON_JOB))
         .filter(workload -> !gauges.get(workload).created.isEmpty())
         .forEach(
             workload -> created.put(workload, List.copyOf(gauges.get(workload).created.values())));

@@ -246,16 +246,6 @@ public final class SwarmDrift {
     return DriftReport.moves("running tasks", old.running(before), now.running(after));
   }
 
-  /** Returns whether an object differs; tasks that have moved or restarted do not count. */
-  public boolean hasChanges() {
-    return report().hasChanges();
-  }
-
-  /** Returns the report. */
-  public Advice advice() {
-    return report().advice();
-  }
-
   /** Returns the differences. */
   public DriftReport report() {
     return new DriftReport(

@@ -34,15 +34,7 @@ public final class QuorumRecovery {
    *
    * @param lost machines that lose power first
    * @param survivor the manager on which to force a new cluster; empty for the first
-   */
-  public static Advice of(Rehearsal rehearsal, List<String> lost, Optional<String> survivor) {
-    return of(rehearsal, lost, survivor, OptionalInt.empty());
-  }
-
-  /**
-   * Like {@link #of(Rehearsal, List, Optional)}, with a number of runs for each way.
-   *
-   * @param runs empty for {@link Runs#usualCount}
+   * @param runs how many for each way; empty for {@link Runs#usualCount}
    */
   public static Advice of(
       Rehearsal rehearsal, List<String> lost, Optional<String> survivor, OptionalInt runs) {

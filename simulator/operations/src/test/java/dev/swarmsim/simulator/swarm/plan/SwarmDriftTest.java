@@ -42,7 +42,7 @@ final class SwarmDriftTest {
   }
 
   private static List<String> lines(SwarmDrift drift) {
-    return drift.advice().blocks().stream()
+    return drift.report().advice().blocks().stream()
         .filter(Block.Diff.class::isInstance)
         .flatMap(block -> ((Block.Diff) block).entries().stream())
         .map(entry -> entry.sign() + " " + entry.subject() + " " + entry.settings())
@@ -97,11 +97,12 @@ final class SwarmDriftTest {
             file(after("service update -d --env-add TOKEN=new web"), secondKey),
             false);
 
-    assertEquals("No changes.", same.advice().verdict());
-    assertEquals(comparable, changed.hasChanges());
+    assertEquals("No changes.", same.report().advice().verdict());
+    assertEquals(comparable, changed.report().hasChanges());
     assertEquals(
         comparable, lines(changed).contains("~ service web [~ env.TOKEN: (hidden) -> (hidden)]"));
     assertEquals(
-        comparable ? List.of() : List.of("web"), changed.advice().data().get("notComparable"));
+        comparable ? List.of() : List.of("web"),
+        changed.report().advice().data().get("notComparable"));
   }
 }

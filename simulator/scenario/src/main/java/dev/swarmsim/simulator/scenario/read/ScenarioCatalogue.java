@@ -273,10 +273,6 @@ public final class ScenarioCatalogue {
     return ACTION_NAMES;
   }
 
-  static boolean isAction(String key) {
-    return actionNames().contains(key);
-  }
-
   /** Returns whether some action takes this key. */
   public static boolean isOption(String key) {
     return actions().stream().anyMatch(entry -> entry.options().contains(key));
