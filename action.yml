@@ -5,14 +5,34 @@ inputs:
     description: run, fuzz or check. Empty only puts swarmsim on the PATH.
     default: run
   arguments:
-    description: Scenarios and options, separated by white space. Quote a path that contains spaces.
+    description: Scenarios and options, separated by white space. Quote a path that contains spaces. run and check need some.
     default: ''
   report:
-    description: Path of the JUnit report of run and fuzz.
+    description: Path of the JUnit report, unless the arguments have their own --format or -o.
     default: swarmsim-reports/junit.xml
 runs:
   using: composite
   steps:
+    - name: Check the inputs
+      shell: bash
+      env:
+        COMMAND: ${{ inputs.command }}
+        ARGUMENTS: ${{ inputs.arguments }}
+      run: |
+        fail() {
+          echo "::error title=swarmsim::$1"
+          exit 2
+        }
+        mkdir -p "$RUNNER_TEMP/swarmsim"
+        # xargs splits at white space and honours quotes, but evaluates nothing.
+        xargs -r printf '%s\0' <<<"$ARGUMENTS" >"$RUNNER_TEMP/swarmsim/arguments" ||
+          fail 'The input "arguments" has a quote that is not closed.'
+        if [ ! -s "$RUNNER_TEMP/swarmsim/arguments" ]; then
+          case $COMMAND in
+            run) fail 'Name your scenarios in the input "arguments", such as: scenarios/' ;;
+            check) fail 'Name what to check in the input "arguments", such as: -f rendered.yaml' ;;
+          esac
+        fi
     - id: source
       shell: bash
       run: |
@@ -30,7 +50,6 @@ runs:
         cd "$GITHUB_ACTION_PATH"
         home=$RUNNER_TEMP/swarmsim
         jdk=$(SWARMSIM_PRINT_JDK=1 ./swarmsim)
-        mkdir -p "$home"
         if [ ! -f "$home/swarmsim.jar" ]; then
           JAVA_HOME=$jdk mvn -B -q -Pquick -Dswarmsim.single.jar.skip=false -pl cli -am package
           cp cli/target/swarmsim-all.jar "$home/swarmsim.jar"
@@ -44,13 +63,12 @@ runs:
       shell: bash
       env:
         COMMAND: ${{ inputs.command }}
-        ARGUMENTS: ${{ inputs.arguments }}
         REPORT: ${{ inputs.report }}
       run: |
-        # xargs splits at white space and honours quotes, but evaluates nothing.
-        xargs -r printf '%s\0' <<<"$ARGUMENTS" >"$RUNNER_TEMP/swarmsim/arguments"
         mapfile -d '' arguments <"$RUNNER_TEMP/swarmsim/arguments"
-        case $COMMAND in
-          run | fuzz) swarmsim "$COMMAND" --format junit -o "$REPORT" "${arguments[@]}" ;;
-          *) swarmsim "$COMMAND" "${arguments[@]}" ;;
-        esac
+        report=()
+        case $COMMAND in run | fuzz | check) report=(--format junit -o "$REPORT") ;; esac
+        for word in "${arguments[@]}"; do
+          case $word in --format | --format=* | -o* | --output | --output=* | --show-run) report=() ;; esac
+        done
+        swarmsim "$COMMAND" "${report[@]}" "${arguments[@]}"

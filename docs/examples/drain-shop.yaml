@@ -1,9 +1,8 @@
-# The volume of db-0 is in zone b, where w2 is the only node.
+# The disruption budget of payments allows no eviction, so the drain of w2 fails until it is loosened.
 scenario: 1
 name: drain-shop
 cluster: {from: shop.cluster}
 steps:
-  - {at: 30s, kubectl: drain w2 --ignore-daemonsets}
-  - {at: 2m, kubectl: get pod db-0, shows: Pending}
-  - {at: 2m10s, kubectl: uncordon w2}
-  - {at: 3m, kubectl: get pod db-0, shows: Running}
+  - {at: 30s, kubectl: drain w2 --ignore-daemonsets --timeout 30s, refused: disruption budget}
+  - {at: 2m, kubectl: "patch pdb/payments -n shop -p '{\"spec\":{\"minAvailable\":1}}'"}
+  - {at: 2m10s, kubectl: drain w2 --ignore-daemonsets, shows: drained}

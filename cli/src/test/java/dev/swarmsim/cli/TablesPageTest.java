@@ -34,9 +34,9 @@ final class TablesPageTest {
 
   @Test
   void rulesOfCheckAreThoseOfTheCode() throws IOException {
-    described("check", "SwarmRule", ids(SwarmRule.values()));
-    described("check", "KubeAuditRule", ids(KubeAuditRule.values()));
-    described("check", "HarmRule", ids(HarmRule.values()));
+    rules("SwarmRule", SwarmRule.values());
+    rules("KubeAuditRule", KubeAuditRule.values());
+    rules("HarmRule", HarmRule.values());
   }
 
   @Test
@@ -146,8 +146,15 @@ final class TablesPageTest {
     assertFalse(generated.contains(UNDESCRIBED), file + " has a row without a description");
   }
 
-  private static Stream<String> ids(AuditRule[] rules) {
-    return Stream.of(rules).map(rule -> code(rule.id()));
+  /** Generates the name and the description of each rule, and keeps the rest of its old row. */
+  private static void rules(String source, AuditRule[] rules) throws IOException {
+    table("check", source, old -> Stream.of(rules).map(rule -> ruleRow(rule, old)));
+  }
+
+  private static String ruleRow(AuditRule rule, String oldRows) {
+    String start = "| " + code(rule.id()) + " | ";
+    Matcher old = Pattern.compile(Pattern.quote(start) + "[^|]*(\\|.*\n)").matcher(oldRows);
+    return start + rule.description() + " " + (old.find() ? old.group(1) : "|" + UNDESCRIBED);
   }
 
   private static Stream<?> items(String constant) {

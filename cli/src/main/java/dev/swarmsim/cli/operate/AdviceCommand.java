@@ -1,5 +1,8 @@
 package dev.swarmsim.cli.operate;
 
+import dev.swarmsim.cli.ci.Checkout;
+import dev.swarmsim.cli.ci.CiResult;
+import dev.swarmsim.cli.ci.GitHubAnnotations;
 import dev.swarmsim.cli.command.CliCommand;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.ExitCode;
@@ -8,7 +11,6 @@ import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.command.Version;
 import dev.swarmsim.cli.input.ScenarioLoader;
 import dev.swarmsim.cli.output.ReportSink;
-import dev.swarmsim.cli.report.CheckResults;
 import dev.swarmsim.cli.report.LogCondenser;
 import dev.swarmsim.cli.report.LogPrinter;
 import dev.swarmsim.cli.text.JsonOutput;
@@ -32,13 +34,13 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.swarm.advisor.SwarmAdvisor;
 import dev.swarmsim.simulator.swarm.rehearsal.Rehearsal;
+import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -97,6 +99,9 @@ abstract class AdviceCommand extends CliCommand {
   private final CliContext context;
   private final Set<String> notes = new LinkedHashSet<>();
 
+  /** The file that was examined, with the first of its notes, which has the date of the import. */
+  private String origin = "";
+
   /** Cancels a run that was opened ahead and is not needed. */
   private volatile boolean ended;
 
@@ -118,9 +123,9 @@ abstract class AdviceCommand extends CliCommand {
     return false;
   }
 
-  /** Returns the findings in the JSON output; empty for a command that has none. */
-  Optional<CheckResults> results(Map<String, Object> json) {
-    return Optional.empty();
+  /** Returns whether the command has findings for a build server. */
+  boolean hasFindings() {
+    return false;
   }
 
   @Override
@@ -133,7 +138,7 @@ abstract class AdviceCommand extends CliCommand {
     require(
         !showRun || output.isText(),
         "--show-run prints text; for a page of the run, use --save-run and the command report");
-    output.requireWritable(results(Map.of()).isPresent());
+    output.requireWritable(hasFindings());
     saveRun.ifPresent(ReportSink::requireWritable);
     try {
       return advise();
@@ -181,7 +186,9 @@ abstract class AdviceCommand extends CliCommand {
         new ScenarioLoader(simulator.reader(), this::printError).readOfAnySize(file);
     saveRun.ifPresent(any -> ScenarioLoader.requireRecordable(scenario));
     scenario.orchestrator().require(needs().orElseThrow(), parsed.name());
-    notes.addAll(Advisors.of(scenario.orchestrator()).notes(scenario));
+    List<String> ofFile = Advisors.of(scenario.orchestrator()).notes(scenario);
+    notes.addAll(ofFile);
+    origin = file.getFileName() + (ofFile.isEmpty() ? "" : ". " + ofFile.getFirst());
     allNotes |= Advisors.of(scenario.orchestrator()).repeatsNotes();
     return seeded(scenario);
   }
@@ -260,14 +267,17 @@ abstract class AdviceCommand extends CliCommand {
 
   /** Writes the advice as the options request. */
   final void present(Advice advice) {
+    present(advice, Optional.empty());
+  }
+
+  /** Writes the advice, or its result for build servers. */
+  final void present(Advice advice, Optional<CiResult> result) {
     require(
         advice.run().isPresent() || (!showRun && saveRun.isEmpty()),
         "there is no run behind this result to show or save");
     saveRun.ifPresent(
         file -> ReportSink.writePrivate(file, ScenarioWriter.write(advice.run().orElseThrow())));
-    JsonObject fields = json(advice);
-    advice.data().forEach(fields::put);
-    Optional<CheckResults> results = results(fields.build());
+
     output
         .write(
             this,
@@ -277,19 +287,30 @@ abstract class AdviceCommand extends CliCommand {
               if (showRun) {
                 printRun(advice.run().orElseThrow(), paint, sink);
               } else {
-                results
-                    .flatMap(output::forBuildServer)
+                result
+                    .flatMap(found -> output.forBuildServer(found, Checkout.of(context)))
                     .map(List::of)
-                    .orElseGet(() -> output.render(advice, footer(advice), json(advice), paint))
+                    .orElseGet(
+                        () -> output.render(advice, origin, footer(advice), json(advice), paint))
                     .forEach(sink::line);
               }
             })
         .ifPresent(this::print);
-    if ("true".equals(context.environment().get("GITHUB_ACTIONS"))) {
-      results.ifPresent(
-          found ->
-              found.annotations().forEach(line -> printAnnotation(line, output.printsDocument())));
+    if (result.isEmpty()) {
+      return;
     }
+    GitHubAnnotations.print(result.get(), this, context, output.printsDocument());
+    long unplaced = result.get().alerts().stream().filter(one -> one.place().isEmpty()).count();
+    if (output.isSarif() && unplaced > 0) {
+      printError(
+          "warning: no file is known for %s, and GitHub rejects such SARIF; save the input as one file in the repository, and check that file"
+              .formatted(Prose.count(unplaced, "finding")));
+    }
+  }
+
+  /** Returns the sentences of the footer. */
+  final List<String> notes() {
+    return List.copyOf(notes);
   }
 
   /** Returns whether the advice is written as a web page. */

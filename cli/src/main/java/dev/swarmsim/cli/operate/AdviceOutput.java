@@ -1,5 +1,9 @@
 package dev.swarmsim.cli.operate;
 
+import dev.swarmsim.cli.ci.Checkout;
+import dev.swarmsim.cli.ci.CiResult;
+import dev.swarmsim.cli.ci.JUnitXml;
+import dev.swarmsim.cli.ci.SarifLog;
 import dev.swarmsim.cli.command.CliCommand;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.Version;
@@ -7,7 +11,6 @@ import dev.swarmsim.cli.operate.advice.AdviceMarkdown;
 import dev.swarmsim.cli.operate.advice.AdvicePage;
 import dev.swarmsim.cli.operate.advice.AdviceText;
 import dev.swarmsim.cli.output.ReportSink;
-import dev.swarmsim.cli.report.CheckResults;
 import dev.swarmsim.cli.text.IoErrorText;
 import dev.swarmsim.cli.text.JsonOutput;
 import dev.swarmsim.cli.text.Paint;
@@ -56,16 +59,20 @@ final class AdviceOutput {
   }
 
   /** Returns the document for a build server, if one is requested. */
-  Optional<String> forBuildServer(CheckResults results) {
+  Optional<String> forBuildServer(CiResult result, Checkout checkout) {
     return switch (format()) {
-      case SARIF -> Optional.of(results.sarif(Version.ofBuild()));
-      case JUNIT -> Optional.of(results.junit());
+      case SARIF -> Optional.of(SarifLog.text(result, Version.build(), checkout));
+      case JUNIT -> Optional.of(JUnitXml.text(result, Version.build(), checkout));
       default -> Optional.empty();
     };
   }
 
   boolean isText() {
     return format() == Format.TEXT;
+  }
+
+  boolean isSarif() {
+    return format() == Format.SARIF;
   }
 
   boolean isPage() {
@@ -112,13 +119,15 @@ final class AdviceOutput {
   /**
    * Returns the lines of advice in the requested format.
    *
+   * @param origin the line below the title of a page
    * @param json the JSON fields that precede those of the advice
    */
-  List<String> render(Advice advice, List<Block> footer, JsonObject json, Paint paint) {
+  List<String> render(
+      Advice advice, String origin, List<Block> footer, JsonObject json, Paint paint) {
     return switch (format()) {
       case TEXT -> AdviceText.lines(advice, footer, paint);
       case MARKDOWN -> AdviceMarkdown.lines(advice, footer);
-      case HTML -> List.of(AdvicePage.html(advice, footer));
+      case HTML -> List.of(AdvicePage.html(advice, origin, footer));
       case SARIF, JUNIT -> throw new IllegalStateException("only findings have this format");
       case JSON -> {
         advice.data().forEach(json::put);

@@ -1,5 +1,6 @@
 package dev.swarmsim.cli.operate;
 
+import dev.swarmsim.cli.ci.CiResult;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.Simulator;
@@ -12,6 +13,7 @@ import dev.swarmsim.simulator.assumption.AssumptionBlocks;
 import dev.swarmsim.simulator.assumption.Settlement;
 import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.audit.AssumptionFile;
+import dev.swarmsim.simulator.audit.ReportedFinding;
 import dev.swarmsim.simulator.scenario.FileLimit;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.io.IOException;
@@ -55,8 +57,12 @@ abstract class AssumingCommand extends AdviceCommand {
               + ", if it exists).")
   private List<Path> files = new ArrayList<>();
 
-  /** The advice on a question, with its exit code. */
-  record Ruling(Advice advice, int exitCode) {
+  /** The advice on a question, with its exit code, and the findings of {@code check}. */
+  record Ruling(Advice advice, int exitCode, List<ReportedFinding> findings) {
+    Ruling(Advice advice, int exitCode) {
+      this(advice, exitCode, List.of());
+    }
+
     /** A harm that depends on nothing unknown outweighs what is undecided. */
     static Ruling of(Advice advice, boolean harmful, int harmCode) {
       return new Ruling(
@@ -69,6 +75,12 @@ abstract class AssumingCommand extends AdviceCommand {
 
   AssumingCommand(Simulator simulator, CliContext context) {
     super(simulator, context);
+  }
+
+  /** Returns the result for build servers; empty for a command that has no findings. */
+  Optional<CiResult> forCi(
+      List<ReportedFinding> findings, Settlement settlement, List<String> remarks) {
+    return Optional.empty();
   }
 
   /** Reads the user's lines for a cluster, or for the default one. */
@@ -116,12 +128,16 @@ abstract class AssumingCommand extends AdviceCommand {
               settlement.lines(),
               Optional.of("As shown above, since these lines would not change the copy."));
     }
-    present(
+    Advice advice =
         AssumptionBlocks.addTo(
             ruling.advice(),
             assumptions,
             settlement,
-            files.isEmpty() ? DEFAULT_FILE : files.getFirst().toString()));
+            files.isEmpty() ? DEFAULT_FILE : files.getFirst().toString());
+    var remarks = new ArrayList<>(List.of(advice.verdict()));
+    remarks.addAll(assumptions.used().keySet());
+    remarks.addAll(notes());
+    present(advice, forCi(ruling.findings(), settlement, remarks));
     return ruling.exitCode();
   }
 }

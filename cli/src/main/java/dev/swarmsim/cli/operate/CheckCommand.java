@@ -1,22 +1,26 @@
 package dev.swarmsim.cli.operate;
 
+import dev.swarmsim.cli.ci.Checkout;
+import dev.swarmsim.cli.ci.CiResult;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.Simulator;
-import dev.swarmsim.cli.report.CheckResults;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.advisor.Advisor;
+import dev.swarmsim.simulator.assumption.Settlement;
 import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.audit.AssumptionFile;
 import dev.swarmsim.simulator.audit.AuditReport;
 import dev.swarmsim.simulator.audit.AuditedCopy;
 import dev.swarmsim.simulator.audit.Auditor;
 import dev.swarmsim.simulator.audit.FindingPattern;
+import dev.swarmsim.simulator.audit.ReportedFinding;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.kube.advisor.KubeAdvisor;
 import dev.swarmsim.simulator.kube.audit.ManifestCheck;
+import dev.swarmsim.simulator.kube.imported.ManifestSet;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import dev.swarmsim.simulator.plan.Forecast;
 import dev.swarmsim.simulator.plan.Plan;
@@ -29,11 +33,9 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -42,7 +44,7 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
     header = "Reports what will hurt your swarm or cluster, with fixes.",
     description = {
-      "Plays everyday events on a simulated copy, names what they harm, and tries fixes.",
+      "Simulates everyday events on a copy, names what they harm, and tries fixes.",
       "Exit codes: 0 no findings, 6 undecided, 8 -c or -f would be rejected, 9 findings."
     },
     footer = {
@@ -114,10 +116,13 @@ public final class CheckCommand extends AssumingCommand {
 
   @Option(
       names = "--all",
-      description = "Play every event, and run and print every finding and row.")
+      description = "Simulate every event, and run and print every finding and row.")
   private boolean all;
 
   private final CliContext context;
+
+  /** The manifests, by the name of their file. */
+  private Map<String, String> texts = Map.of();
 
   public CheckCommand(Simulator simulator, CliContext context) {
     super(simulator, context);
@@ -155,14 +160,14 @@ public final class CheckCommand extends AssumingCommand {
                   lines.waivers(),
                   all),
               threads);
-      Map<String, String> texts = ManifestInput.read(manifests, recursive, context, this::protect);
+      texts = ManifestInput.read(manifests, recursive, context, this::protect);
       return decide(
           lines,
           scenario.filter(AdviceCommand::isLarge).isPresent(),
           assumptions ->
               manifests.isEmpty()
                   ? check(advisor, scenario.orElseThrow(), assumptions, auditor)
-                  : new OfManifests().check(scenario, texts, assumptions, auditor));
+                  : new OfManifests().check(scenario, assumptions, auditor));
     }
   }
 
@@ -172,31 +177,30 @@ public final class CheckCommand extends AssumingCommand {
   }
 
   @Override
-  Optional<CheckResults> results(Map<String, Object> json) {
-    String subject =
-        Stream.of(composeFiles, manifests, cluster.stream().toList())
-            .flatMap(List::stream)
-            .map(Object::toString)
-            .filter(file -> !file.equals("-"))
-            .findFirst()
-            .orElse(ManifestInput.STANDARD_INPUT);
+  boolean hasFindings() {
+    return true;
+  }
+
+  @Override
+  Optional<CiResult> forCi(
+      List<ReportedFinding> findings, Settlement settlement, List<String> remarks) {
+    var inputs = new ArrayList<>(composeFiles);
+    inputs.addAll(texts.keySet());
+    if (inputs.isEmpty()) {
+      inputs.add(cluster.orElseThrow().toString());
+    }
+    Optional<String> template =
+        texts.isEmpty() ? Optional.empty() : ManifestSet.templateOfOnlyChart(texts.values());
     return Optional.of(
-        new CheckResults(
-            json,
-            subject,
-            severity ->
-                Severity.valueOf(severity.toUpperCase(Locale.ROOT)).compareTo(failOn) <= 0));
+        new CheckResults(Checkout.of(context), failOn, inputs, template)
+            .of(findings, settlement, remarks));
   }
 
   /** Apart from the command, whose methods picocli inspects at each start, also for a swarm. */
   private final class OfManifests {
     private final KubeAdvisor advisor = new KubeAdvisor();
 
-    Ruling check(
-        Optional<ScenarioSpec> scenario,
-        Map<String, String> texts,
-        UserAssumptions assumptions,
-        Auditor auditor) {
+    Ruling check(Optional<ScenarioSpec> scenario, UserAssumptions assumptions, Auditor auditor) {
       String title = "What will hurt after kubectl apply?";
       ManifestCheck applied;
       try {
@@ -217,7 +221,8 @@ public final class CheckCommand extends AssumingCommand {
                 errors.stream().<Block>map(line -> new Block.Paragraph(Tone.BAD, line)).toList(),
                 Map.of("errors", errors),
                 Optional.empty()),
-            ExitCode.BLOCKED);
+            ExitCode.BLOCKED,
+            rejected.errors());
       }
       applied.notes().forEach(CheckCommand.this::note);
       return report(
@@ -261,7 +266,12 @@ public final class CheckCommand extends AssumingCommand {
     inputs.forEach(this::protect);
     String title = "What will hurt after docker " + StepWords.join(words) + "?";
     if (plan.error().isPresent()) {
-      return new Ruling(PlanAdvice.of(title, Forecast.of(List.of(plan))), ExitCode.BLOCKED);
+      return new Ruling(
+          PlanAdvice.of(title, Forecast.of(List.of(plan))),
+          ExitCode.BLOCKED,
+          plan.errors().stream()
+              .map(error -> ReportedFinding.rejection(Optional.empty(), error))
+              .toList());
     }
     return report(
         advisor,
@@ -277,7 +287,8 @@ public final class CheckCommand extends AssumingCommand {
             : report.advice(title, this::shows),
         report.hasFinding(failOn)
             ? ExitCode.AT_RISK
-            : report.isUndecided(failOn) ? ExitCode.UNDECIDED : ExitCode.SUCCESS);
+            : report.isUndecided(failOn) ? ExitCode.UNDECIDED : ExitCode.SUCCESS,
+        report.reported());
   }
 
   /** Returns the shell command that shows the run of a finding. */

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 
 /** Finds the forced updates that spread tasks evenly again. */
 @picocli.CommandLine.Command(
-    header = "Finds the updates that spread tasks again, and what each costs.",
+    header = "Finds the updates that spread a swarm's tasks again (Swarm only).",
     description = {
       "Swarm moves no task to a node that returns; docker service update --force does.",
       "Exit codes: 0 nothing to do, 7 updates would help, 8 no quorum."

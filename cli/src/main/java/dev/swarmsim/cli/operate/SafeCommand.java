@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 
 /** Checks whether a node can be demoted, drained, rebooted or removed. */
 @picocli.CommandLine.Command(
-    header = "Checks if it is safe to demote, drain, reboot or remove a node.",
+    header = "Tries to demote, drain, reboot and remove one node.",
     description = {
       "Tries each operation on a simulated copy of the swarm or cluster.",
       "Exit codes: 0 safe, perhaps with caution, 6 undecided, 9  unsafe."

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 
 /** Shows what each failure of nodes or zones would do. */
 @picocli.CommandLine.Command(
-    header = "Shows which failures of nodes and zones would hurt.",
+    header = "Shows what the loss of each node and each zone would cost.",
     description = {
       "Computes every failure with the scheduler, and verifies some by full runs.",
       "Exit codes: 0 no lasting harm, 6 undecided, 9 a failure does lasting harm."

@@ -78,7 +78,7 @@ public final class SwarmDiffCommand extends CliCommand {
             this,
             context,
             advice,
-            (sink, paint) -> output.render(advice, List.of(), json, paint).forEach(sink::line))
+            (sink, paint) -> output.render(advice, "", List.of(), json, paint).forEach(sink::line))
         .ifPresent(this::print);
     return AssumingCommand.Ruling.of(advice, drift.hasChanges(), ExitCode.CHANGES).exitCode();
   }

@@ -1,5 +1,8 @@
 package dev.swarmsim.cli.report;
 
+import dev.swarmsim.cli.ci.CiCase;
+import dev.swarmsim.cli.ci.CiResult;
+import dev.swarmsim.cli.ci.FileLine;
 import dev.swarmsim.cli.text.JsonOutput;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.campaign.CampaignStopReason;
@@ -12,7 +15,6 @@ import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.JsonObject;
-import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -21,11 +23,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import javax.xml.stream.XMLOutputFactory;
-import javax.xml.stream.XMLStreamException;
 
 /**
- * Formats the results of a campaign as text, JSON, JUnit XML or GitHub annotations.
+ * Formats the results of a campaign as text, as JSON, or for build servers.
  *
  * @param tally all runs, including saved runs of earlier invocations
  * @param invocation the runs of this invocation
@@ -188,21 +188,6 @@ public record CampaignReport(
     return reason.isEmpty() ? "" : " (" + reason + ")";
   }
 
-  /** Returns one GitHub Actions annotation for each kind of failure. */
-  public List<String> annotations() {
-    return tally.groups().stream()
-        .map(
-            group ->
-                GitHubAnnotations.error(
-                    file.apply(group.quickest()),
-                    1,
-                    group.signature() + reasonOf(group),
-                    group.quickest().failure().map(Failure::text).orElse("")
-                        + "\nrepeat with: "
-                        + repeat.apply(group.quickest())))
-        .toList();
-  }
-
   /** Returns the report as JSON, without a trailing line feed. */
   public String json(Build build) {
     var json = JsonOutput.by(build).put("runs", tally.runs());
@@ -261,68 +246,36 @@ public record CampaignReport(
         .build();
   }
 
-  /** Returns JUnit XML with one test case per kind of failure and one for the whole campaign. */
-  public String junit(Build build) {
-    var text = new StringWriter();
-    try {
-      var out = new IndentedXml(XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(text));
-      out.declaration();
-      out.open("testsuites", "name", "swarmsim " + build.version());
-      List<CampaignTotals.Group> groups = tally.groups();
-      String seconds = format("%.3f", invocation.wallNanos() / NANOS);
-      out.open(
-          "testsuite",
-          "name",
-          "campaign",
-          "tests",
-          Integer.toString(groups.size() + 1),
-          "failures",
-          Integer.toString(groups.size()),
-          "errors",
-          gaps.isEmpty() ? "0" : "1",
-          "skipped",
-          "0",
-          "time",
-          seconds);
-      out.open("properties");
-      out.empty("property", "name", "commit", "value", build.commit());
-      out.close();
-      out.open(
-          "testcase",
-          "name",
-          format("%d runs", tally.runs()),
-          "classname",
-          "campaign",
-          "time",
-          seconds);
-      if (!gaps.isEmpty()) {
-        out.text("error", "shards are missing or unfinished", String.join("\n", gapLines()));
-      }
-      out.close();
-      for (CampaignTotals.Group group : groups) {
-        RunRecord run = group.quickest();
-        out.open(
-            "testcase",
-            "name",
-            group.signature() + reasonOf(group),
-            "classname",
-            run.scenario(),
-            "file",
-            file.apply(run),
-            "time",
-            "0");
-        out.text(
-            "failure",
-            format("%d runs", group.runs()),
-            run.failure().map(Failure::text).orElse("") + "\nrepeat with: " + repeat.apply(run));
-        out.close();
-      }
-      out.close();
-      out.close();
-      out.end();
-    } catch (XMLStreamException impossible) {
-      throw new IllegalStateException("cannot write XML into memory", impossible);
+  /** Returns one test case for the whole campaign, and one for each kind of failure. */
+  public CiResult forCi(Build build) {
+    var cases = new ArrayList<CiCase>();
+    CiCase whole =
+        CiCase.of(
+            format("%d runs", tally.runs()), "campaign", Optional.empty(), invocation.wallNanos());
+    String missing = String.join("\n", gapLines());
+    cases.add(
+        gaps.isEmpty()
+            ? whole
+            : whole
+                .ended(CiCase.Status.ERROR, "shards are missing or unfinished", missing)
+                .alerting(missing));
+    for (CampaignTotals.Group group : tally.groups()) {
+      RunRecord run = group.quickest();
+      String text =
+          run.failure().map(Failure::text).orElse("") + "\nrepeat with: " + repeat.apply(run);
+      cases.add(
+          CiCase.of(
+                  group.signature() + reasonOf(group),
+                  run.scenario(),
+                  FileLine.of(file.apply(run), 0),
+                  0)
+              .ended(CiCase.Status.FAILED, format("%d runs", group.runs()), text)
+              .alerting(text));
     }
-    return text.toString();
+    List<Map.Entry<String, String>> properties = List.of(Map.entry("commit", build.commit()));
+    return new CiResult(
+        List.of(
+            new CiResult.Suite(
+                "campaign", Optional.empty(), invocation.wallNanos(), properties, cases)));
   }
 }

@@ -1,5 +1,7 @@
 package dev.swarmsim.cli.report;
 
+import dev.swarmsim.cli.ci.Checkout;
+import dev.swarmsim.cli.ci.JUnitXml;
 import dev.swarmsim.simulator.stored.Build;
 import java.util.List;
 
@@ -13,10 +15,11 @@ public final class MachineReport {
    * @param format JSON or JUnit XML
    * @param build the build that ran them
    */
-  public static String text(ReportFormat format, List<Outcome> outcomes, Build build) {
+  public static String text(
+      ReportFormat format, List<Outcome> outcomes, Build build, Checkout checkout) {
     return switch (format) {
       case JSON -> JsonReport.text(outcomes, build);
-      case JUNIT -> JUnitReport.text(outcomes, build);
+      case JUNIT -> JUnitXml.text(RunResults.of(outcomes, build), build, checkout);
       case TEXT -> throw new IllegalArgumentException("use TextReport for text output");
     };
   }

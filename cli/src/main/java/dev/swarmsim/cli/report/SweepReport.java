@@ -1,5 +1,8 @@
 package dev.swarmsim.cli.report;
 
+import dev.swarmsim.cli.ci.CiCase;
+import dev.swarmsim.cli.ci.CiResult;
+import dev.swarmsim.cli.ci.FileLine;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.text.InertText;
 import dev.swarmsim.cli.text.JsonOutput;
@@ -7,18 +10,15 @@ import dev.swarmsim.server.sweep.SweepResult;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.JsonObject;
-import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
-import javax.xml.stream.XMLOutputFactory;
-import javax.xml.stream.XMLStreamException;
 
 /**
- * Formats the result of a sweep as text, JSON, JUnit XML or GitHub annotations.
+ * Formats the result of a sweep as text, as JSON, or for build servers.
  *
  * @param repeat the command that repeats a trial of a given name
  */
@@ -61,82 +61,30 @@ public record SweepReport(
   }
 
   /**
-   * Returns JUnit XML with one test case for each finding and one for the whole sweep. What is
-   * undecided is an error.
+   * Returns one test case for the whole sweep, and one for each finding. What is undecided is an
+   * error.
    */
-  public String junit(Build build) {
-    var text = new StringWriter();
-    String seconds = String.format(Locale.ROOT, "%.3f", wallNanos / 1e9);
-    try {
-      var out = new IndentedXml(XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(text));
-      out.declaration();
-      out.open("testsuites", "name", "swarmsim " + build.version());
-      out.open(
-          "testsuite",
-          "name",
-          "sweep",
-          "tests",
-          Integer.toString(findings().size() + 1),
-          "failures",
-          Integer.toString(result.failures().size()),
-          "errors",
-          Integer.toString(result.undecided().size() + Math.min(1, result.notRun())),
-          "skipped",
-          "0",
-          "time",
-          seconds);
-      out.open(
-          "testcase",
-          "name",
-          Prose.count(result.planned(), "trial"),
-          "classname",
-          "sweep",
-          "time",
-          seconds);
-      if (result.notRun() > 0) {
-        out.text(
-            "error",
-            "the sweep is unfinished",
-            Prose.count(result.notRun(), "trial") + " did not run");
-      }
-      out.close();
-      for (SweepResult.Finding finding : findings()) {
-        out.open(
-            "testcase",
-            "name",
-            finding.sentence(),
-            "classname",
-            "sweep",
-            "file",
-            file,
-            "time",
-            "0");
-        out.text(
-            result.failures().contains(finding) ? "failure" : "error",
-            Prose.count(finding.trials().size(), "trial"),
-            details(finding));
-        out.close();
-      }
-      out.close();
-      out.close();
-      out.end();
-    } catch (XMLStreamException impossible) {
-      throw new IllegalStateException("cannot write XML into memory", impossible);
-    }
-    return text.toString();
+  public CiResult forCi() {
+    var cases = new ArrayList<CiCase>();
+    CiCase whole =
+        CiCase.of(Prose.count(result.planned(), "trial"), "sweep", Optional.empty(), wallNanos);
+    String missing = Prose.count(result.notRun(), "trial") + " did not run";
+    cases.add(
+        result.notRun() == 0
+            ? whole
+            : whole
+                .ended(CiCase.Status.ERROR, "the sweep is unfinished", missing)
+                .alerting(missing));
+    result.failures().forEach(finding -> cases.add(caseOf(finding, CiCase.Status.FAILED)));
+    result.undecided().forEach(finding -> cases.add(caseOf(finding, CiCase.Status.ERROR)));
+    return new CiResult(
+        List.of(new CiResult.Suite("sweep", Optional.empty(), wallNanos, List.of(), cases)));
   }
 
-  public List<String> annotations() {
-    return findings().stream()
-        .map(finding -> GitHubAnnotations.error(file, 1, finding.sentence(), details(finding)))
-        .toList();
-  }
-
-  private List<SweepResult.Finding> findings() {
-    return Stream.concat(result.failures().stream(), result.undecided().stream()).toList();
-  }
-
-  private String details(SweepResult.Finding finding) {
-    return String.join("\n", finding.details(repeat));
+  private CiCase caseOf(SweepResult.Finding finding, CiCase.Status status) {
+    String details = String.join("\n", finding.details(repeat));
+    return CiCase.of(finding.sentence(), "sweep", FileLine.of(file, 0), 0)
+        .ended(status, Prose.count(finding.trials().size(), "trial"), details)
+        .alerting(details);
   }
 }

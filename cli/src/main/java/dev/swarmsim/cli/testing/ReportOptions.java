@@ -1,11 +1,12 @@
 package dev.swarmsim.cli.testing;
 
+import dev.swarmsim.cli.ci.CiResult;
+import dev.swarmsim.cli.ci.GitHubAnnotations;
 import dev.swarmsim.cli.command.CliCommand;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.output.ReportSink;
 import dev.swarmsim.cli.report.ReportFormat;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -37,10 +38,7 @@ public final class ReportOptions {
   }
 
   /** Prints annotations if the command runs under GitHub Actions. */
-  public void annotate(List<String> annotations, CliCommand command, CliContext context) {
-    if ("true".equals(context.environment().get("GITHUB_ACTIONS"))) {
-      // GitHub reads both streams, and JSON or XML must be alone on standard output.
-      annotations.forEach(line -> command.printAnnotation(line, format() != ReportFormat.TEXT));
-    }
+  public void annotate(CiResult result, CliCommand command, CliContext context) {
+    GitHubAnnotations.print(result, command, context, format() != ReportFormat.TEXT);
   }
 }

@@ -5,10 +5,11 @@ import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.cli.command.UserErrorException;
+import dev.swarmsim.cli.command.Version;
 import dev.swarmsim.cli.input.ScenarioLoader;
-import dev.swarmsim.cli.report.GitHubAnnotations;
 import dev.swarmsim.cli.report.Outcome;
 import dev.swarmsim.cli.report.ReportFormat;
+import dev.swarmsim.cli.report.RunResults;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import java.nio.file.Path;
@@ -116,7 +117,7 @@ public final class RunCommand extends CliCommand {
             case JSON, JUNIT -> batch.report(files, reporting.format(), sink::line);
           };
       sink.commit();
-      reporting.annotate(GitHubAnnotations.of(outcomes), this, context);
+      reporting.annotate(RunResults.of(outcomes, Version.build()), this, context);
       return exitCode(outcomes);
     }
   }

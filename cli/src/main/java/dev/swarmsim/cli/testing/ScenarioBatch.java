@@ -1,5 +1,6 @@
 package dev.swarmsim.cli.testing;
 
+import dev.swarmsim.cli.ci.Checkout;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.cli.command.Version;
@@ -134,7 +135,7 @@ final class ScenarioBatch {
         break;
       }
     }
-    lines.accept(MachineReport.text(format, outcomes, Version.build()));
+    lines.accept(MachineReport.text(format, outcomes, Version.build(), Checkout.of(context)));
     return outcomes;
   }
 

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 
 /** Checks scenario files for errors without running them. */
 @picocli.CommandLine.Command(
-    header = "Checks scenario files for errors without running them.",
+    header = "Finds errors in scenario files without running them.",
     footer = {"  swarmsim validate scenarios/quorum-loss.yaml", "  swarmsim validate scenarios/"})
 public final class ValidateCommand extends CliCommand {
   @Parameters(

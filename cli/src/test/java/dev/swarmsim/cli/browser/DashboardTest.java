@@ -76,6 +76,7 @@ class DashboardTest {
               "logs.hidden && invitation.hidden && document.documentElement.scrollWidth <= "
                   + screen.width()));
       browser.click("[data-workload]");
+      browser.click(".workload-panel summary");
       browser.awaitText(".workload-panel pre", "evicted at about");
       for (boolean dark : List.of(true, false)) {
         browser.dark(dark);
@@ -110,6 +111,7 @@ class DashboardTest {
       page.pass(1, 2);
       page.browser.awaitText("[data-workload='a/tied']", "no node fits");
       page.browser.click("[data-workload='a/tied']");
+      page.browser.click(".workload-panel summary");
       page.browser.awaitText(".workload-panel pre", "waiting does not help");
       for (long seconds : List.of(130L, 330L)) {
         page.pass(1, seconds);
@@ -179,7 +181,8 @@ class DashboardTest {
       assertEquals(List.of("team-0/app-1", "team-1/app-1", "team-2/app-1"), browser.eval(ROWS));
       Stream.of("ArrowDown", "ArrowDown", "Enter").forEach(browser::press);
       browser.awaitText(".workload-panel", "team-1/app-1 has 6 of 6 pods ready.");
-      browser.awaitText(".workload-panel pre", "app-1");
+      browser.awaitText(".workload-panel p", "Its ready pods run on ");
+      assertEquals("", browser.eval("document.querySelector('.workload-panel pre').textContent"));
       assertEquals(
           6L, browser.eval("document.querySelectorAll('.tile .square:not(.dimmed)').length"));
       Stream.of("Tab", "Tab", "Tab", "Enter").forEach(browser::press);
@@ -244,6 +247,7 @@ class DashboardTest {
     try (Browser browser = Browser.open(report.toUri().toString(), Browser.WIDE)) {
       browser.awaitText(HEADLINE, "Zone b has no power: 1 service has too few tasks.");
       browser.click("[data-workload=web]");
+      browser.click(".workload-panel summary");
       browser.awaitText(".workload-panel pre", "assigned to w");
       assertEquals(List.of(), browser.accessibilityFindings());
       assertEquals(List.of(), browser.problems());

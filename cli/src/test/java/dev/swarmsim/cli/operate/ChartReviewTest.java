@@ -3,11 +3,15 @@ package dev.swarmsim.cli.operate;
 import static dev.swarmsim.cli.operate.ImportFixtures.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.swarmsim.cli.TestTerminal;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.text.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +45,7 @@ class ChartReviewTest {
     var result =
         ImportFixtures.shell(home)
             .with("GITHUB_ACTIONS", "true")
+            .with("GITHUB_WORKSPACE", home.toString())
             .typing(manifests)
             .type(
                 Stream.concat(Stream.of("check", "-f", "-"), Stream.of(options))
@@ -58,33 +63,65 @@ class ChartReviewTest {
     assertContains("   spec:\n  -  replicas: 1\n  +  replicas: 2\n", report);
     assertContains("- name: web\n  +        readinessProbe:", report);
     assertContains("ask for: pool=gpu, 32 cpu, 2 example.org/gpu.", report);
-    assertContains(
-        "\n::error file=shop/templates/web.yaml,line=1,title=single-replica%3Adefault/web::",
-        report);
+    assertContains("\n::warning title=single-replica%3Adefault/web (medium)::", report);
+  }
+
+  private Tree sarif(int exitCode, String manifests) throws IOException {
+    Path file = Files.writeString(home.resolve("all of it.yaml"), manifests);
+    var result =
+        ImportFixtures.shell(home)
+            .with("GITHUB_WORKSPACE", home.toString())
+            .type("check", "-f", file.toString(), "--format", "sarif");
+    assertEquals(exitCode, result.exitCode(), result.err());
+    assertEquals("", result.err());
+    return ((Tree) Tree.fromJson(Json.parseWhole(result.out()))).trees("runs").getFirst();
+  }
+
+  private static String summary(Tree result) {
+    Tree at = result.trees("locations").getFirst().tree("physicalLocation");
+    return String.join(
+        " ",
+        result.text("ruleId"),
+        result.text("level"),
+        result.text("properties.severity"),
+        at.text("artifactLocation.uri") + ":" + at.number("region.startLine"));
   }
 
   @Test
-  void sarifHasTheLineOfTheObject() {
-    var log =
-        (Tree)
-            Tree.fromJson(
-                Json.parseWhole(
-                    check(
-                            0,
-                            CHART.replace("Source", ""),
-                            "--format",
-                            "sarif",
-                            "--only",
-                            "no-health-check",
-                            "--fail-on",
-                            "high")
-                        .out()));
+  void sarifGivesEachFindingItsPlaceSeverityAndIdentity() throws IOException {
+    Tree run = sarif(9, CHART);
 
-    Tree result = log.trees("runs").getFirst().trees("results").getFirst();
-
-    assertEquals("no-health-check warning", result.text("ruleId") + " " + result.text("level"));
+    List<Tree> results = run.trees("results");
     assertEquals(
-        7, result.trees("locations").getFirst().number("physicalLocation.region.startLine"));
+        List.of(
+            "single-replica warning medium all%20of%20it.yaml:7",
+            "no-health-check note low all%20of%20it.yaml:7"),
+        results.stream().map(ChartReviewTest::summary).toList());
+    String identity = "partialFingerprints.primaryLocationLineHash";
+    assertNotEquals(results.get(0).text(identity), results.get(1).text(identity));
+    assertEquals(
+        results.get(0).text(identity),
+        sarif(9, "\n\n" + CHART).trees("results").getFirst().text(identity));
+    Tree rule = run.trees("tool.driver.rules").getLast();
+    assertEquals("A workload behind a service has no probe.", rule.text("shortDescription.text"));
+    assertContains("do not count", rule.text("fullDescription.text"));
+    assertContains("--waive", rule.text("help.text"));
+  }
+
+  @Test
+  void sarifPointsToARejectedObjectAndDoublesItsBraces() throws IOException {
+    Tree result = sarif(8, CHART.replace("replicas:", "'{x}':")).trees("results").getFirst();
+
+    assertEquals("rejected error critical all%20of%20it.yaml:7", summary(result));
+    assertContains("spec.{{x}}", result.text("message.text"));
+  }
+
+  @Test
+  void sarifWithoutAFileComesWithAWarning() {
+    var result = check(9, CHART, "--format", "sarif");
+
+    assertFalse(result.out().contains("locations"));
+    assertContains("no file is known for 2 findings", result.err());
   }
 
   @Test
@@ -98,6 +135,15 @@ class ChartReviewTest {
   void unreadableYamlIsRejectedWithItsLine() {
     assertContains(
         "standard input:11: ", check(8, CHART.replace("  replicas", "\treplicas")).out());
+  }
+
+  @Test
+  void imageVolumeIsAcceptedWithANote() {
+    String manifests = CHART + "      volumes: [{name: weights, image: {reference: weights}}]\n";
+
+    assertContains(
+        "In shop/templates/web.yaml, swarmsim drops each volume of the type image",
+        check(9, manifests).out());
   }
 
   @Test

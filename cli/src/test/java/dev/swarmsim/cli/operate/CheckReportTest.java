@@ -90,6 +90,52 @@ class CheckReportTest {
   }
 
   @Test
+  void eachFindingOfTheExampleShopHasAFixAndShowsOnlyItsOwnWorkload() {
+    Path page = directory.resolve("check.html");
+    new TestTerminal(new WorldSimulator())
+        .type("check", "../docs/examples/shop.cluster", "-o", page.toString());
+
+    try (Browser browser = Browser.open(page.toUri().toString(), Browser.WIDE)) {
+      browser.awaitText("h1 + small", "shop.cluster. Simulated on the cluster as imported at");
+      browser.clickText("medium: single-place");
+      browser.awaitText(".medium [data-workload].tone-bad", "0/2");
+
+      assertEquals(
+          List.of("shop/payments", "shop/search"),
+          browser.eval(
+              "[...document.querySelectorAll('tr[data-workload]')].map(row =>"
+                  + " row.dataset.workload)"));
+      assertEquals(
+          5,
+          matches(
+                  "The fix below worked",
+                  (String) browser.eval("document.querySelector('main').textContent"))
+              .size());
+      assertEquals(5L, browser.eval("document.querySelectorAll('.finding').length"));
+    }
+  }
+
+  @Test
+  void findingWithoutEvidenceSaysItsSentenceOnce() {
+    Path page = directory.resolve("check.html");
+    new TestTerminal(new WorldSimulator())
+        .type(
+            "check",
+            "src/test/resources/ailing.cluster",
+            "--only",
+            "never-finishes:default/web",
+            "-o",
+            page.toString());
+
+    try (Browser browser = Browser.open(page.toUri().toString(), Browser.WIDE)) {
+      browser.awaitText("[data-workload]", "web");
+
+      assertEquals(1, matches("the drain hangs", browser.text(".finding")).size());
+      assertEquals(1L, browser.eval("document.querySelectorAll('tr[data-workload]').length"));
+    }
+  }
+
+  @Test
   void pageOfASwarmHasEveryFindingAndItsDiff() {
     Path page = directory.resolve("check.html");
     new TestTerminal(new WorldSimulator())

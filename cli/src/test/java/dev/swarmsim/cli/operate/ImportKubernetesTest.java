@@ -31,7 +31,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The first kubectl on the path of these tests is a script that prints files. */
 @DisabledOnOs(OS.WINDOWS)
 class ImportKubernetesTest {
-  private static final Path EXAMPLE = Path.of("../docs/examples/shop.cluster");
+  /** An import with a lost node, and with pods that are pending, not ready or without an image. */
+  private static final Path EXAMPLE = Path.of("src/test/resources/ailing.cluster");
+
   private static final String KUBECTL =
       """
       #!/bin/sh

@@ -22,9 +22,10 @@ public final class AdvicePage {
   /**
    * Returns the page.
    *
+   * @param origin what was examined, and when it was imported; may be empty
    * @param footer the blocks about the origin of the advice
    */
-  public static String html(Advice advice, List<Block> footer) {
+  public static String html(Advice advice, String origin, List<Block> footer) {
     List<Block.FindingCard> cards =
         advice.blocks().stream()
             .filter(Block.FindingCard.class::isInstance)
@@ -51,7 +52,7 @@ public final class AdvicePage {
     <title>%1$s</title>
     <style>%2$s</style>
     <main>
-    <div class="advice"><h1>%1$s</h1><p class="summary %3$s">%4$s</p></div>
+    <div class="advice"><h1>%1$s</h1>%11$s<p class="summary %3$s">%4$s</p></div>
     %8$s
     <div class="advice">%5$s</div>
     %7$s
@@ -77,7 +78,8 @@ public final class AdvicePage {
                         .map(RedactedDiagram::record)
                         .map(Json.Written::new)
                         .toList())),
-            WebFiles.script("advice/advice.js"));
+            WebFiles.script("advice/advice.js"),
+            origin.isEmpty() ? "" : Markup.element("small", origin));
   }
 
   private static String player(ScenarioSpec run) {

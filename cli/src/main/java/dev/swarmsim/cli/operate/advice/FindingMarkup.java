@@ -5,7 +5,6 @@ import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -29,9 +28,9 @@ final class FindingMarkup {
             .collect(Collectors.joining());
   }
 
-  /** Namespaces, and the subjects in each, are in the order of their worst findings. */
+  /** The subjects are in the order of their worst findings. */
   private static String index(List<Block.FindingCard> cards) {
-    var namespaces = new LinkedHashMap<String, Map<String, String>>();
+    var links = new LinkedHashMap<String, String>();
     for (Block.FindingCard card : cards) {
       String link =
           "<a class=\"severity %1$s\" href=\"#%2$s\">%1$s: %3$s</a> "
@@ -39,26 +38,18 @@ final class FindingMarkup {
                   Markup.text(card.severity()),
                   Markup.text(card.id()),
                   Markup.text(card.id().split(":", 2)[0]));
-      for (String subject : card.subjects()) {
-        namespaces
-            .computeIfAbsent(
-                subject.substring(0, subject.indexOf('/') + 1), unused -> new LinkedHashMap<>())
-            .merge(subject, link, String::concat);
-      }
+      card.subjects().forEach(subject -> links.merge(subject, link, String::concat));
     }
     return "<nav aria-label=\"Findings by subject\"><dl>%s</dl></nav>\n"
         .formatted(
             Markup.each(
-                namespaces.values(),
-                links ->
-                    Markup.each(
-                        links.keySet(),
-                        subject ->
-                            "<div>"
-                                + Markup.element("dt", subject)
-                                + "<dd>"
-                                + links.get(subject)
-                                + "</dd></div>")));
+                links.keySet(),
+                subject ->
+                    "<div>"
+                        + Markup.element("dt", subject)
+                        + "<dd>"
+                        + links.get(subject)
+                        + "</dd></div>"));
   }
 
   private static String card(Block.FindingCard card, boolean open, List<ScenarioSpec> drawn) {
@@ -81,11 +72,11 @@ final class FindingMarkup {
                 .filter(run -> drawn.contains(run.scenario()))
                 .map(
                     run ->
-                        "<div class=\"run\" data-run=\"%s\" data-start=\"%s\" data-subject=\"%s\"%s>%s</div>"
+                        "<div class=\"run\" data-run=\"%s\" data-start=\"%s\" data-workloads=\"%s\"%s>%s</div>"
                             .formatted(
                                 drawn.indexOf(run.scenario()),
                                 TimeUnit.NANOSECONDS.toMicros(run.eventNanos()),
-                                Markup.text(card.subjects().getFirst()),
+                                Markup.text(String.join(" ", run.workloads())),
                                 run.outage() ? " data-outage" : "",
                                 evidence))
                 .orElse(evidence),

@@ -1,5 +1,7 @@
 package dev.swarmsim.cli.testing.fuzz;
 
+import dev.swarmsim.cli.ci.Checkout;
+import dev.swarmsim.cli.ci.JUnitXml;
 import dev.swarmsim.cli.command.CliCommand;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.ExitCode;
@@ -157,12 +159,13 @@ public final class FuzzCommand extends CliCommand {
       switch (reporting.format()) {
         case TEXT -> outcome.report().text(build).forEach(sink::line);
         case JSON -> sink.line(outcome.report().json(build));
-        case JUNIT -> sink.line(outcome.report().junit(build));
+        case JUNIT ->
+            sink.line(JUnitXml.text(outcome.report().forCi(build), build, Checkout.of(context)));
       }
       sink.commit();
     }
     outcome.problems().forEach(this::printError);
-    reporting.annotate(outcome.report().annotations(), this, context);
+    reporting.annotate(outcome.report().forCi(Version.build()), this, context);
     if (outcome.writeError().isPresent()) {
       throw outcome.writeError().get();
     }

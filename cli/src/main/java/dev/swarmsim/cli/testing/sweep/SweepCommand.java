@@ -1,5 +1,7 @@
 package dev.swarmsim.cli.testing.sweep;
 
+import dev.swarmsim.cli.ci.Checkout;
+import dev.swarmsim.cli.ci.JUnitXml;
 import dev.swarmsim.cli.command.CliCommand;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.ExitCode;
@@ -197,10 +199,11 @@ public final class SweepCommand extends CliCommand {
       switch (reporting.format()) {
         case TEXT -> report.text().forEach(sink::line);
         case JSON -> sink.line(report.json(settings.build()));
-        case JUNIT -> sink.line(report.junit(settings.build()));
+        case JUNIT ->
+            sink.line(JUnitXml.text(report.forCi(), settings.build(), Checkout.of(context)));
       }
       sink.commit();
-      reporting.annotate(report.annotations(), this, context);
+      reporting.annotate(report.forCi(), this, context);
       return context.interrupted().getAsBoolean() ? ExitCode.INTERRUPTED : report.exitCode();
     } catch (SweepException broken) {
       throw new UserErrorException(ExitCode.USAGE, InertText.of(broken.getMessage()));

@@ -62,8 +62,11 @@ public sealed interface Block {
    *
    * @param eventNanos when the failure or operation begins
    * @param outage whether the harm is a time without replicas, which may be over at the end
+   * @param workloads the names of those that it concerns; a name may also be that of a node or a
+   *     zone
    */
-  record FindingRun(ScenarioSpec scenario, long eventNanos, boolean outage) {}
+  record FindingRun(
+      ScenarioSpec scenario, long eventNanos, boolean outage, List<String> workloads) {}
 
   /** Running tasks over time, one line per service. */
   record Chart(List<Series> series) implements Picture {}

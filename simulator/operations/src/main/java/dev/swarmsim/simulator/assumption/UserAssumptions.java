@@ -162,7 +162,7 @@ public final class UserAssumptions {
    * Returns the lines that were used, in the user's order, each with the harms that it has
    * accepted.
    */
-  Map<String, List<String>> used() {
+  public Map<String, List<String>> used() {
     var lines = new LinkedHashMap<String, List<String>>();
     Stream.concat(stated.stream().map(Assumption::line), waivers.stream().map(HarmWaiver::line))
         .filter(used::containsKey)

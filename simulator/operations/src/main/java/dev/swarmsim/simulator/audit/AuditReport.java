@@ -23,7 +23,7 @@ public final class AuditReport {
   private final SurveyReport survey;
   private final List<ExaminedWeakness> findings;
   private final List<ExaminedWeakness> undecided;
-  private final Map<String, Waiver> waived;
+  private final Map<String, Waived> waived;
   private final List<Waiver> unused;
   private final Optional<Change> change;
 
@@ -35,12 +35,15 @@ public final class AuditReport {
    */
   record Change(int old, List<String> resolved) {}
 
+  /** A weakness that the user accepts. */
+  record Waived(Weakness weakness, Waiver waiver) {}
+
   AuditReport(
       Auditor.Request request,
       AuditedCopy copy,
       List<ExaminedWeakness> examined,
       SurveyReport survey,
-      Map<String, Waiver> waived,
+      Map<String, Waived> waived,
       List<Waiver> unused,
       Optional<Change> change) {
     this.request = request;
@@ -77,6 +80,51 @@ public final class AuditReport {
     return undecided;
   }
 
+  /** Returns the findings, then the undecided results, then the waived ones. */
+  public List<ReportedFinding> reported() {
+    var all = new ArrayList<ReportedFinding>();
+    findings.forEach(one -> all.add(reported(one.weakness(), lines(one), Optional.empty())));
+    undecided.forEach(one -> all.add(reported(one.weakness(), lines(one), Optional.empty())));
+    waived
+        .values()
+        .forEach(
+            one ->
+                all.add(
+                    reported(
+                        one.weakness(),
+                        List.of(one.weakness().text()),
+                        Optional.of(one.waiver().reason()))));
+    return all;
+  }
+
+  private ReportedFinding reported(Weakness weakness, List<String> lines, Optional<String> waiver) {
+    return new ReportedFinding(
+        weakness.id(),
+        Optional.of(weakness.rule()),
+        weakness.severity(),
+        copy.place(weakness),
+        lines,
+        weakness.dependsOn(),
+        waiver);
+  }
+
+  private List<String> lines(ExaminedWeakness finding) {
+    Weakness weakness = finding.weakness();
+    var lines = new ArrayList<>(List.of(weakness.text(), finding.evidence()));
+    if (finding.fix().isPresent()) {
+      Remedy remedy = finding.fix().get().remedy();
+      List<String> diff = copy.diff(remedy);
+      lines.add(remedy.condition());
+      lines.addAll(diff);
+      if (diff.isEmpty() || copy.place(weakness).isEmpty()) {
+        remedy.commands().forEach(words -> lines.add(copy.terms().line(words)));
+      }
+    }
+    lines.add(weakness.advice());
+    lines.removeIf(String::isEmpty);
+    return lines;
+  }
+
   /**
    * Returns the report.
    *
@@ -94,7 +142,14 @@ public final class AuditReport {
    */
   public Advice page(String title, UnaryOperator<String> showCommand, List<AuditRule> rules) {
     List<Block> blocks = new FindingList(request, copy, findings, isReview()).forPage();
-    if (request.only().isEmpty() && change.isEmpty() && copy.hasQuorum() && doubts().isEmpty()) {
+    // A harm that no rule explains may be of a kind that one of them is named after.
+    boolean explained =
+        findings.stream().noneMatch(one -> one.weakness().rule() instanceof HarmRule);
+    if (explained
+        && request.only().isEmpty()
+        && change.isEmpty()
+        && copy.hasQuorum()
+        && doubts().isEmpty()) {
       List<String> ids =
           Stream.concat(findings.stream().map(one -> one.weakness().id()), waived.keySet().stream())
               .toList();
@@ -145,7 +200,7 @@ public final class AuditReport {
                         one ->
                             new JsonObject()
                                 .put("id", one.getKey())
-                                .put("reason", one.getValue().reason())
+                                .put("reason", one.getValue().waiver().reason())
                                 .build())
                     .toList())
             .put(
@@ -235,7 +290,8 @@ public final class AuditReport {
 
   private void addWaivers(List<Block> blocks) {
     var ids = new LinkedHashMap<Waiver, List<String>>();
-    waived.forEach((id, waiver) -> ids.computeIfAbsent(waiver, key -> new ArrayList<>()).add(id));
+    waived.forEach(
+        (id, one) -> ids.computeIfAbsent(one.waiver(), key -> new ArrayList<>()).add(id));
     if (!ids.isEmpty() || !unused.isEmpty()) {
       blocks.add(new Block.Heading("Waived"));
     }

@@ -8,6 +8,9 @@ public interface AuditRule {
   /** Returns the name in reports and waivers, such as {@code no-room}. */
   String id();
 
+  /** Returns what it finds, in sentences, of which the first can stand alone. */
+  String description();
+
   /** Returns the harms whose cause its findings name. */
   RuleScope scope();
 

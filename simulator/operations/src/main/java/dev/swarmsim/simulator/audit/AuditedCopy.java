@@ -61,6 +61,11 @@ public interface AuditedCopy {
     return true;
   }
 
+  /** Returns the workloads that a weakness concerns, or else its subject. */
+  default List<String> workloads(Weakness weakness) {
+    return List.of(weakness.subject());
+  }
+
   /** Returns where the checked files have the subject of a weakness. */
   default Optional<SourcePlace> place(Weakness weakness) {
     return Optional.empty();

@@ -157,7 +157,7 @@ public final class Auditor {
 
   /** Sorts out the weaknesses that are not requested, not new, waived or ruled out. */
   private final class Selection {
-    private final Map<String, Waiver> waived = new LinkedHashMap<>();
+    private final Map<String, AuditReport.Waived> waived = new LinkedHashMap<>();
     private final UserAssumptions assumptions;
     private int old;
 
@@ -184,7 +184,7 @@ public final class Auditor {
             && known.get(suspect.id()).compareTo(suspect.severity()) <= 0) {
           old++;
         } else if (waiver.isPresent()) {
-          waived.put(suspect.id(), waiver.get());
+          waived.put(suspect.id(), new AuditReport.Waived(suspect, waiver.get()));
         } else {
           suspect.under(assumptions).ifPresent(open::add);
         }

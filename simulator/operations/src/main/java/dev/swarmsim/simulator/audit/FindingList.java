@@ -86,10 +86,7 @@ final class FindingList {
               text(same)
                   + copy.place(weakness).map(place -> " See " + place.text() + ".").orElse(""),
               finding.evidence(),
-              finding
-                  .run()
-                  .filter(run -> runs.indexOf(run) < drawn)
-                  .map(run -> drawing(weakness, run)),
+              finding.run().filter(run -> runs.indexOf(run) < drawn).map(run -> drawing(same, run)),
               fixes));
     }
     if (runs.size() > drawn) {
@@ -101,8 +98,8 @@ final class FindingList {
     return blocks;
   }
 
-  private Block.FindingRun drawing(Weakness weakness, ScenarioSpec run) {
-    RuleScope scope = weakness.rule().scope();
+  private Block.FindingRun drawing(List<ExaminedWeakness> same, ScenarioSpec run) {
+    RuleScope scope = same.getFirst().weakness().rule().scope();
     long eventNanos =
         run.steps().stream()
             .skip(copy.scenario().steps().size())
@@ -110,7 +107,10 @@ final class FindingList {
             .findFirst()
             .orElse(0);
     return new Block.FindingRun(
-        run, eventNanos, scope == RuleScope.GAP || scope == RuleScope.PLACE);
+        run,
+        eventNanos,
+        scope == RuleScope.GAP || scope == RuleScope.PLACE,
+        same.stream().flatMap(one -> copy.workloads(one.weakness()).stream()).toList());
   }
 
   private Block overview() {

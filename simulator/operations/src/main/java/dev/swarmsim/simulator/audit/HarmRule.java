@@ -51,6 +51,19 @@ public enum HarmRule implements AuditRule {
   }
 
   @Override
+  public String description() {
+    return switch (this) {
+      case QUORUM_LOST -> "The cluster cannot be changed.";
+      case DATA_LOST -> "Data is deleted or left behind, or ends with its replica.";
+      case DATA_SHARED -> "Two replicas write to a directory that allows only one.";
+      case REPLICAS_LOST -> "A workload has fewer ready replicas.";
+      case NO_ROUTE -> "Requests reach no replica.";
+      case NEVER_FINISHES -> "A rollout, drain or deletion never ends.";
+      case CANNOT_RESTART -> "A new replica would not work.";
+    };
+  }
+
+  @Override
   public RuleScope scope() {
     return this == CANNOT_RESTART ? RuleScope.SUBJECT : RuleScope.NONE;
   }

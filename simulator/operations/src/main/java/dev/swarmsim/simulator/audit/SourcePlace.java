@@ -9,8 +9,9 @@ import java.util.Optional;
  *
  * @param line from 1
  * @param template the one from which that text was rendered
+ * @param chart the label {@code helm.sh/chart} of the object, or an empty string
  */
-public record SourcePlace(String file, long line, Optional<String> template) {
+public record SourcePlace(String file, long line, Optional<String> template, String chart) {
   String text() {
     return template.orElse(file + ":" + line);
   }

@@ -25,7 +25,7 @@ record SurveyReport(List<Survey.Outcome> outcomes, Map<String, Harm> accepted) {
    */
   List<Block> blocks(boolean withAccepted, boolean all) {
     var lines = new ArrayList<String>();
-    events(Survey.Method.PLAYED).ifPresent(text -> lines.add("Played: " + text + "."));
+    events(Survey.Method.PLAYED).ifPresent(text -> lines.add("Simulated: " + text + "."));
     events(Survey.Method.COMPUTED).ifPresent(text -> lines.add("Computed: " + text + "."));
     events(Survey.Method.SKIPPED)
         .ifPresent(
@@ -33,12 +33,14 @@ record SurveyReport(List<Survey.Outcome> outcomes, Map<String, Harm> accepted) {
                 lines.add(
                     "Only the rules have examined "
                         + text
-                        + (all ? ", which the copy cannot play." : "; --all tries every event.")));
+                        + (all
+                            ? ", which cannot be simulated here."
+                            : "; --all tries every event.")));
     if (all) {
       accepted.forEach(
           (id, harm) ->
               lines.add(
-                  "Fails nothing: "
+                  "Expected, and no finding: "
                       + id
                       + ": "
                       + harm.text()
@@ -56,7 +58,7 @@ record SurveyReport(List<Survey.Outcome> outcomes, Map<String, Harm> accepted) {
   }
 
   private String acceptedText() {
-    return "Harm that fails nothing (--all has the reasons): "
+    return "Expected harm, which is no finding (--all has the reasons): "
         + Prose.list(
             accepted.keySet().stream()
                 .sorted(Comparator.comparing(id -> accepted.get(id).kind()))

@@ -24,7 +24,30 @@ function longestOutage({changes, end}, workload, start) {
   return outages.sort((a, b) => Math.min(end, b.to) - b.from - (Math.min(end, a.to) - a.from)).at(0);
 }
 
+/**
+ * Returns the keys of the workloads with these names. A name has its kind after a dot if it is ambiguous.
+ *
+ * @param {Recording} recording
+ * @param {string[]} names
+ */
+function workloadsNamed(recording, names) {
+  const {fullName} = orchestratorOf(recording), keys = recording.keys("workload");
+  return names.flatMap(name => [name, name.replace(/\.\w+$/, "")].flatMap(one => keys.filter(key => fullName(key) === one)).slice(0, 1));
+}
+
+/**
+ * Returns the workloads that lacked no unit before a time.
+ *
+ * @param {Recording} recording
+ * @param {number} start
+ */
+const soundBefore = (recording, start) => recording.keys("workload").filter(key => {
+  const [desired, reported, running] = recording.value("workload", key, start - 1) ?? [0, 0, 0];
+  return Math.min(reported, running) >= desired;
+});
+
 export class RunPlayer extends Player {
+  #ofWorkloads = false;
   /** @type {Span | null} */
   #damage = null;
 
@@ -33,7 +56,7 @@ export class RunPlayer extends Player {
    * @param {Part} part
    */
   constructor(element, part) {
-    const claim = element.textContent || element.closest("details")?.querySelector("h2")?.textContent, start = Number(element.dataset.start);
+    const claim = element.textContent || element.closest("details") && "This run shows the finding.", start = Number(element.dataset.start);
     element.replaceChildren();
     super(element);
     // An operator asks about workloads.
@@ -49,28 +72,31 @@ export class RunPlayer extends Player {
    * @param {number} start
    * @param {DOMStringMap} finding
    */
-  #showFinding(claim, start, {subject = "", outage}) {
-    const recording = /** @type {Recording} */ (this.recording), {stage} = this, {caption} = stage, {fullName} = orchestratorOf(recording);
-    // A subject has its kind after a dot if its name is ambiguous.
-    const [workload = ""] = [subject, subject.replace(/\.\w+$/, "")].flatMap(name => recording.keys("workload").filter(key => fullName(key) === name));
-    const {from, to} = outage !== undefined && longestOutage(recording, workload, start) || {from: start, to: Infinity};
+  #showFinding(claim, start, {workloads = "", outage}) {
+    const recording = /** @type {Recording} */ (this.recording), {stage} = this, {caption} = stage;
+    const own = workloadsNamed(recording, workloads.split(" "));
+    const {from, to} = outage !== undefined && longestOutage(recording, own[0], start) || {from: start, to: Infinity};
     const [headline, cause] = claim.split(/: (.+)/);
-    this.#damage = {from, to, tone: "bad", text: headline.replace(/^In a run in which .*?, |\.$/g, "")};
-    stage.caption = (own, t) => t >= from && t < to ? {tone: "bad", headline: cause ? `${headline}.` : headline, detail: cause?.replace(/^(an?|no|the|its) /, capital) ?? ""}
-      : t < start ? caption?.(own, t) ?? own : {tone: "none", headline: t < from ? "Before the outage." : "After the outage.", detail: own.tone === "good" ? "" : own.headline};
-    stage.dashboard.suspects = ({t}) => new Map(t >= from && t < to ? [[workload, "see the finding"]] : []);
+    this.#damage = {from, to, tone: "bad", text: "harm"};
+    stage.caption = (usual, t) => t >= from && t < to ? {tone: "bad", headline: cause ? `${headline}.` : headline, detail: cause?.replace(/^(an?|no|the|its) /, capital) ?? ""}
+      : t < start ? caption?.(usual, t) ?? usual : {tone: "none", headline: t < from ? "Before the outage." : "After the outage.", detail: ""};
+    stage.dashboard.suspects = ({t}) => new Map(t >= from && t < to ? own.map(name => [name, "see the finding"]) : []);
+    // Other findings may share the run. For a node, a zone or the cluster, each workload counts that was sound before.
+    const shown = new Set(own.length ? own : soundBefore(recording, start));
+    stage.dashboard.concerns = name => shown.has(name);
+    this.#ofWorkloads = own.length > 0;
     this.drawTimeline();
     this.seek(Math.floor((from + to) / 2));
   }
 
   /**
-   * Beside the finding's band, those in which nothing goes wrong would only mislead.
+   * Beside the finding's band, those in which nothing goes wrong would only mislead, as would those of other workloads.
    *
    * @param {Recording} recording
    */
   bandsFor(recording) {
     const usual = super.bandsFor(recording), damage = this.#damage;
     return !damage ? usual : [{label: "Finding", spans: [damage], end: recording.end},
-      ...usual.filter(({spans}) => spans.some(({to, tone}) => to > damage.from && (tone === "bad" || tone === "tight")))];
+      ...usual.slice(0, this.#ofWorkloads ? 1 : undefined).filter(({spans}) => spans.some(({to, tone}) => to > damage.from && (tone === "bad" || tone === "tight")))];
   }
 }

@@ -27,6 +27,12 @@ export class Dashboard {
    * @type {(frame: Frame) => Map<string, string>}
    */
   suspects = () => new Map();
+  /**
+   * Which workloads the table lists. The units of the others are grey in the map.
+   *
+   * @type {(name: string) => boolean}
+   */
+  concerns = () => true;
   #selected = "";
   /** @type {Frame | null} */
   #frame = null;
@@ -78,7 +84,7 @@ export class Dashboard {
     const frame = this.#frame;
     if (!frame) return;
     const all = this.#workloads(frame), selected = all.find(({name}) => name === this.#selected);
-    const passed = this.#table.draw(all, this.#selected, frame.words), marked = selected ? [selected] : passed;
+    const passed = this.#table.draw(all.filter(({name}) => this.concerns(name)), this.#selected, frame.words), marked = selected ? [selected] : passed;
     this.#control.draw(frame);
     this.#map.draw(frame, marked.length < all.length ? new Set(marked.map(({name}) => name)) : null);
     this.panel.draw(selected, frame);

@@ -1,17 +1,18 @@
-// The selected workload: its state in a sentence, its units, and its explanation.
+// The selected workload: its state and its place in a few sentences, and its units. The long explanation opens on a click.
 /** @import {Health} from "../model/health.js" */
 /** @import {Frame, Unit} from "../model/types.js" */
 /** @import {Pick} from "../drawing/unit-list.js" */
 import {describe} from "../model/damage.js";
 import {conditionOf} from "../model/health.js";
 import {arrange, differs, html, setChildren, setText} from "../ui/dom.js";
-import {clockText, plural} from "../ui/format.js";
+import {byName, clockText, listText, plural} from "../ui/format.js";
 import {rove} from "../ui/roving.js";
 
 /** @typedef {(health: Health, frame: Frame) => string | Promise<string>} Explain */
 
 const MAX_UNITS = 200;
 const MAX_HISTORY = 12;
+const MAX_ZONES = 3;
 
 /**
  * Returns the recorded history of a workload and of its worst unit, up to the frame's time.
@@ -25,6 +26,22 @@ export function recordedHistory({name, units}, {historyOf, t}) {
   }).join("\n");
 }
 
+/**
+ * Says where the ready units of a workload run.
+ *
+ * @param {Health} health
+ * @param {Frame} frame
+ */
+function placeOf({units}, {machines, words}) {
+  const names = new Set(units.filter(unit => conditionOf(unit) === "ready").map(({machine}) => machine));
+  const used = machines.filter(({name}) => names.has(name));
+  if (!used.length) return "";
+  if (used.length === 1) return `Only node ${used[0].name} has a ready ${words.unit} of it.`;
+  const zones = [...new Set(used.map(({zone}) => zone))].sort(byName);
+  const where = !zones.every(Boolean) ? "" : zones.length === 1 ? `, all in zone ${zones[0]}` : ` in ${zones.length > MAX_ZONES ? plural(zones.length, "zone") : `the zones ${listText(zones)}`}`;
+  return `Its ready ${words.unit}s run on ${plural(used.length, "node")}${where}.`;
+}
+
 export class WorkloadPanel {
   explain = recordedHistory;
   #title = html("strong");
@@ -32,6 +49,7 @@ export class WorkloadPanel {
   #units = html("div", {class: "panel-units"});
   #more = html("p");
   #explanation = html("pre");
+  #history = html("details", {}, html("summary", {}, "History and explanation"), this.#explanation);
   /** @type {Map<string, HTMLElement>} */
   #buttons = new Map();
   #keepTabStop = rove(this.#units);
@@ -50,7 +68,8 @@ export class WorkloadPanel {
     /** @type {HTMLElement} */
     this.element = html("div", {class: "workload-panel", role: "group", "aria-label": "Selection", hidden: true},
       html("header", {}, this.#title, html("button", {type: "button", onclick: close}, "Close")),
-      html("div", {tabindex: 0}, this.#sentence, this.#units, this.#more, this.#explanation));
+      html("div", {tabindex: 0}, this.#sentence, this.#units, this.#more, this.#history));
+    this.#history.addEventListener("toggle", () => this.#fetchExplanation());
   }
 
   /**
@@ -63,7 +82,7 @@ export class WorkloadPanel {
     this.#name = health?.name ?? "";
     const changed = differs(this.element, health);
     if (!health) return;
-    setText(this.#sentence, describe(health, frame));
+    setText(this.#sentence, `${describe(health, frame)} ${placeOf(health, frame)}`.trim());
     if (!changed) return;
     const {name, mode, units} = health;
     setChildren(this.#title, name, " ", html("small", {}, mode));
@@ -86,7 +105,7 @@ export class WorkloadPanel {
 
   /** One request at a time, each for the latest state. */
   async #fetchExplanation() {
-    if (this.#explaining) return;
+    if (this.#explaining || !this.#history.hasAttribute("open")) return;
     this.#explaining = true;
     while (this.#unexplained) {
       const [health, frame] = this.#unexplained;

@@ -9,6 +9,17 @@ import java.util.Optional;
  * @param template the one from which helm has rendered it
  */
 public record ManifestOrigin(String file, long line, Optional<String> template) {
+  ManifestOrigin plusLines(long lines) {
+    return new ManifestOrigin(file, line + lines, template);
+  }
+
+  /**
+   * Returns a later line of the rendered text. A template has no line to name for a syntax error.
+   */
+  ManifestOrigin inText(long lines) {
+    return new ManifestOrigin(file, line + lines, Optional.empty());
+  }
+
   @Override
   public String toString() {
     return template.orElse(file + ":" + line);

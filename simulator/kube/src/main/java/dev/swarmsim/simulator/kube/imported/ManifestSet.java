@@ -5,10 +5,10 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.schema.TreeDecoder;
 import dev.swarmsim.simulator.imported.HiddenValues;
-import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.kubectl.text.ManifestYaml;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -57,6 +57,9 @@ public final class ManifestSet {
   /** By kind and key; never iterated. */
   private final Map<String, ManifestOrigin> origins = new HashMap<>();
 
+  /** The first object of each custom kind; never iterated. */
+  private final Map<String, ManifestOrigin> customOrigins = new HashMap<>();
+
   private ManifestSet(String namespace) {
     this.namespace = namespace;
   }
@@ -67,7 +70,7 @@ public final class ManifestSet {
    * @param texts by the name of their file
    * @param namespace for the objects that name none
    * @param key hides the private values; without one, only those of secrets are replaced
-   * @throws ImportException if kubectl could not read one; the message quotes no value
+   * @throws InvalidManifestException if kubectl could not read one
    */
   public static ManifestSet read(Map<String, String> texts, String namespace, HiddenValues key) {
     var set = new ManifestSet(namespace);
@@ -76,6 +79,18 @@ public final class ManifestSet {
       set.objects.putAll(PrivateValues.hide(capture(set.objects), key).objects());
     }
     return set;
+  }
+
+  /** Returns one of the templates of these texts, if helm has rendered them from a single chart. */
+  public static Optional<String> templateOfOnlyChart(Collection<String> texts) {
+    var byChart = new TreeMap<String, String>();
+    for (String text : texts) {
+      Matcher source = HELM_SOURCE.matcher(text);
+      while (source.find()) {
+        byChart.putIfAbsent(source.group(1).split("/", 2)[0], source.group(1));
+      }
+    }
+    return byChart.size() == 1 ? Optional.of(byChart.firstEntry().getValue()) : Optional.empty();
   }
 
   private static ClusterCapture capture(SortedMap<ApiKind, List<Tree>> objects) {
@@ -94,10 +109,8 @@ public final class ManifestSet {
               HELM_SOURCE.matcher(document).results().findFirst().map(found -> found.group(1)));
       try {
         addDocument(origin, document);
-      } catch (ImportException invalid) {
-        throw YamlMistakes.in(document, origin.line())
-            .map(cause -> new ImportException(source + ":" + cause))
-            .orElse(invalid);
+      } catch (InvalidManifestException invalid) {
+        throw YamlMistakes.in(document, origin).orElse(invalid);
       }
       line += document.lines().count();
     }
@@ -111,11 +124,9 @@ public final class ManifestSet {
     } catch (IllegalArgumentException malformed) {
       // The parser's message may quote a value.
       Matcher inner = Pattern.compile("yaml: line (\\d+):").matcher(malformed.getMessage());
-      throw new ImportException(
-          "%s:%s: this is not valid YAML; check its indentation, colons and quotes"
-              .formatted(
-                  start.file(),
-                  start.line() + (inner.lookingAt() ? Long.parseLong(inner.group(1)) - 1 : 0)));
+      throw new InvalidManifestException(
+          start.inText(inner.lookingAt() ? Long.parseLong(inner.group(1)) - 1 : 0),
+          "this is not valid YAML; check its indentation, colons and quotes");
     }
     boolean list =
         value instanceof Tree tree && tree.text("kind").endsWith("List") && tree.name().isEmpty();
@@ -124,10 +135,7 @@ public final class ManifestSet {
             ? items
             : list ? List.of() : List.of(value)) {
       if (item != Tree.Null.NULL) {
-        add(
-            new ManifestOrigin(
-                start.file(), start.line() + lines.getOrDefault(item, 0), start.template()),
-            item);
+        add(start.plusLines(lines.getOrDefault(item, 0)), item);
       }
     }
   }
@@ -136,7 +144,7 @@ public final class ManifestSet {
     if (!(item instanceof Tree object)
         || object.text("kind").isEmpty()
         || object.text("apiVersion").isEmpty()) {
-      throw new ImportException(place + ": apiVersion or kind is not set");
+      throw new InvalidManifestException(place, "apiVersion or kind is not set");
     }
     String version = object.text("apiVersion");
     String hook = object.annotations().value("helm.sh/hook");
@@ -147,6 +155,7 @@ public final class ManifestSet {
     } else if (!BUILT_IN_GROUPS.contains(version.substring(0, Math.max(0, version.indexOf('/'))))
         && version.matches(".*\\..*/.*")) {
       customKinds.add(object.text("kind"));
+      customOrigins.putIfAbsent(object.text("kind"), place);
       if (CustomWorkloads.decidesOnPods(object)) {
         customWorkloadKinds.add(object.text("kind"));
       }
@@ -162,13 +171,14 @@ public final class ManifestSet {
   }
 
   private Tree decode(ManifestOrigin place, ApiKind kind, Tree object) {
-    String invalid = "%s: the %s \"%s\" ".formatted(place, kind.kind(), object.name());
+    String invalid = "the %s \"%s\" ".formatted(kind.kind(), object.name());
     var decoder = new TreeDecoder(false);
     Tree decoded;
     try {
       decoded = decoder.decode(kind.type(), object);
     } catch (IllegalArgumentException mistyped) {
-      throw new ImportException(
+      throw new InvalidManifestException(
+          place,
           invalid
               + "is invalid: "
               + mistyped
@@ -177,10 +187,10 @@ public final class ManifestSet {
                   .replaceFirst("(?s)^parsing time .*", "a date is malformed"));
     }
     if (!decoder.unknownFields().isEmpty()) {
-      throw new ImportException(
-          invalid + "has the unknown field " + String.join(", ", decoder.unknownFields()));
+      throw new InvalidManifestException(
+          place, invalid + "has the unknown field " + String.join(", ", decoder.unknownFields()));
     } else if (decoded.name().isEmpty()) {
-      throw new ImportException(invalid + "needs metadata.name");
+      throw new InvalidManifestException(place, invalid + "needs metadata.name");
     }
     Tree placed =
         decoded
@@ -212,6 +222,11 @@ public final class ManifestSet {
   /** Returns where the manifests have an object of a copy. */
   public Optional<ManifestOrigin> origin(Tree object) {
     return Optional.ofNullable(origins.get(object.text("kind") + " " + object.key()));
+  }
+
+  /** Returns where the manifests have the first object of a kind that is not built in. */
+  public Optional<ManifestOrigin> origin(String customKind) {
+    return Optional.ofNullable(customOrigins.get(customKind));
   }
 
   /** Returns an object of a copy as the manifests have it. */

@@ -35,8 +35,8 @@ final class YamlMistakes {
 
   private YamlMistakes() {}
 
-  /** Returns the first one in a document, as {@code LINE: CAUSE}. */
-  static Optional<String> in(String document, long firstLine) {
+  /** Returns the first one in a document that begins at this place. */
+  static Optional<InvalidManifestException> in(String document, ManifestOrigin start) {
     List<String> lines = document.lines().toList();
     int blockIndent = Integer.MAX_VALUE;
     boolean json = document.matches("(?s)\\s*+\\{\\s*+\".*");
@@ -49,7 +49,7 @@ final class YamlMistakes {
       blockIndent = BLOCK.matcher(line).matches() ? indent : Integer.MAX_VALUE;
       for (Sign sign : SIGNS) {
         if (sign.pattern().matcher(line).lookingAt()) {
-          return Optional.of((firstLine + i) + ": " + sign.cause());
+          return Optional.of(new InvalidManifestException(start.inText(i), sign.cause()));
         }
       }
     }

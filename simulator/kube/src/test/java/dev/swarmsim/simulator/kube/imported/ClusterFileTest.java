@@ -217,7 +217,7 @@ kind: [
   @Test
   void fileOfTheFirstFormatOpens() throws IOException {
     ClusterFile file =
-        ClusterFile.parse(Files.readString(Path.of("../../docs/examples/shop.cluster")));
+        ClusterFile.parse(Files.readString(Path.of("../../cli/src/test/resources/ailing.cluster")));
 
     assertEquals(
         "Kubernetes v1.34.3: 5 nodes, 13 pods, 4 deployments, 1 statefulset, 1 daemonset",

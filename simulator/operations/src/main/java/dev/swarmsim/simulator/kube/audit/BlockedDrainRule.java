@@ -134,7 +134,7 @@ final class BlockedDrainRule {
             && PodTraits.isStateless(workload, pods.getFirst())
         ? List.of(
             KubectlRemedies.scale(cluster, workload, 2)
-                .provided("Two copies of the program must be able to run side by side."),
+                .provided("Two replicas of the program must be able to run side by side."),
             one)
         : List.of(one);
   }

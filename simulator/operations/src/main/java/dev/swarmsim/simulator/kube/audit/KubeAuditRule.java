@@ -72,6 +72,51 @@ public enum KubeAuditRule implements AuditRule {
   }
 
   @Override
+  public String description() {
+    return switch (this) {
+      case NOT_RUNNING -> "Pods are pending, failing, rejected, or stuck on a lost node now.";
+      case UPDATE_UNFINISHED -> "A rollout is stuck or paused now.";
+      case CRASHES ->
+          "A container that is ready now keeps restarting. It has restarted at least five times, on"
+              + " average daily, and last within a day.";
+      case CLAIM_DELETED -> "A claim is being deleted, and will go when its pods stop.";
+      case QUORUM ->
+          "The loss of one control-plane node costs etcd its quorum. A control plane that your"
+              + " provider manages is not judged.";
+      case QUORUM_ZONE -> "The loss of one zone costs etcd its quorum.";
+      case WEBHOOK_DEADLOCK ->
+          "The pods that serve a webhook need that same webhook's approval. So they cannot come"
+              + " back once all are gone.";
+      case DRAIN_BLOCKED ->
+          "A disruption budget blocks a drain. It allows no eviction, selects the same pods as"
+              + " another one, or forbids evicting pods that are not ready.";
+      case SINGLE_PLACE ->
+          "Because of selectors, taints or cordons, a workload can run on only one node or in one"
+              + " zone.";
+      case NO_ROOM -> "Requests do not fit after the loss of a node or a zone.";
+      case VOLUME_TIED -> "Volumes keep all pods of a workload on one node or in one zone.";
+      case NO_REPLACEMENT ->
+          "A workload's only pod is not replaced when its node is lost. It belongs to a stateful"
+              + " set, has no controller, or tolerates the loss.";
+      case UPDATE_STUCK ->
+          "A rollout needs an extra pod that cannot start. No node or quota has room for it, or its"
+              + " disk cannot be attached to a second node.";
+      case UPDATE_GAP -> "A rollout stops all pods together.";
+      case NOT_SPREAD -> "All replicas run on one node or in one zone.";
+      case SINGLE_REPLICA -> "A server has one replica.";
+      case NO_EFFECT ->
+          "A disruption budget selects no pod, or an autoscaler lacks its workload or the requests"
+              + " that it needs.";
+      case NODE_DOWN -> "A node is not ready.";
+      case NO_HEALTH_CHECK ->
+          "A workload behind a service has no probe. Ports for metrics, and the workloads of"
+              + " operators and of an imported kube-system, do not count.";
+      case UNEXAMINED ->
+          "The whole result depends on something that is not simulated, such as a custom resource.";
+    };
+  }
+
+  @Override
   public RuleScope scope() {
     return scope;
   }

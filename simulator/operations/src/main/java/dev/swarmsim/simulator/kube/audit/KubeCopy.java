@@ -1,5 +1,8 @@
 package dev.swarmsim.simulator.kube.audit;
 
+import dev.swarmsim.kubernetes.object.Selector;
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.audit.Aftermath;
 import dev.swarmsim.simulator.audit.AuditedCopy;
@@ -14,8 +17,10 @@ import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Threshold;
 import dev.swarmsim.simulator.kube.harm.KubeObservations;
+import dev.swarmsim.simulator.kube.imported.ManifestOrigin;
 import dev.swarmsim.simulator.kube.imported.ManifestSet;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
+import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.UnreadKinds;
 import dev.swarmsim.simulator.kube.rehearsal.WorkloadImpact;
 import dev.swarmsim.simulator.kube.rehearsal.WorkloadWatch;
@@ -145,9 +150,35 @@ public final class KubeCopy implements AuditedCopy {
 
   @Override
   public Optional<SourcePlace> place(Weakness weakness) {
-    return manifests
-        .flatMap(all -> all.origin(audited().objectOf(weakness)))
-        .map(origin -> new SourcePlace(origin.file(), origin.line(), origin.template()));
+    if (manifests.isEmpty()) {
+      return Optional.empty();
+    }
+    if (weakness.rule() == KubeAuditRule.UNEXAMINED) {
+      return manifests.get().origin(weakness.subject()).map(origin -> place(origin, Tree.EMPTY));
+    }
+    Tree object = audited().objectOf(weakness);
+    return manifests.get().origin(object).map(origin -> place(origin, object));
+  }
+
+  @Override
+  public List<String> workloads(Weakness weakness) {
+    if (weakness.rule() != KubeAuditRule.DRAIN_BLOCKED) {
+      return List.of(weakness.subject());
+    }
+    KubeState state = audited().state();
+    Tree budget = audited().objectOf(weakness);
+    return state
+        .objects()
+        .selected(ApiKind.POD, budget.namespace(), Selector.at(budget, "spec.selector"))
+        .stream()
+        .map(pod -> audited().subject(state.workload(pod)))
+        .distinct()
+        .toList();
+  }
+
+  static SourcePlace place(ManifestOrigin origin, Tree object) {
+    return new SourcePlace(
+        origin.file(), origin.line(), origin.template(), object.labels().value("helm.sh/chart"));
   }
 
   @Override

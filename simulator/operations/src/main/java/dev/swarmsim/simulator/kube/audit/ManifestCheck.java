@@ -1,16 +1,20 @@
 package dev.swarmsim.simulator.kube.audit;
 
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.rules.GatedFields;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.archive.FileContent;
 import dev.swarmsim.simulator.audit.AuditedCopy;
+import dev.swarmsim.simulator.audit.ReportedFinding;
+import dev.swarmsim.simulator.audit.SourcePlace;
 import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.imported.HiddenValues;
-import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.kube.harm.KubeObservations;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kube.imported.DefaultCluster;
+import dev.swarmsim.simulator.kube.imported.InvalidManifestException;
+import dev.swarmsim.simulator.kube.imported.ManifestOrigin;
 import dev.swarmsim.simulator.kube.imported.ManifestSet;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
@@ -21,13 +25,13 @@ import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,8 +50,15 @@ public record ManifestCheck(
   public static final class RejectedManifests extends Exception {
     private static final long serialVersionUID = 1;
 
-    private RejectedManifests(String lines) {
-      super(lines);
+    private final transient List<ReportedFinding> errors;
+
+    private RejectedManifests(List<ReportedFinding> errors) {
+      super(errors.stream().flatMap(one -> one.lines().stream()).collect(Collectors.joining("\n")));
+      this.errors = errors;
+    }
+
+    public List<ReportedFinding> errors() {
+      return errors;
     }
   }
 
@@ -137,8 +148,10 @@ public record ManifestCheck(
                 + "; did the command that renders the manifests fail?");
       }
       return manifests;
-    } catch (ImportException invalid) {
-      throw new RejectedManifests(invalid.getMessage());
+    } catch (InvalidManifestException invalid) {
+      SourcePlace place = KubeCopy.place(invalid.origin(), Tree.EMPTY);
+      throw new RejectedManifests(
+          List.of(ReportedFinding.rejection(Optional.of(place), invalid.getMessage())));
     }
   }
 
@@ -164,27 +177,41 @@ public record ManifestCheck(
                 file, objects.stream().map(Tree::toString).collect(Collectors.joining("\n---\n"))));
     watch.close();
     if (end.exitCode() != 0) {
-      UnaryOperator<String> placed =
-          line ->
-              objects.stream()
-                  .filter(
-                      one ->
-                          line.startsWith(
-                              one.text("kind").toLowerCase(Locale.ROOT)
-                                  + " "
-                                  + one.key().replaceFirst("^/", "")
-                                  + ": "))
-                  .flatMap(one -> manifests.origin(one).stream())
-                  .findFirst()
-                  .map(origin -> origin + ": " + line)
-                  .orElse(line);
-      throw new RejectedManifests(
-          KubectlErrors.of(words, end, watch.writes(), kind -> List.of(), false).lines().stream()
-              .map(placed)
-              .collect(Collectors.joining("\n"))
-              .replaceAll("( from)? \"" + Pattern.quote(file) + "\"", ""));
+      var errors = new ArrayList<ReportedFinding>();
+      for (String line :
+          KubectlErrors.of(words, end, watch.writes(), kind -> List.of(), false).lines()) {
+        errors.add(
+            ReportedFinding.rejection(
+                placeOf(line, objects, manifests),
+                line.replaceAll("( from)? \"" + Pattern.quote(file) + "\"", "")));
+      }
+      throw new RejectedManifests(errors);
     }
     run.settle();
+  }
+
+  /** Returns the place of the object with whose name an error begins. */
+  private static Optional<SourcePlace> placeOf(
+      String error, List<Tree> objects, ManifestSet manifests) {
+    for (Tree object : objects) {
+      String kind = object.text("kind").toLowerCase(Locale.ROOT);
+      if (error.startsWith(kind + " " + object.key().replaceFirst("^/", "") + ": ")) {
+        return manifests.origin(object).map(origin -> KubeCopy.place(origin, object));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns a sentence for each field of an object that the copy's API server drops. */
+  private static List<String> gatedFields(Tree object, ManifestSet manifests) {
+    Optional<ManifestOrigin> origin = manifests.origin(object);
+    Optional<ApiKind> kind = ApiKind.of(object);
+    if (origin.isEmpty() || kind.isEmpty()) {
+      return List.of();
+    }
+    var warnings = new LinkedHashSet<String>();
+    var unused = GatedFields.dropped(kind.get(), object, Tree.EMPTY, warnings::add);
+    return warnings.stream().map(text -> "In " + origin.get() + ", " + text + ".").toList();
   }
 
   private static List<String> notes(
@@ -200,6 +227,9 @@ public record ManifestCheck(
     names.addAll(byDefault ? OutsideReferences.assumed(run.state()) : List.of());
     if (!names.isEmpty()) {
       notes.add("Assumed to exist: " + String.join(", ", names) + ".");
+    }
+    for (Tree object : manifests.applied()) {
+      notes.addAll(gatedFields(object, manifests));
     }
     if (!manifests.customKinds().isEmpty()) {
       notes.add(

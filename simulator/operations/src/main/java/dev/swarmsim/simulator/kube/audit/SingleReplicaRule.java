@@ -44,7 +44,7 @@ final class SingleReplicaRule {
     }
     Remedy scale =
         KubectlRemedies.scale(cluster, workload, 2)
-            .provided("Two copies of the program must be able to run side by side.");
+            .provided("Two replicas of the program must be able to run side by side.");
     List<Remedy> spread = KubectlRemedies.spread(cluster, workload);
     if (spread.isEmpty()) {
       return List.of(scale);

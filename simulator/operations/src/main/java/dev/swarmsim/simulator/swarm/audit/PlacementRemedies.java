@@ -279,7 +279,7 @@ final class PlacementRemedies {
 
   /** Scales a service to two replicas, if necessary in different zones. */
   static List<Remedy> secondReplica(AuditedSwarm swarm, Service service) {
-    String condition = "Two copies of the program must be able to run side by side.";
+    String condition = "Two replicas of the program must be able to run side by side.";
     Remedy scale =
         DockerRemedies.scale(service, 2).provided(sentences(condition, volumeCondition(service)));
     Optional<Remedy> preference = zonePreference(swarm, service);

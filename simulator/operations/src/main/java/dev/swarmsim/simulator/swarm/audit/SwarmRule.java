@@ -36,6 +36,33 @@ public enum SwarmRule implements AuditRule {
   }
 
   @Override
+  public String description() {
+    return switch (this) {
+      case NOT_RUNNING -> "Tasks stay pending or keep failing.";
+      case CERTIFICATE ->
+          "A certificate may end too soon. That is the root's within a year, that of a node that is"
+              + " down within a week, or each node's if they are valid for less than a week.";
+      case QUORUM -> "The loss of a single manager would cost the quorum, or there is no leader.";
+      case QUORUM_ZONE -> "One zone has so many of the managers that its loss costs the quorum.";
+      case DATA_LEFT_BEHIND -> "A service with a local volume can move to another node.";
+      case SINGLE_PLACE -> "A service can run on only one node, or in one zone.";
+      case NO_ROOM -> "Reservations do not fit after a failure.";
+      case NO_REPLACEMENT -> "A restart policy keeps a lost task from being replaced.";
+      case ADDRESSES ->
+          "A network is running out of addresses. Less than 10 % are free, or too few to replace"
+              + " the tasks that one failure takes.";
+      case UPDATE_STUCK ->
+          "An update with the order start-first needs an extra task, and no node has room for it.";
+      case UPDATE_UNFINISHED -> "An update is paused or stuck now.";
+      case UPDATE_GAP -> "An update stops all tasks together.";
+      case NOT_SPREAD -> "All tasks run on one node or in one zone.";
+      case SINGLE_REPLICA -> "A server has one replica.";
+      case NODE_DOWN -> "A node is down.";
+      case NO_HEALTH_CHECK -> "A service has no health check.";
+    };
+  }
+
+  @Override
   public RuleScope scope() {
     return switch (this) {
       case NOT_RUNNING, UPDATE_UNFINISHED -> RuleScope.SUBJECT;

@@ -80,7 +80,7 @@ final class UpdateRules {
     Remedy remedy =
         tasks == 1
             ? DockerRemedies.update(service, "--update-order", "start-first")
-                .provided("Two copies of the program must be able to run side by side.")
+                .provided("Two replicas of the program must be able to run side by side.")
                 .inSource(ofStack(service, "set deploy.update_config.order: start-first"))
             : DockerRemedies.update(service, "--update-parallelism", Integer.toString(tasks / 2))
                 .inSource(ofStack(service, "set deploy.update_config.parallelism: " + tasks / 2));

@@ -181,7 +181,7 @@ record SwarmPlanWording(
         .isPresent()) {
       remarks.add(
           "commands and health checks run in a simulated shell without the image's files; if that"
-              + " is the cause, see docs/guides/your-swarm.md");
+              + " is the cause, see docs/reference/advice.md");
     }
     assumptions(change).forEach(text -> remarks.add("assumed: " + text));
     return remarks;

@@ -1,4 +1,4 @@
-package dev.swarmsim.cli.report;
+package dev.swarmsim.cli.ci;
 
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
@@ -22,6 +22,11 @@ final class IndentedXml {
     out.writeStartElement(name);
     attributes(attributes);
     depth++;
+  }
+
+  /** Adds an attribute to the element that has just been opened. */
+  void attribute(String name, Object value) throws XMLStreamException {
+    attributes(name, value.toString());
   }
 
   /** Closes the element that was opened last. */
