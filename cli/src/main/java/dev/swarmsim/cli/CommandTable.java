@@ -4,6 +4,7 @@ import dev.swarmsim.cli.command.CliCommand;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.cli.debug.CauseCommand;
+import dev.swarmsim.cli.debug.ExplainCommand;
 import dev.swarmsim.cli.debug.InspectCommand;
 import dev.swarmsim.cli.debug.ReplayCommand;
 import dev.swarmsim.cli.debug.ReportCommand;
@@ -15,7 +16,6 @@ import dev.swarmsim.cli.help.ListCommand;
 import dev.swarmsim.cli.help.VersionCommand;
 import dev.swarmsim.cli.learn.CompareCommand;
 import dev.swarmsim.cli.learn.DemoCommand;
-import dev.swarmsim.cli.learn.ExplainCommand;
 import dev.swarmsim.cli.learn.LessonCommand;
 import dev.swarmsim.cli.learn.QuorumCommand;
 import dev.swarmsim.cli.live.DockerCommand;
@@ -56,12 +56,33 @@ final class CommandTable {
   static final List<Group> GROUPS =
       List.of(
           group(
-              "Learn",
+              "Learn and teach",
               new Row("demo", DemoCommand::new),
               new Row("lesson", LessonCommand::new),
-              new Row("explain", ExplainCommand::new),
               new Row("compare", CompareCommand::new),
               new Row("quorum", QuorumCommand::new)),
+          group(
+              "Live swarm or cluster",
+              new Row("serve", ServeCommand::new),
+              new Row("docker", (simulator, context) -> new DockerCommand(context)),
+              new Row("kubectl", (simulator, context) -> new KubectlCommand(context)),
+              new Row("fault", (simulator, context) -> new FaultCommand(context)),
+              new Row("live", (simulator, context) -> new LiveCommand(context))),
+          group(
+              "Replay and debug",
+              new Row("explain", ExplainCommand::new),
+              new Row("replay", ReplayCommand::new),
+              new Row("shrink", ShrinkCommand::new),
+              new Row("cause", CauseCommand::new),
+              new Row("inspect", InspectCommand::new),
+              new Row("step", StepCommand::new),
+              new Row("report", ReportCommand::new)),
+          group(
+              "Test",
+              new Row("run", RunCommand::new),
+              new Row("fuzz", FuzzCommand::new),
+              new Row("sweep", SweepCommand::new),
+              new Row("validate", ValidateCommand::new)),
           group(
               "Your own swarm or cluster",
               new Row("import", (simulator, context) -> new ImportCommand(context)),
@@ -73,27 +94,6 @@ final class CommandTable {
               new Row("reboots", RebootsCommand::new),
               new Row("rebalance", RebalanceCommand::new),
               new Row("recover", RecoverCommand::new)),
-          group(
-              "Test",
-              new Row("run", RunCommand::new),
-              new Row("fuzz", FuzzCommand::new),
-              new Row("sweep", SweepCommand::new),
-              new Row("validate", ValidateCommand::new)),
-          group(
-              "Debug",
-              new Row("replay", ReplayCommand::new),
-              new Row("shrink", ShrinkCommand::new),
-              new Row("cause", CauseCommand::new),
-              new Row("inspect", InspectCommand::new),
-              new Row("step", StepCommand::new),
-              new Row("report", ReportCommand::new)),
-          group(
-              "Live swarm or cluster",
-              new Row("serve", ServeCommand::new),
-              new Row("docker", (simulator, context) -> new DockerCommand(context)),
-              new Row("kubectl", (simulator, context) -> new KubectlCommand(context)),
-              new Row("fault", (simulator, context) -> new FaultCommand(context)),
-              new Row("live", (simulator, context) -> new LiveCommand(context))),
           group(
               "Real Raft (not simulated)",
               new Row("raft-node", (simulator, context) -> new RaftNodeCommand(context)),

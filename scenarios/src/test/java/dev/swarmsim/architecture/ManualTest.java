@@ -103,10 +103,11 @@ class ManualTest {
             "start/install.md",
             "guides/ci.md",
             "guides/junit.md",
+            "guides/raft-library.md",
             "examples/cluster/kubernetes-job.yaml")) {
       named.addAll(
           matches(
-              "(?:swarmsim[-_:]|testkit</artifactId>\\s*<version>)(\\d+\\.\\d+\\.\\d+)",
+              "(?:swarmsim(?:-raft)?[-_:]|testkit</artifactId>\\s*<version>)(\\d+\\.\\d+\\.\\d+)",
               read("docs/" + page)));
     }
 

@@ -60,23 +60,25 @@ class TutorialTest {
       strings = {
         "README.md",
         "docs/start/tutorial.md",
-        "docs/start/kubernetes-tutorial.md",
         "docs/guides/debugging.md",
         "docs/guides/compare.md",
         "docs/guides/replay.md",
-        "docs/guides/your-swarm.md"
+        "docs/guides/recover.md",
+        "docs/guides/charts.md",
+        "docs/guides/your-cluster.md"
       })
   void commandsPrintWhatThePageShows(String page) throws IOException {
     Path examples = Files.createDirectories(directory.resolve("docs/examples"));
-    Files.copy(EXAMPLES.resolve("slow-failover.yaml"), examples.resolve("slow-failover.yaml"));
-    Files.copy(EXAMPLES.resolve("shop.swarm"), directory.resolve("shop.swarm"));
-    Path edited =
-        Files.copy(EXAMPLES.resolve("shop-stack.yml"), directory.resolve("shop-stack.yml"));
-
-    Files.copy(EXAMPLES.resolve("shop-events.txt"), directory.resolve("shop-events.txt"));
-    if (page.endsWith("replay.md")) {
-      edited = directory.resolve("outage.yaml");
+    for (String file :
+        List.of(
+            "slow-failover.yaml",
+            "shop.swarm",
+            "shop.cluster",
+            "shop-manifests.yaml",
+            "shop-events.txt")) {
+      Files.copy(EXAMPLES.resolve(file), examples.resolve(file));
     }
+    Path edited = directory.resolve("outage.yaml");
 
     for (MatchResult block :
         BLOCK.matcher(Files.readString(Path.of("..", page))).results().toList()) {
@@ -116,11 +118,10 @@ class TutorialTest {
     commandsPrintWhatThePageShows("docs/guides/sweep.md");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"docs/start/tutorial.md", "docs/start/kubernetes-tutorial.md"})
-  void tutorialWorksAfterThePagesMainButton(String page) throws IOException {
+  @Test
+  void tutorialWorksAfterThePagesMainButton() throws IOException {
     startsWebsite = true;
-    commandsPrintWhatThePageShows(page);
+    commandsPrintWhatThePageShows("docs/start/tutorial.md");
   }
 
   /** Runs the commands of the button "Start a website". */
@@ -214,7 +215,7 @@ class TutorialTest {
     switch (words.getFirst()) {
       case "serve" -> {
         command.addAll(List.of("--port", "0", "--control-port", "0"));
-        if (words.contains("kubernetes")) {
+        if (words.contains("kubernetes") || words.contains("first.yaml")) {
           command.addAll(List.of("--api-port", "0"));
         }
       }

@@ -23,7 +23,7 @@ class EngineApiPageTest {
       # Engine API operations
 
       The operations of the published Engine API specification, and which of them
-      [`swarmsim serve`](../guides/live-swarm.md) supports. Any other path or method returns 404, `page not found`.
+      [`swarmsim serve`](../guides/live-cluster.md) supports. Any other path or method returns 404, `page not found`.
       For differences in behaviour, see [differences from Docker](../reference/differences.md).
 
       `DescribedResponsesTest` checks responses, including errors, against the specifications of 1.41 and 1.50 and against

@@ -29,6 +29,8 @@ class ManualExamplesTest {
             List.of("-proc:none", "-Xlint:deprecation", "-Werror", "-d", directory.toString()));
     for (String page :
         List.of(
+            "../../README.md",
+            "../reference/testkit.md",
             "java.md",
             "junit.md",
             "client-tests.md",

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 
 /** Steps through a run event by event, forwards and backwards. */
 @picocli.CommandLine.Command(
-    header = "Steps through a run event by event, forwards and backwards.",
+    header = "Debugs a run event by event, forwards and backwards.",
     description = {"Reads one command per line from standard input:", StepShell.HELP},
     footer = {
       "  swarmsim step leader-crash",

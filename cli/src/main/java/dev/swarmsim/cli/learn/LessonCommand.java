@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 
 /** Checks a lesson against the simulation, and writes it as a page. */
 @picocli.CommandLine.Command(
-    header = "Checks a lesson file, or writes a lesson as an offline web page.",
+    header = "For authors: verifies a lesson file, or writes it as a web page.",
     description =
         "Plays every combination of the lesson's choices. Exits with code 1, and writes no page, if"
             + " the simulation or the drawing contradicts the lesson.",

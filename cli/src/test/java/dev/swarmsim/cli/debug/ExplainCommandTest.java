@@ -1,4 +1,4 @@
-package dev.swarmsim.cli.learn;
+package dev.swarmsim.cli.debug;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,4 +1,4 @@
-package dev.swarmsim.cli.learn;
+package dev.swarmsim.cli.debug;
 
 import dev.swarmsim.cli.command.CliCommand;
 import dev.swarmsim.cli.command.CliContext;
