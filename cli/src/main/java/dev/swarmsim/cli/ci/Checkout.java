@@ -35,7 +35,7 @@ public final class Checkout {
   }
 
   /** Returns the directory in which to search for the user's charts. */
-  Path searchRoot() {
+  public Path searchRoot() {
     Optional<Path> root = repositoryOf(current).or(() -> workspace.filter(current::startsWith));
     if (root.isPresent()) {
       return root.get();
@@ -54,7 +54,7 @@ public final class Checkout {
    * elsewhere at the current directory. The path of a file outside of that is absolute, unless the
    * user has given another one and no server reads it.
    */
-  String path(Path file) {
+  public String path(Path file) {
     Path absolute = real(current.resolve(file));
     Path shown = absolute;
     if (workspace.isEmpty()) {

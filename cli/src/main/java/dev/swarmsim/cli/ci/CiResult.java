@@ -8,8 +8,9 @@ import java.util.Optional;
  * The outcome of a command, as build servers get it.
  *
  * @param remarks sentences on the whole outcome, such as what it assumes
+ * @param misplaced sentences on why alerts lack their right file, and what to do about that
  */
-public record CiResult(List<Suite> suites, List<String> remarks) {
+public record CiResult(List<Suite> suites, List<String> remarks, List<String> misplaced) {
   /**
    * The test cases of one scenario, campaign, sweep or check.
    *
@@ -28,7 +29,7 @@ public record CiResult(List<Suite> suites, List<String> remarks) {
   }
 
   public CiResult(List<Suite> suites) {
-    this(suites, List.of());
+    this(suites, List.of(), List.of());
   }
 
   /** Returns the alerts of all cases. */

@@ -70,13 +70,16 @@ final class KubeOptions {
     } catch (IOException taken) {
       throw error(taken.getMessage() + "; choose another --api-port");
     }
+    List<String> spares = ServeCommand.spares(cluster);
     var lines = new ArrayList<String>();
     for (String node : nodes) {
       lines.add(
           "%-6s %-13s Engine tcp://%s%s"
               .formatted(
                   node,
-                  urls.containsKey(node) ? "control-plane" : "worker",
+                  urls.containsKey(node)
+                      ? "control-plane"
+                      : spares.contains(node) ? "spare" : "worker",
                   ServeCommand.text(server.addresses().get(node)),
                   urls.containsKey(node) ? "  API " + Kubeconfig.secure(urls.get(node)) : ""));
     }

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -255,8 +256,19 @@ public final class ServeCommand extends CliCommand {
     printFaults(cluster, server);
   }
 
+  /** Returns the machines that are outside the cluster until they join. */
+  static List<String> spares(ClusterLayout cluster) {
+    return cluster.nodes().stream()
+        .filter(node -> node.part() == NodePlan.Part.SPARE)
+        .map(NodePlan::name)
+        .toList();
+  }
+
   private void printFaults(ClusterLayout cluster, EngineServer server) {
-    print("faults:  %s fault crash %s".formatted(command(), cluster.names().getLast()));
+    var members = new ArrayList<>(cluster.names());
+    members.removeAll(new HashSet<>(spares(cluster)));
+    String example = (members.isEmpty() ? cluster.names() : members).getLast();
+    print("faults:  %s fault crash %s".formatted(command(), example));
     if (server.control().getPort() != ListenerOptions.CONTROL_PORT) {
       print("         with --control %s".formatted(text(server.control())));
     }

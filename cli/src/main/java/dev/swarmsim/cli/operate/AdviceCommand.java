@@ -34,7 +34,6 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.swarm.advisor.SwarmAdvisor;
 import dev.swarmsim.simulator.swarm.rehearsal.Rehearsal;
-import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -300,11 +299,8 @@ abstract class AdviceCommand extends CliCommand {
       return;
     }
     GitHubAnnotations.print(result.get(), this, context, output.printsDocument());
-    long unplaced = result.get().alerts().stream().filter(one -> one.place().isEmpty()).count();
-    if (output.isSarif() && unplaced > 0) {
-      printError(
-          "warning: no file is known for %s, and GitHub rejects such SARIF; save the input as one file in the repository, and check that file"
-              .formatted(Prose.count(unplaced, "finding")));
+    if (output.isSarif()) {
+      result.get().misplaced().forEach(sentence -> printError("warning: " + sentence));
     }
   }
 

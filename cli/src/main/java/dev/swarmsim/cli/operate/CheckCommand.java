@@ -293,6 +293,10 @@ public final class CheckCommand extends AssumingCommand {
 
   /** Returns the shell command that shows the run of a finding. */
   private String shows(String id) {
-    return showRunCommand(List.of("--only", id), List.of("--only", "--waive", "--fail-on"));
+    String command =
+        showRunCommand(List.of("--only", id), List.of("--only", "--waive", "--fail-on"));
+    return texts.containsKey(ManifestInput.STANDARD_INPUT)
+        ? command + "  # pipe the manifests in again"
+        : command;
   }
 }

@@ -15,6 +15,7 @@ import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Describes the outcome of {@code check} for build servers, with a file for each finding. */
@@ -27,6 +28,7 @@ final class CheckResults {
 
   private static final String SUITE = "swarmsim check";
 
+  private final Checkout checkout;
   private final HelmCharts charts;
   private final Severity failOn;
   private final Optional<FileLine> input;
@@ -37,6 +39,7 @@ final class CheckResults {
    * @param template one of the templates, if the input was rendered from a single chart
    */
   CheckResults(Checkout checkout, Severity failOn, List<String> inputs, Optional<String> template) {
+    this.checkout = checkout;
     this.charts = new HelmCharts(checkout);
     this.failOn = failOn;
     Optional<FileLine> file =
@@ -53,12 +56,13 @@ final class CheckResults {
   CiResult of(List<ReportedFinding> findings, Settlement settlement, List<String> remarks) {
     var cases = new ArrayList<CiCase>();
     cases.add(
-        CiCase.of("the check has run", SUITE, input, 0)
+        CiCase.of("the check has run", group(input), input, 0)
             .ended(CiCase.Status.PASSED, "", String.join("\n", remarks)));
     var notes = new ArrayList<>(remarks);
     for (ReportedFinding finding : findings) {
       Alert.Rule rule = finding.rule().map(CheckResults::rule).orElse(REJECTED);
-      CiCase found = CiCase.of(finding.id(), rule.id(), place(finding), 0);
+      Optional<FileLine> place = place(finding);
+      CiCase found = CiCase.of(finding.id(), group(place), place, 0);
       if (finding.waiver().isPresent()) {
         String reason = "Waived: " + finding.waiver().get();
         cases.add(found.ended(CiCase.Status.SKIPPED, reason, ""));
@@ -74,7 +78,40 @@ final class CheckResults {
               .ended(status(finding), severity + ": " + finding.lines().getFirst(), message)
               .alerting(List.of(alert)));
     }
-    return new CiResult(List.of(new CiResult.Suite(SUITE, input, 0, List.of(), cases)), notes);
+    return new CiResult(
+        List.of(new CiResult.Suite(SUITE, input, 0, List.of(), cases)), notes, misplaced(findings));
+  }
+
+  private String group(Optional<FileLine> place) {
+    return place.map(at -> checkout.path(at.file())).orElse(SUITE);
+  }
+
+  private List<String> misplaced(List<ReportedFinding> findings) {
+    var lacking = new TreeSet<String>();
+    int unplaced = 0;
+    for (ReportedFinding finding : findings) {
+      if (finding.waiver().isPresent()) {
+        continue;
+      }
+      unplaced += place(finding).isEmpty() ? 1 : 0;
+      Optional<String> template = finding.source().flatMap(SourcePlace::template);
+      if (template.isPresent()
+          && charts.template(template.get(), finding.source().get().chart()).isEmpty()) {
+        lacking.add(template.get());
+      }
+    }
+    var sentences = new ArrayList<String>();
+    if (!lacking.isEmpty()) {
+      sentences.add(
+          "no chart below %s has %s, or several do; for findings that point to templates, run check in the chart's repository"
+              .formatted(checkout.searchRoot(), Prose.list(lacking)));
+    }
+    if (unplaced > 0) {
+      sentences.add(
+          "no file is known for %s, and GitHub rejects such SARIF; to point to the rendered manifests, save them as one file and check that"
+              .formatted(Prose.count(unplaced, "finding")));
+    }
+    return sentences;
   }
 
   private CiCase.Status status(ReportedFinding finding) {

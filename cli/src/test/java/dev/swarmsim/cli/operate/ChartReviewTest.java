@@ -61,6 +61,7 @@ class ChartReviewTest {
 
     assertContains("single-replica:default/web (medium) in shop/templates/web.yaml", report);
     assertContains("   spec:\n  -  replicas: 1\n  +  replicas: 2\n", report);
+    assertContains("-f -  # pipe the manifests in again\n", report);
     assertContains("- name: web\n  +        readinessProbe:", report);
     assertContains("ask for: pool=gpu, 32 cpu, 2 example.org/gpu.", report);
     assertContains("\n::warning title=single-replica%3Adefault/web (medium)::", report);
@@ -73,7 +74,8 @@ class ChartReviewTest {
             .with("GITHUB_WORKSPACE", home.toString())
             .type("check", "-f", file.toString(), "--format", "sarif");
     assertEquals(exitCode, result.exitCode(), result.err());
-    assertEquals("", result.err());
+    assertContains("run check in the chart's repository", result.err());
+    assertFalse(result.err().contains("no file is known"), result.err());
     return ((Tree) Tree.fromJson(Json.parseWhole(result.out()))).trees("runs").getFirst();
   }
 

@@ -38,7 +38,7 @@ final class Survey {
   private final List<Event> chosen = new ArrayList<>();
   private final List<Event> unplayed = new ArrayList<>();
   private final List<Outcome> outcomes = new ArrayList<>();
-  private final Map<String, Harm> accepted = new TreeMap<>(NaturalOrder.INSTANCE);
+  private final Map<String, SurveyReport.Accepted> accepted = new TreeMap<>(NaturalOrder.INSTANCE);
   private final Set<Event> repeated = new HashSet<>();
 
   /** The earlier event that stands for a chosen one, if its run shows no harm. */
@@ -191,8 +191,8 @@ final class Survey {
             || (!harm.concernsFiles() && events.accepts(event, harm))) {
           accepted.merge(
               Prose.word(harm.kind()) + ":" + subject,
-              harm,
-              BinaryOperator.maxBy(Comparator.comparingLong(Harm::weight)));
+              new SurveyReport.Accepted(event, harm),
+              BinaryOperator.maxBy(Comparator.comparingLong(one -> one.harm().weight())));
         } else if (!findings.containsKey(id)
             || (harm.isCertain() && !findings.get(id).weakness().isDecided())) {
           Optional<ExaminedWeakness> finding = confirm(outcome, harm);

@@ -16,7 +16,18 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Words which events a {@link Survey} has examined, and which harms it has accepted. */
-record SurveyReport(List<Survey.Outcome> outcomes, Map<String, Harm> accepted) {
+record SurveyReport(List<Survey.Outcome> outcomes, Map<String, Accepted> accepted) {
+  /** A harm that is no finding, and the event with which it was worst. */
+  record Accepted(Event event, Harm harm) {
+    String line(String id) {
+      String doubt = harm.reason().doubt().map(one -> "; that depends on " + one).orElse("");
+      String why =
+          harm.is(Harm.Kind.GAP) ? " Such a gap ends by itself, and no rule applies to it." : "";
+      return "Expected, and no finding: %s: with %s, %s%s.%s"
+          .formatted(id, event.text(), harm.text(), doubt, why);
+    }
+  }
+
   /**
    * Returns the section of the report.
    *
@@ -37,15 +48,7 @@ record SurveyReport(List<Survey.Outcome> outcomes, Map<String, Harm> accepted) {
                             ? ", which cannot be simulated here."
                             : "; --all tries every event.")));
     if (all) {
-      accepted.forEach(
-          (id, harm) ->
-              lines.add(
-                  "Expected, and no finding: "
-                      + id
-                      + ": "
-                      + harm.text()
-                      + harm.reason().doubt().map(doubt -> "; that depends on " + doubt).orElse("")
-                      + "."));
+      accepted.forEach((id, one) -> lines.add(one.line(id)));
     } else if (withAccepted && !accepted.isEmpty()) {
       lines.add(acceptedText());
     }
@@ -58,11 +61,11 @@ record SurveyReport(List<Survey.Outcome> outcomes, Map<String, Harm> accepted) {
   }
 
   private String acceptedText() {
-    return "Expected harm, which is no finding (--all has the reasons): "
+    return "Expected harm, which is no finding (--all has the details): "
         + Prose.list(
             accepted.keySet().stream()
-                .sorted(Comparator.comparing(id -> accepted.get(id).kind()))
-                .map(id -> id + size(accepted.get(id)))
+                .sorted(Comparator.comparing(id -> accepted.get(id).harm().kind()))
+                .map(id -> id + size(accepted.get(id).harm()))
                 .toList())
         + ".";
   }
@@ -118,6 +121,6 @@ record SurveyReport(List<Survey.Outcome> outcomes, Map<String, Harm> accepted) {
                             "harms", one.harms().stream().map(harm -> harm.json().build()).toList())
                         .build())
             .toList());
-    json.put("accepted", accepted.values().stream().map(harm -> harm.json().build()).toList());
+    json.put("accepted", accepted.values().stream().map(one -> one.harm().json().build()).toList());
   }
 }

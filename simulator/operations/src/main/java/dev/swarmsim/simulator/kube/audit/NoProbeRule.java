@@ -70,7 +70,9 @@ final class NoProbeRule {
     var weakness = new Weakness(KubeAuditRule.NO_HEALTH_CHECK, Severity.LOW, subject, text, trial);
     return Optional.of(
         PodLevels.rolls(object)
-            ? weakness.curedBy(() -> probes(object, containers, ports.getFirst()))
+            ? weakness
+                .curedBy(() -> probes(object, containers, ports.getFirst()))
+                .advising("Or add a readiness probe of your own choice.")
             : weakness.advising(
                 "Add a readinessProbe to the workload's template, and delete its pods one by"
                     + " one."));
