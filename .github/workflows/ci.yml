@@ -29,3 +29,35 @@ jobs:
           path: |
             **/target/surefire-reports/
             target/*.log
+
+  # The commands of docs/start/install.md.
+  first-run:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-15, windows-2025]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 21
+          cache: maven
+      - if: runner.os == 'macOS'
+        shell: bash
+        run: ./swarmsim run quorum-loss | tee run.txt
+      # Two steps, because PowerShell continues after a program has failed.
+      - if: runner.os == 'Windows'
+        run: mvn -Pquick -pl cli -am package
+      - if: runner.os == 'Windows'
+        run: java -jar cli/target/swarmsim.jar run quorum-loss | Tee-Object run.txt
+      # TutorialTest compares the README's hash with a run on Linux.
+      - name: Compare the trace hash with the README's
+        shell: bash
+        run: |
+          expected=$(grep -m 1 -oE 'trace [0-9a-f]{16}' README.md)
+          grep -F "$expected" run.txt || { echo "::error::quorum-loss does not have the $expected"; exit 1; }

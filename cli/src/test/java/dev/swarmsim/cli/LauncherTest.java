@@ -84,6 +84,47 @@ class LauncherTest {
   }
 
   @Test
+  void jdkThatOnlyMavenKnowsIsFoundDespiteAnOldJavaHome() throws Exception {
+    Path hidden = tree.jdk("../the cellar/openjdk", "25").normalize();
+    tree.set("JAVA_HOME", tree.jdk("old", "17.0.15"));
+    tree.program("java", "echo 'Unable to locate a Java Runtime.' >&2; exit 1");
+    tree.program(
+        "mvn",
+        """
+        echo 'Apache Maven 3.9.9'
+        echo "Java version: 25, vendor: Azul Systems, Inc., runtime: ${JAVA_HOME:-%s}"
+        """
+            .formatted(hidden));
+
+    assertEquals(hidden, chosen());
+  }
+
+  @Test
+  void jdkBehindTheShimOfAVersionManagerIsFound() throws Exception {
+    Path hidden = tree.jdk("../installs/21", "21.0.4").normalize();
+    tree.program("java", "echo 'Property settings:\n    java.home = " + hidden + "' >&2");
+
+    assertEquals(hidden, chosen());
+  }
+
+  @Test
+  void outdatedJdkOfMavenIsRejected() throws Exception {
+    tree.program("mvn", "echo 'Java version: 17, vendor: A, runtime: " + tree.jdk("a", "17") + "'");
+
+    assertEquals(69, tree.start("version").exitCode());
+  }
+
+  @Test
+  void jdksWithTheSameDirectoryNameGetSeparateCaches() throws Exception {
+    for (String version : List.of("25.0.1", "25.0.2")) {
+      tree.set("JAVA_HOME", tree.jdk(version + ".jdk/Contents/Home", version));
+      tree.start("version");
+    }
+
+    assertEquals(2, tree.caches().size());
+  }
+
+  @Test
   void withoutAJdkOneLineSaysWhatToDo() throws Exception {
     var result = tree.start("version");
 
@@ -151,7 +192,7 @@ class LauncherTest {
   void searchGetsOtherCompilerOptionsThanARun() throws Exception {
     tree.jdk("fit", "25");
     tree.start("version");
-    LauncherTree.write(tree.file("cli/target/classes-fit.aot"), "classes");
+    LauncherTree.write(tree.caches().getFirst(), "classes");
     tree.set("SWARMSIM_JVM", "-XX:MaxInlineLevel=15");
 
     String search = tree.start("fuzz").out();
@@ -170,7 +211,7 @@ class LauncherTest {
   void usersJvmOptionsReplaceThoseThatConflict() throws Exception {
     tree.jdk("fit", "25");
     tree.start("version");
-    LauncherTree.write(tree.file("cli/target/classes-fit.aot"), "classes");
+    LauncherTree.write(tree.caches().getFirst(), "classes");
     String usual = tree.start("version").out();
     tree.set("SWARMSIM_JVM", "-XX:+UseG1GC -Xshare:off");
     String changed = tree.start("version").out();

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A source tree with the real launcher, and a fake Maven and JDKs that only print how they were
@@ -79,12 +80,26 @@ final class LauncherTree {
     return jdk;
   }
 
-  /** Sets the script that the fake Maven runs in the tree's directory. Its calls are counted. */
+  /** Sets the script with which the fake Maven builds, in the tree's directory. */
   void maven(String action) {
-    script(root.resolve("bin/mvn"), "echo called >>'" + root.resolve("builds") + "'\n" + action);
+    program(
+        "mvn",
+        "[ \"$*\" != '-B -v' ] || exit\necho called >>'" + root.resolve("builds") + "'\n" + action);
   }
 
-  /** How often Maven was called. */
+  /** Puts a shell script first on the path. */
+  void program(String name, String text) {
+    script(root.resolve("bin").resolve(name), text);
+  }
+
+  /** Returns the class caches that the launcher has written. */
+  List<Path> caches() throws IOException {
+    try (Stream<Path> files = Files.list(file("cli/target"))) {
+      return files.filter(file -> file.toString().endsWith(".aot")).toList();
+    }
+  }
+
+  /** How often Maven has built. */
   int builds() throws IOException {
     Path builds = root.resolve("builds");
     return Files.exists(builds) ? Files.readAllLines(builds).size() : 0;
