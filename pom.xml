@@ -6,7 +6,7 @@
 
   <groupId>dev.swarmsim</groupId>
   <artifactId>swarmsim-parent</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
   <name>swarmsim</name>
   <description>A Docker Swarm you can break on your laptop.</description>
@@ -572,6 +572,17 @@
             </configuration>
           </execution>
           <execution>
+            <id>relocate-0.4.0</id>
+            <phase>install</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>${project.build.directory}/relocations/0.4.0.pom</file>
+              <pomFile>${project.build.directory}/relocations/0.4.0.pom</pomFile>
+            </configuration>
+          </execution>
+          <execution>
             <id>relocate-former</id>
             <phase>${swarmsim.former.phase}</phase>
             <goals>
@@ -624,6 +635,17 @@
             <configuration>
               <file>${project.build.directory}/relocations/former-0.3.0.pom</file>
               <pomFile>${project.build.directory}/relocations/former-0.3.0.pom</pomFile>
+            </configuration>
+          </execution>
+          <execution>
+            <id>relocate-former-0.4.0</id>
+            <phase>${swarmsim.former.phase}</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>${project.build.directory}/relocations/former-0.4.0.pom</file>
+              <pomFile>${project.build.directory}/relocations/former-0.4.0.pom</pomFile>
             </configuration>
           </execution>
         </executions>
