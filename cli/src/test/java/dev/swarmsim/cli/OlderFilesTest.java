@@ -11,6 +11,7 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.kube.imported.ClusterCapture;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.text.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * <p>A corrected behaviour changes trace hashes, so the tests do not require an old run to repeat.
  * They require each command to say correctly whether it does.
  */
+@Tag("every-sample")
 class OlderFilesTest {
   private static final Path STORED = Path.of("src/test/resources/stored");
   private static final Path SESSION =
@@ -387,6 +389,39 @@ class OlderFilesTest {
   }
 
   @Test
+  void memberOfEtcdThatWasRemovedByItsIdStaysRemoved() {
+    var result = shell.type("inspect", at("38a71d5/member"), "--node", "cp1");
+
+    assertEquals(ExitCode.SUCCESS, result.exitCode(), result.err());
+    for (String part : List.of("voters: cp1 cp2\n", " 5 configmaps,", " 4 nodes,", " 2 Running")) {
+      assertTrue(result.out().contains(part), part + " is missing in\n" + result.out());
+    }
+  }
+
+  @Test
+  void savedScenariosKeepTheirEffectsAndTheirDate() throws Exception {
+    var outage = Orchestrators.parser().read(directory.resolve("38a71d5/seen.yaml"));
+    var experiment = Orchestrators.parser().read(directory.resolve("38a71d5/served.yaml"));
+
+    assertEquals(6, outage.seen().size());
+    assertTrue(ScenarioWriter.write(experiment).contains("2027-01-02T02:49:59Z"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"38a71d5/seen.yaml", "38a71d5/served.yaml"})
+  void savedScenarioPassesOnlyWithItsCrash(String name) throws IOException {
+    Path file = directory.resolve(name);
+
+    var whole = shell.type("run", at(name), "--failures", "off");
+    Files.writeString(file, Files.readString(file).replaceAll(".*, (crash|restart): .*\n", ""));
+    var calm = shell.type("run", at(name), "--failures", "off");
+
+    assertEquals(ExitCode.SUCCESS, whole.exitCode(), whole.out() + whole.err());
+    assertEquals(ExitCode.CHECK_FAILED, calm.exitCode(), calm.out() + calm.err());
+  }
+
+  @Test
+  @Tag("slow")
   void clusterFileStillEqualsItsManifestsWithTheirPrivateValues() throws IOException {
     Path manifests = directory.resolve("393dc52/manifests.yaml");
     String[] plan = {"plan", "--on", at("393dc52/small.cluster"), "-f", manifests.toString()};

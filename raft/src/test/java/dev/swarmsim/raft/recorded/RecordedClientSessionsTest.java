@@ -41,6 +41,7 @@ class RecordedClientSessionsTest {
   private static final Stored OPEN_SESSIONS = new Stored("ssn2-078c7a8", "127.0.0.1:22616");
   private static final Stored ENDED_SESSIONS =
       new Stored("ended-sessions-393dc52", "127.0.0.1:11804");
+  private static final Stored IN_SWL2 = new Stored("swl2-38a71d5", "127.0.0.1:28501");
 
   // The ids that SessionRecorder printed.
   private static final long EXPIRED = 3;
@@ -111,6 +112,18 @@ class RecordedClientSessionsTest {
     assertEquals(new SessionAnswer.Expired(EXPIRED), send(EXPIRED, 1, 1));
 
     assertEquals("abcdef", server.read(transcript::text).join());
+  }
+
+  /** This group began with one more entry, the limit of its results, so each id is one higher. */
+  @Test
+  void sessionsAreRestoredFromALogInSwl2AndContinue() throws Exception {
+    startOnACopy(IN_SWL2);
+
+    assertEquals(done("ab"), send(IDLE + 1, 1, 1));
+    assertEquals(done("abcde"), send(BUSY + 1, 3, 2));
+    assertEquals(done("abcdef"), send(LATEST + 1, 1, 1));
+    assertEquals(new SessionAnswer.Expired(EXPIRED + 1), send(EXPIRED + 1, 1, 1));
+    assertEquals(done("abcdefx"), send(BUSY + 1, 4, 4));
   }
 
   @Test
