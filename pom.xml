@@ -450,6 +450,7 @@
             <runOrder>alphabetical</runOrder>
             <systemPropertyVariables>
               <java.util.logging.config.file>${swarmsim.root}/.mvn/test-logging.properties</java.util.logging.config.file>
+              <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
               <jqwik.database/>
               <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
             </systemPropertyVariables>
@@ -791,7 +792,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Adds hooks to each module with tests. They fix the seeds of properties, measure each class, and end a test that hangs. -->
+      <!-- Adds hooks to each module with tests. They fix the seeds of properties, sample the slow tests, measure each class, and end a test that hangs. -->
       <id>test-hooks</id>
       <activation>
         <file>

@@ -1,9 +1,10 @@
 # Reads Surefire's XML reports. Prints each failed test with its stack trace and its output, and then
-# one line with three numbers: the tests that passed, failed and were skipped.
+# one line with four numbers: the tests that passed, failed, were skipped, and belong to another sample.
+# With -v list=skipped it prints only the skipped tests, and with -v list=left-out the classes that ran in part.
 #   awk -f scripts/test-results.awk raft/target/surefire-reports/TEST-*.xml
 
 function attribute(name,    value) {
-  match($0, " " name "=\"[^\"]*")
+  if (!match($0, " " name "=\"[^\"]*")) return ""
   value = substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 3)
   gsub(/&quot;/, "\"", value)
   gsub(/&apos;/, "'", value)
@@ -15,9 +16,11 @@ function attribute(name,    value) {
 }
 
 FNR == 1 { quoted = failing = 0 }
-!quoted && /^ *<testcase / { tests++; failing = 0; test = attribute("classname") " " attribute("name") }
-!quoted && /^ *<skipped/ { skipped++ }
-!quoted && /^ *<(failure|error)[ >\/]/ { failed++; failing = 1; print "\nFAILED " test }
+!quoted && /^ *<testcase / { tests++; failing = 0; class = attribute("classname"); tests_of[class]++; test = class " " attribute("name") }
+# SlowTestSample gives this reason.
+!quoted && /^ *<skipped message="left to sample [0-9]"/ { left_out++; left_out_of[class]++; next }
+!quoted && /^ *<skipped/ { skipped++; if (list == "skipped") print test ": " attribute("message") }
+!quoted && !list && /^ *<(failure|error)[ >\/]/ { failed++; failing = 1; print "\nFAILED " test }
 
 # A test's own text may look like a report.
 !quoted && sub(/^ *<[^<]*<!\[CDATA\[/, "") { quoted = 1 }
@@ -27,4 +30,7 @@ quoted {
   if (failing) print
 }
 
-END { print tests - failed - skipped, failed + 0, skipped + 0 }
+END {
+  if (!list) print tests - failed - skipped - left_out, failed + 0, skipped + 0, left_out + 0
+  if (list == "left-out") for (class in left_out_of) printf "%4d of %4d  %s\n", left_out_of[class], tests_of[class], class
+}

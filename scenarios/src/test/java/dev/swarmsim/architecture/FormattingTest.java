@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Tag("every-sample")
 class FormattingTest {
   private final Formatter formatter = new Formatter(JavaFormatterOptions.defaultOptions());
 

@@ -62,6 +62,23 @@ class SourceRulesTest {
   }
 
   @Test
+  void slowTestsOfAReleasesFilesAreInEverySample() throws IOException {
+    List<String> releases = Files.readAllLines(SourceTree.root().resolve("api/releases.txt"));
+    var sampled = new ArrayList<Path>();
+
+    for (Path source : SourceTree.javaSources()) {
+      String text = Files.readString(source);
+      if (text.contains("Tag(\"slow\")")
+          && releases.stream().anyMatch(text::contains)
+          && !text.contains("\n@Tag(\"every-sample\")")) {
+        sampled.add(source.getFileName());
+      }
+    }
+
+    assertEquals(List.of(), sampled, "these classes name a release; tag them every-sample");
+  }
+
+  @Test
   void coverageReportIncludesEveryModule() throws IOException {
     String report = Files.readString(Path.of("pom.xml")).split("<id>coverage</id>", -1)[1];
     var missing = new TreeSet<String>();

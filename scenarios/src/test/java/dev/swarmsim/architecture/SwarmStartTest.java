@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that a swarm's run does not pay for Kubernetes. */
 @Tag("slow")
+@Tag("every-sample")
 class SwarmStartTest {
   @Test
   void runOfASwarmLoadsNoClassOfKubernetes() throws IOException, InterruptedException {

@@ -79,6 +79,21 @@ class TestScriptTest {
   }
 
   @Test
+  void testOfAnotherSampleCountsNeitherAsPassedNorAsSkipped() throws Exception {
+    String notRun =
+        "\n<testcase name=\"a\" classname=\"ATest\">\n<skipped message=\"%s\"/>\n</testcase>";
+    String cases =
+        PASSED
+            + notRun.replace("%s", "left to sample 2").repeat(2)
+            + notRun.replace("%s", "no docker");
+
+    String output = run(reports("a", cases), 0);
+
+    assertTrue(output.contains("\n1 skipped;"), output);
+    assertTrue(output.endsWith("\n2 left to the other samples.\n1 passed, 0 failed\n"), output);
+  }
+
+  @Test
   void brokenBuildFailsAlthoughNoTestHas() throws Exception {
     String output =
         run(reports("a", PASSED) + "echo '[INFO] BUILD FAILURE\n[ERROR] B.java:3'; exit 1", 1);

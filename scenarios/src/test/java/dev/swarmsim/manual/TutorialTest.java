@@ -55,11 +55,16 @@ class TutorialTest {
     }
   }
 
+  @Tag("every-sample")
+  @ParameterizedTest
+  @ValueSource(strings = {"README.md", "docs/start/tutorial.md"})
+  void firstPagesPrintWhatTheyShow(String page) throws IOException {
+    commandsPrintWhatThePageShows(page);
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "README.md",
-        "docs/start/tutorial.md",
         "docs/guides/debugging.md",
         "docs/guides/compare.md",
         "docs/guides/replay.md",

@@ -98,19 +98,6 @@ class FreshJvmTest {
     }
   }
 
-  @TestFactory
-  Stream<DynamicTest> everyScenarioLeavesTheSameTraceOnBothWires() {
-    return ShippedScenarios.files().stream()
-        .map(
-            file ->
-                dynamicTest(
-                    file.getFileName().toString(),
-                    () ->
-                        assertEquals(
-                            PrintHashes.hash(file, SEED, NetworkModel.Wire.DIRECT),
-                            PrintHashes.hash(file, SEED, NetworkModel.Wire.NETTY))));
-  }
-
   private static List<String> here(List<String> scenarios, long seed) {
     return scenarios.stream()
         .map(scenario -> PrintHashes.hash(file(scenario), seed, NetworkModel.Wire.DIRECT))

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * stored.
  */
 @Tag("slow")
+@Tag("every-sample")
 class RecordedFilesTest {
   private static final Path STORED = Path.of("../cli/src/test/resources/stored/70f2199");
   private static final Path RAFT = Path.of("../raft/src/test/resources/recorded/swl1-ssn1-70f2199");

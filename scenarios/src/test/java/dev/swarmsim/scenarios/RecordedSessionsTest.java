@@ -20,6 +20,7 @@ import org.junit.jupiter.api.TestFactory;
  * Sessions that earlier commits recorded are restored completely, in this build and in builds with
  * changed behaviour.
  */
+@Tag("every-sample")
 class RecordedSessionsTest {
   private static final Path RECORDED = Path.of("src/test/resources/recorded");
 

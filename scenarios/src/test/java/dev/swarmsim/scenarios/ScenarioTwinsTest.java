@@ -16,9 +16,10 @@ import dev.swarmsim.simulator.verdict.ScenarioRun;
 import dev.swarmsim.testkit.ScenarioTests;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Kubernetes accepts the translated services of every shipped scenario, and no check fails under
@@ -27,15 +28,16 @@ import org.junit.jupiter.api.TestFactory;
 @Tag("slow")
 class ScenarioTwinsTest {
 
-  @TestFactory
-  Stream<DynamicTest> everySwarmScenarioPlaysOnKubernetes() {
+  static Stream<Named<ScenarioSpec>> swarmScenarios() {
     return ShippedScenarios.files().stream()
         .map(ScenarioTests::readSpec)
         .filter(scenario -> scenario.orchestrator().equals(OrchestratorProfile.SWARM))
-        .map(scenario -> DynamicTest.dynamicTest(scenario.name(), () -> plays(scenario)));
+        .map(scenario -> Named.of(scenario.name(), scenario));
   }
 
-  private static void plays(ScenarioSpec scenario) {
+  @ParameterizedTest
+  @MethodSource("swarmScenarios")
+  void everySwarmScenarioPlaysOnKubernetes(ScenarioSpec scenario) {
     var recorder = new DiagramRecorder(0);
     SwarmInput input =
         SwarmInput.ofRun(ScenarioGenerator.concrete(scenario, scenario.seed()), recorder);
@@ -53,6 +55,7 @@ class ScenarioTwinsTest {
         List.of(),
         comparison.untranslated().stream()
             .filter(note -> note.matches(".*(rejects a change|fails on Kubernetes).*"))
-            .toList());
+            .toList(),
+        scenario.name());
   }
 }

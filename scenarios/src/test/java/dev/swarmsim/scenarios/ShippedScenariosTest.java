@@ -8,11 +8,16 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.testkit.ScenarioTests;
+import java.nio.file.Path;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every shipped scenario passes with its own seed and with others, so it does not rely on luck. */
 class ShippedScenariosTest {
@@ -23,11 +28,17 @@ class ShippedScenariosTest {
     return ShippedScenarios.files().stream().map(file -> ScenarioTests.of(file, QUICK));
   }
 
-  @TestFactory
-  @Tag("slow")
-  Stream<DynamicNode> everyScenarioPassesWithSeveralSeeds() {
+  /** With five seeds, each sample of the slow tests has every scenario once. */
+  static Stream<Arguments> otherSeeds() {
     return ShippedScenarios.files().stream()
-        .map(file -> ScenarioTests.of(file, QUICK, 1, 2, 3, 4, 5));
+        .flatMap(file -> LongStream.rangeClosed(1, 5).mapToObj(seed -> Arguments.of(file, seed)));
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @MethodSource("otherSeeds")
+  void everyScenarioPassesWithSeveralSeeds(Path file, long seed) {
+    ScenarioTests.assertHolds(ScenarioTests.readSpec(file), QUICK.withSeed(seed));
   }
 
   @TestFactory

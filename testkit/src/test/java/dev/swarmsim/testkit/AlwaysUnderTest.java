@@ -47,6 +47,7 @@ class AlwaysUnderTest {
   }
 
   @Test
+  @Tag("slow")
   void onlyOverlappingCrashesTakeTheQuorum() {
     FaultTimeline first = FaultTimeline.of(ZERO, crash("m2"), ofSeconds(10));
     FaultTimeline apart = first.and(ofSeconds(40), crash("m3"), ofSeconds(10));

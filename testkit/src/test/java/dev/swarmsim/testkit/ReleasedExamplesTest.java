@@ -26,6 +26,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 /**
  * The examples of each release's manual, unchanged, against today's testkit and its dependencies.
  */
+@Tag("every-sample")
 class ReleasedExamplesTest {
   private static final Path EXAMPLES = Path.of("../api/examples");
 

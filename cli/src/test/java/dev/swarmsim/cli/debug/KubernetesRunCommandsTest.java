@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands for looking into a run, on a scenario of Kubernetes. */
+@Tag("every-sample")
 class KubernetesRunCommandsTest {
 
   private static final String DRAIN = "../scenarios/k8s-drain.yaml";

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ class CompareCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void recordedRunGivesTheSameTable(@TempDir Path directory) {
     String recording = directory.resolve("run").toString();
     shell.type("run", WORKER_LOST, "--record", recording);
@@ -74,6 +76,7 @@ class CompareCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void everyFormatSaysThatControlPlanesRunPods(@TempDir Path directory) throws IOException {
     Path page = directory.resolve("both.html");
 

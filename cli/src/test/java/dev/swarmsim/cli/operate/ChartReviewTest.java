@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +57,7 @@ class ChartReviewTest {
   }
 
   @Test
+  @Tag("slow")
   void findingNamesItsTemplateAndShowsADiff() {
     String report = check(9, CHART).out();
 
@@ -90,6 +92,7 @@ class ChartReviewTest {
   }
 
   @Test
+  @Tag("slow")
   void sarifGivesEachFindingItsPlaceSeverityAndIdentity() throws IOException {
     Tree run = sarif(9, CHART);
 
@@ -119,6 +122,7 @@ class ChartReviewTest {
   }
 
   @Test
+  @Tag("slow")
   void sarifWithoutAFileComesWithAWarning() {
     var result = check(9, CHART, "--format", "sarif");
 
@@ -127,6 +131,7 @@ class ChartReviewTest {
   }
 
   @Test
+  @Tag("slow")
   void junitFailsOnlyForWhatFailsTheCheck() {
     assertContains(
         "tests=\"3\" failures=\"1\" errors=\"0\" skipped=\"1\"",
@@ -140,6 +145,7 @@ class ChartReviewTest {
   }
 
   @Test
+  @Tag("slow")
   void imageVolumeIsAcceptedWithANote() {
     String manifests = CHART + "      volumes: [{name: weights, image: {reference: weights}}]\n";
 
@@ -149,6 +155,7 @@ class ChartReviewTest {
   }
 
   @Test
+  @Tag("slow")
   void undecidedCustomResourceCanBeWaived() {
     String custom = "{apiVersion: example.org/v1, kind: Database, metadata: {name: db}}";
 

@@ -131,6 +131,7 @@ class ImportEventsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"before.cluster", "after.cluster"})
+  @Tag("slow")
   void controllersActionsDoNotBecomeSteps(String cluster) throws IOException {
     String scenario = imported(recorded("events.json"), cluster);
 
@@ -171,6 +172,7 @@ class ImportEventsTest {
   }
 
   @Test
+  @Tag("slow")
   void undoRestartAndRemovedNodeBecomeSteps() throws IOException {
     String scenario = imported(recorded("changes.json"), "changes.cluster");
 

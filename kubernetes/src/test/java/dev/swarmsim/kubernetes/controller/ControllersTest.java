@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,6 +73,7 @@ class ControllersTest {
   }
 
   @Test
+  @Tag("slow")
   void endlessReplicasStopAtALimitAndSaySo() {
     server.create(workload(ApiKind.REPLICA_SET, Integer.MAX_VALUE));
     server.pass(10);

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -158,6 +159,7 @@ class TlsTest {
   }
 
   @Test
+  @Tag("slow")
   void bothKeyTypesAreAcceptedAndAForeignKeyIsReported() throws Exception {
     X509Bundle elliptic = Pki.valid(AUTHORITY);
     X509Bundle rsa = Pki.validRsa(AUTHORITY);

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -153,6 +154,7 @@ final class PodProgramsTest {
   }
 
   @Test
+  @Tag("slow")
   void loudScriptKeepsTheEndOfItsOutputAndStops() {
     var rule = new ProgramRule(ProgramRule.Role.SERVER, name -> false, path -> true, true);
     Shell shell =

@@ -95,6 +95,7 @@ class LessonLibraryTest {
   }
 
   @Test
+  @Tag("slow")
   void drawingHasNoTraceOfAHiddenFault() {
     LessonScript lesson =
         LessonLibrary.script("visitors-time-out", Orchestrators.parser()).orElseThrow();

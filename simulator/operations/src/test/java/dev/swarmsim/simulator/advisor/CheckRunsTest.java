@@ -14,6 +14,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,6 +78,7 @@ class CheckRunsTest {
   }
 
   @Test
+  @Tag("slow")
   void harmfulLossStandsForNoOther() {
     checkSwarm(
         LARGE, WEB + "--replicas 3 --restart-condition none --constraint node.role==worker app");
@@ -86,6 +88,7 @@ class CheckRunsTest {
   }
 
   @Test
+  @Tag("slow")
   void idleNodesOfKubernetesGetNoRun() {
     ScenarioSpec cluster =
         TestSwarms.read(

@@ -417,6 +417,7 @@ class TwinTest {
   }
 
   @Test
+  @Tag("slow")
   void causesAddUpToTheirFigure() throws ScenarioException {
     Outages.Figure figure = compare(WORKER_LOST).kubernetes().shortOfReplicas();
 

@@ -2,31 +2,27 @@ package dev.swarmsim.simulator.planted;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs of the default campaign that broke a check once though no bug was planted. */
 @Tag("slow")
 class CampaignAlarmTest {
-  private static final List<Long> ALARMED =
-      List.of(
-          0x3d1c21L,
-          0x3d770bL,
-          0x4c52a1L,
-          0x7a543fL,
-          0xa82f4eL,
-          2_043_030L,
-          13_266_229L,
-          15_052_177L,
-          16_035_198L);
-
-  @Test
-  void seedOfAFormerFalseAlarmPasses() {
-    var trial = new CampaignTrial();
-
-    List<Long> alarming = ALARMED.stream().filter(seed -> !trial.apply(seed).isEmpty()).toList();
-
-    assertEquals(List.of(), alarming);
+  @ParameterizedTest(name = "seed {0}")
+  @ValueSource(
+      longs = {
+        0x3d1c21,
+        0x3d770b,
+        0x4c52a1,
+        0x7a543f,
+        0xa82f4e,
+        2_043_030,
+        13_266_229,
+        15_052_177,
+        16_035_198
+      })
+  void seedOfAFormerFalseAlarmPasses(long seed) {
+    assertEquals("", new CampaignTrial().apply(seed), "seed " + seed);
   }
 }

@@ -5,11 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.raft.RaftNode;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Random faults under many seeds. {@code -Dswarmsim.seeds=10000} runs more seeds than the build,
@@ -19,41 +20,26 @@ class ChaosTest {
   private static final int SEEDS = Integer.getInteger("swarmsim.seeds", 200);
   private static final int QUICK_SEEDS = 10;
   private static final long FIRST_SEED = Long.getLong("swarmsim.first-seed", 1);
-  private static final int MAX_REPORTED_FAILURES = 20;
 
-  @Test
-  void checksHoldUnderFaultsAndTheSwarmRecovers(TestReporter reporter) {
-    assertSeedsPass(Math.min(SEEDS, QUICK_SEEDS), reporter);
+  static LongStream seeds() {
+    return LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS);
   }
 
   @Test
+  void checksHoldUnderFaultsAndTheSwarmRecovers() {
+    seeds().limit(QUICK_SEEDS).forEach(this::checksHoldForManySeeds);
+  }
+
   @Tag("slow")
-  void checksHoldForManySeeds(TestReporter reporter) {
-    assertSeedsPass(SEEDS, reporter);
-  }
-
-  private static void assertSeedsPass(int seeds, TestReporter reporter) {
-    var failures = new ArrayList<String>();
-    long events = 0;
-    long started = System.nanoTime();
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + seeds; seed++) {
-      ChaosPlan plan = ChaosPlan.draw(seed);
-      try {
-        events += ChaosRun.play(plan, RaftNode::new).events();
-      } catch (RuntimeException failure) {
-        failures.add(describe(plan, failure));
-      }
-      if (failures.size() == MAX_REPORTED_FAILURES) {
-        break;
-      }
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void checksHoldForManySeeds(long seed) {
+    ChaosPlan plan = ChaosPlan.draw(seed);
+    try {
+      ChaosRun.play(plan, RaftNode::new);
+    } catch (RuntimeException failure) {
+      throw new AssertionError(describe(plan, failure), failure);
     }
-
-    double seconds = (System.nanoTime() - started) / 1e9;
-    reporter.publishEntry(
-        "chaos",
-        "%d seeds in %.1f s: %.1f seeds/s, %.0f events/s"
-            .formatted(seeds, seconds, seeds / seconds, events / seconds));
-    assertTrue(failures.isEmpty(), () -> String.join(System.lineSeparator(), failures));
   }
 
   @Test

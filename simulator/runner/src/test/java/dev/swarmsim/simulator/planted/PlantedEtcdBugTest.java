@@ -4,12 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import java.util.List;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -71,15 +69,13 @@ class PlantedEtcdBugTest {
     assertTrue(failed.contains(check), () -> what + ": the check that failed is " + failed);
   }
 
-  @Test
-  void firstSeedsPassWithoutABug() throws ScenarioException {
-    var trial = new KubeCampaignTrial.OfEtcd();
+  static LongStream firstSeeds() {
+    return LongStream.range(FIRST_SEED, FIRST_SEED + 20);
+  }
 
-    assertEquals(
-        List.of(),
-        LongStream.range(FIRST_SEED, FIRST_SEED + 20)
-            .mapToObj(trial)
-            .filter(name -> !name.isEmpty())
-            .toList());
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("firstSeeds")
+  void firstSeedsPassWithoutABug(long seed) throws ScenarioException {
+    assertEquals("", new KubeCampaignTrial.OfEtcd().apply(seed), "seed " + seed);
   }
 }

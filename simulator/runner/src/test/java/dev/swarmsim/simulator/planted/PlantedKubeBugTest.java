@@ -172,6 +172,7 @@ class PlantedKubeBugTest {
   }
 
   @Test
+  @Tag("every-sample")
   void everyCheckHasABug() {
     List<Object> planted =
         Stream.concat(bugs(), PlantedEtcdBugTest.bugs()).map(bug -> bug.get()[1]).toList();
@@ -226,15 +227,13 @@ class PlantedKubeBugTest {
     assertEquals("", new KubeCampaignTrial(withoutDisk).apply(seed));
   }
 
-  @Test
-  void firstSeedsPassWithoutABug() throws ScenarioException {
-    var trial = new KubeCampaignTrial();
+  static LongStream firstSeeds() {
+    return LongStream.range(FIRST_SEED, FIRST_SEED + 6);
+  }
 
-    assertEquals(
-        List.of(),
-        LongStream.range(FIRST_SEED, FIRST_SEED + 6)
-            .mapToObj(trial)
-            .filter(name -> !name.isEmpty())
-            .toList());
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("firstSeeds")
+  void firstSeedsPassWithoutABug(long seed) throws ScenarioException {
+    assertEquals("", new KubeCampaignTrial().apply(seed), "seed " + seed);
   }
 }

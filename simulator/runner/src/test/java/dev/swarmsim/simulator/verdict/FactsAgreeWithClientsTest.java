@@ -26,11 +26,14 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Compares {@code writable}, {@code answers} and {@code running} with a write, a request and a
@@ -40,6 +43,7 @@ class FactsAgreeWithClientsTest {
   private static final long SECOND = 1_000_000_000L;
   private static final int PORT = 30_080;
   private static final int REPLICAS = 3;
+  private static final int BATCHES = 5;
 
   /** Values beyond those of campaigns, which seldom stop a write. */
   private static final List<String> SEVERE =
@@ -59,15 +63,22 @@ class FactsAgreeWithClientsTest {
           "{kill: managers, process: api-server}",
           "{firewall: managers, port: 6443}");
 
+  static Stream<Arguments> batches() {
+    return Stream.of("swarm", "kubernetes")
+        .flatMap(
+            name -> IntStream.rangeClosed(1, BATCHES).mapToObj(seed -> Arguments.of(name, seed)));
+  }
+
+  /** A case is a batch of seeds, because enough of its trials must have stopped a write. */
   @Tag("slow")
   @ParameterizedTest
-  @ValueSource(strings = {"swarm", "kubernetes"})
-  void factsAgreeWithClientsUnderEveryFault(String orchestrator) {
+  @MethodSource("batches")
+  void factsAgreeWithClientsUnderEveryFault(String orchestrator, int firstSeed) {
     List<String> faults = faults(orchestrator);
     var disagreements = new ArrayList<String>();
     var writes = new TreeMap<String, Integer>();
     int seeds = Integer.getInteger("swarmsim.seeds", 500);
-    for (int seed = 1; seed <= seeds; seed++) {
+    for (int seed = firstSeed; seed <= seeds; seed += BATCHES) {
       var drawn = new ArrayList<>(List.of(faults.get(seed % faults.size())));
       if (seed > seeds / 2) {
         drawn.add(faults.get(new SplittableRandom(-seed).nextInt(faults.size())));
@@ -78,8 +89,10 @@ class FactsAgreeWithClientsTest {
 
     System.out.println(orchestrator + ": " + writes);
     assertEquals("", String.join("\n", disagreements));
-    assertTrue(writes.get("false") > seeds / 10, writes::toString);
-    assertTrue(writes.getOrDefault("changing", 0) < seeds / 10, writes::toString);
+    // On a swarm, one trial in eight stops writes. A batch of 100 then has 12.5 of them, with a
+    // standard deviation of 3.3, so the limit of 5 is about two deviations below the mean.
+    assertTrue(writes.get("false") > seeds / BATCHES / 20, writes::toString);
+    assertTrue(writes.getOrDefault("changing", 0) < seeds / BATCHES / 10, writes::toString);
   }
 
   @ParameterizedTest

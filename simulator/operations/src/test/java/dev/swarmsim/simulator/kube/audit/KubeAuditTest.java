@@ -251,6 +251,7 @@ final class KubeAuditTest {
           `` | volumes: [{name: s, secret: {secretName: made-by-a-job}}], serviceAccountName: own | ``
           volumeClaimTemplates: [{metadata: {name: d}, spec: {storageClassName: gp3, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}] | `` | stateful budget
           """)
+  @Tag("slow")
   void soundManifestsHaveNoFinding(String spec, String pod, String extras) throws Exception {
     AuditReport report = check(applied(manifests(spec, pod, extras)));
 
@@ -294,6 +295,7 @@ final class KubeAuditTest {
   }
 
   @Test
+  @Tag("slow")
   void budgetsThatWereNotReadLeaveTheirRuleUndecided() throws Exception {
     AuditReport report =
         check(
@@ -416,6 +418,7 @@ final class KubeAuditTest {
   }
 
   @Test
+  @Tag("slow")
   void podsThatNeedAnAbsentControllerAreUndecided() throws Exception {
     AuditReport report =
         check(applied(manifests("", "resourceClaims: [{name: gpu, resourceClaimName: gpu}]", "")));
@@ -447,6 +450,7 @@ final class KubeAuditTest {
   }
 
   @Test
+  @Tag("slow")
   void oneCauseIsOneEntry() throws Exception {
     String web = manifests("", "", "");
     AuditReport report =

@@ -1,0 +1,28 @@
+name: All tests
+
+# The workflow CI runs only a fifth of the slow tests.
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  full:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      # As root, because the script installs packages and tests the image in a mount namespace.
+      - run: sudo --preserve-env=CI,JAVA_HOME env "PATH=$PATH" .ci/run --full
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: test-reports
+          path: |
+            **/target/surefire-reports/
+            target/*.log
