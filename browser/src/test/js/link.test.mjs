@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import {readFileSync} from "node:fs";
 import {test} from "node:test";
-import {deflateSync} from "node:zlib";
+import {deflateSync, inflateSync} from "node:zlib";
 
 const source = readFileSync(new URL("../../../../simulator/report/src/main/resources/dev/swarmsim/web/site/link.js", import.meta.url));
 const {MAX_BYTES, MAX_CHARACTERS, readLink, writeLink} = await import(`data:text/javascript;base64,${source.toString("base64")}`);
@@ -17,6 +17,12 @@ const linkOf = content => `v=1&scenario=${deflateSync(content).toString("base64u
 
 test("a link of version 1 opens whole", async () => {
   assert.deepEqual(await readLink(VERSION_1, []), LINK);
+});
+
+test("a link that 38a71d5 shared opens whole", async () => {
+  const link = readFileSync(new URL("../../../../cli/src/test/resources/stored/38a71d5/link.txt", import.meta.url), "utf8").trim();
+  const scenario = inflateSync(Buffer.from(link.split("scenario=")[1], "base64url")).toString();
+  assert.deepEqual(await readLink(link, []), {scenario, at: 43_920_511, hash: "049c952493bc9f6a"});
 });
 
 test("a link keeps its text, and its time to the microsecond", async () => {

@@ -1,6 +1,7 @@
 // The site as a student uses it, in a real browser. scripts/test-site runs this file.
 /* global document */
 import assert from "node:assert/strict";
+import {readFileSync} from "node:fs";
 import {after, test} from "node:test";
 import {deflateSync, gzipSync} from "node:zlib";
 import {DrivenBrowser, ENTER} from "./driven-browser.mjs";
@@ -88,6 +89,15 @@ test("an experiment becomes a link, whose receiver sees the same run in a frame 
   await find(".stage-sentence", "is the leader");
   await command("service ls", "replicated");
   assert.deepEqual(site.missing, []);
+});
+
+test("a link that 38a71d5 shared still shows its lost quorum", async () => {
+  const link = readFileSync(new URL("../../../../cli/src/test/resources/stored/38a71d5/link.txt", import.meta.url), "utf8").trim();
+  await browser.go(`${site.url}live.html#${link}`);
+  // A later version may have another trace. The banner has this word in both cases.
+  await find("#link-banner", "shared");
+  await find(".stage-room", "candidate");
+  await find(".stage-sentence", "1 of 3 managers");
 });
 
 test("Kubernetes runs from a link, takes commands, and goes back in time", async () => {
