@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Compares the responses that the live page gets from the compiled worker with the JVM's. It has a
  * few faults, or all with {@code -Dbrowser.compare=all}.
  */
+@Tag("slow")
 class RoutesSameAsJvmTest {
   private static BothPlatforms both;
   private int branch = 1;

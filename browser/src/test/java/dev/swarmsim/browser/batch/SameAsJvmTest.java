@@ -31,6 +31,7 @@ import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * or everything with {@code -Dbrowser.compare=all}. To find the first event that differs, replace
  * the request "run" by "trace".
  */
+@Tag("slow")
 class SameAsJvmTest {
   static final boolean ALL = "all".equals(System.getProperty("browser.compare"));
   private static final Path SCENARIOS = Path.of("../scenarios");
@@ -109,6 +111,7 @@ class SameAsJvmTest {
 
   @ParameterizedTest
   @MethodSource("scenarios")
+  @Tag("every-sample")
   void shippedScenarioRunsAlike(String name) throws IOException {
     assertContains(
         "trace=", both.execute("run", Files.readString(SCENARIOS.resolve(name + ".yaml"))));
@@ -128,6 +131,7 @@ class SameAsJvmTest {
 
   @ParameterizedTest
   @MethodSource("kubernetesSeeds")
+  @Tag("every-sample")
   void randomKubernetesRunsAlike(int seed) throws ScenarioException {
     assertContains("trace=", both.execute("run", shortRun(DefaultCampaign.kubernetesText(), seed)));
   }
