@@ -94,6 +94,13 @@ class TestScriptTest {
   }
 
   @Test
+  void sampleWithoutAnyTestDoesNotPass() throws Exception {
+    String leftOut = "<testcase name=\"a\">\n<skipped message=\"left to sample 2\"/>";
+
+    assertTrue(run(reports("a", leftOut), 2).contains("no test ran"));
+  }
+
+  @Test
   void brokenBuildFailsAlthoughNoTestHas() throws Exception {
     String output =
         run(reports("a", PASSED) + "echo '[INFO] BUILD FAILURE\n[ERROR] B.java:3'; exit 1", 1);
