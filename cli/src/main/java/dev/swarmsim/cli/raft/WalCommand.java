@@ -53,7 +53,7 @@ public final class WalCommand extends CliCommand {
       throw new UserErrorException(
           ExitCode.USAGE,
           ("cannot read the log in \"%s\" (%s); check the permissions, or retry if the"
-                  + " member is running and has just removed a file")
+                  + " member is running")
               .formatted(directory, unreadable.getMessage()));
     }
   }

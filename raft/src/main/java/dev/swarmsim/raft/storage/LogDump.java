@@ -14,17 +14,35 @@ public final class LogDump {
 
   /**
    * Returns one line per record and snapshot: file, offset, body length in bytes, checksum status
-   * and content. Damage gets its own line.
+   * and content. Damage gets its own line, and so does a file that a running member has just
+   * removed.
    */
   public static String render(Disk disk, String directory) {
     var text = new StringBuilder();
     for (String name : disk.list(directory)) {
+      text.append(
+          RepeatedRead.confirmed(
+              directory + "/" + name,
+              () -> renderFile(disk, directory, name),
+              lines -> !lines.contains(" broken ")));
+    }
+    return text.toString();
+  }
+
+  private static String renderFile(Disk disk, String directory, String name) {
+    var text = new StringBuilder();
+    try {
       if (SegmentFormat.isName(name)) {
         renderSegment(text, name, disk.read(directory + "/" + name), directory);
       } else {
         long bytes = disk.length(directory + "/" + name);
         text.append("%s 0 %d %s%n".formatted(name, bytes, describeFile(disk, directory, name)));
       }
+    } catch (DiskException e) {
+      if (disk.list(directory).contains(name)) {
+        throw e;
+      }
+      return "%s 0 ? removed by the running member%n".formatted(name);
     }
     return text.toString();
   }

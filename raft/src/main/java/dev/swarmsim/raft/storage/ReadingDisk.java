@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,8 +28,10 @@ public final class ReadingDisk implements Disk {
       return List.of();
     }
     try (Stream<Path> found = Files.list(path)) {
+      // A file that was just removed stays listed, because its successor may not be listed yet.
       return found
-          .filter(Files::isRegularFile)
+          .filter(
+              file -> Files.isRegularFile(file) || Files.notExists(file, LinkOption.NOFOLLOW_LINKS))
           .map(file -> file.getFileName().toString())
           .filter(name -> !name.equals(FileDisk.LOCK))
           .sorted()

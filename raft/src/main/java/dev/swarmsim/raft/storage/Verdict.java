@@ -9,7 +9,7 @@ public sealed interface Verdict {
   /** Returns a one-line summary for users. */
   String text();
 
-  /** There is no segment: a member would start with an empty log. */
+  /** There is no segment and no snapshot: a member would start with an empty log. */
   record Absent() implements Verdict {
     @Override
     public String text() {
@@ -73,11 +73,16 @@ public sealed interface Verdict {
   }
 
   /**
-   * Checks the log in a directory.
+   * Checks the log in a directory, whose member may be running.
    *
-   * @throws DiskException if the disk fails or a running member deletes a file during the check
+   * @throws DiskException if the disk fails, or the log changes too fast to be read
    */
   static Verdict of(Disk disk, String directory) {
+    return RepeatedRead.confirmed(
+        directory, () -> read(disk, directory), verdict -> verdict instanceof Accepted);
+  }
+
+  private static Verdict read(Disk disk, String directory) {
     var reader = new LogReader(disk, directory, WriteAheadLog.TOOL_CACHE_BYTES);
     try {
       // The snapshot is read only to validate it.
