@@ -76,6 +76,20 @@ class WalCommandTest {
   }
 
   @Test
+  void snapshotWithoutALogExitsWithOne() throws IOException {
+    String snapshot = "raft/snapshot-00000000000000000002-00000000000000000002.snap";
+    Files.createDirectory(member.resolve("raft"));
+    Files.createFile(member.resolve(snapshot));
+
+    var result = shell.type("wal", member.toString());
+
+    assertEquals(1, result.exitCode());
+    assertTrue(
+        result.lastLine().contains(snapshot + ": byte 0: the log of this snapshot is missing"),
+        result.out());
+  }
+
+  @Test
   void missingDirectoryIsAUserError() {
     var result = shell.type("wal", member.resolve("none").toString());
 

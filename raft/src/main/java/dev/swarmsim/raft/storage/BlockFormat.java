@@ -10,7 +10,8 @@ import java.util.zip.CRC32C;
  * split into blocks of one sector, big-endian.
  *
  * <pre>
- * header   magic "SWL2" (4)   CRC-32C (4)   sequence of the first record (8)   file id (8)   zeros
+ * header   magic "SWL2" (4)   CRC-32C (4)   sequence of the first record (8)   file id (8)
+ *          {@link SegmentLink} (20)   zeros
  * block    CRC-32C (4)   length of the record (4)   sequence (8)   488 bytes of it   stamp (8)
  * </pre>
  *

@@ -14,16 +14,32 @@ public final class CorruptLogException extends RuntimeException {
   private final long offset;
 
   CorruptLogException(String path, long offset, String problem) {
+    this(path, offset, problem, "");
+  }
+
+  private CorruptLogException(String path, long offset, String problem, String firstRemedy) {
     super(
         path
             + ": byte "
             + offset
             + ": "
             + problem
-            + "; keep the directory for inspection, remove this member from its group and let it"
+            + "; "
+            + firstRemedy
+            + "keep the directory for inspection, remove this member from its group and let it"
             + " join again with an empty directory");
     this.path = path;
     this.offset = offset;
+  }
+
+  /** Returns the error for intact files that are not one whole log, as after a faulty restore. */
+  static CorruptLogException wrongFiles(String path, String problem) {
+    return new CorruptLogException(
+        path,
+        0,
+        problem,
+        "if you have a complete and current copy of this member's files, restore it into an empty"
+            + " directory; otherwise ");
   }
 
   /** Returns the corrupt or missing file. */

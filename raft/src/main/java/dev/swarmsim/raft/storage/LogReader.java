@@ -13,7 +13,8 @@ import java.util.Optional;
  * over from an interrupted compaction. A provisional checkpoint counts only if its snapshot exists.
  * Only the last segment may end in a broken record, and only if no valid record follows and it
  * looks like a torn write ({@link BrokenRecord}, {@link BlockReader}). Any other inconsistency is
- * corruption.
+ * corruption, including a snapshot without a segment, and segments of two logs ({@link
+ * SegmentLink}).
  */
 final class LogReader {
   private final Disk disk;
@@ -23,9 +24,15 @@ final class LogReader {
   private final LogImage image;
   private final List<Segment> segments = new ArrayList<>();
 
+  /** The first log id that was read, or 0, and the segment that has it. */
+  private long logId;
+
+  private String logIdSegment = "";
+
   /**
    * A segment to replay.
    *
+   * @param endDigest the digest that the next segment's link must have
    * @param kept its content, unless the later segments fill the cache
    */
   record Segment(
@@ -33,6 +40,8 @@ final class LogReader {
       long firstSequence,
       long fileBytes,
       int records,
+      SegmentLink link,
+      long endDigest,
       boolean beginsWithCheckpoint,
       Optional<LogPosition> provisional,
       Optional<SegmentFormat.Content> kept) {
@@ -51,6 +60,8 @@ final class LogReader {
           firstSequence,
           fileBytes,
           records,
+          link,
+          endDigest,
           beginsWithCheckpoint,
           provisional,
           Optional.empty());
@@ -71,6 +82,16 @@ final class LogReader {
     return segments;
   }
 
+  /** Returns the link for a segment that follows the last record. */
+  SegmentLink nextLink() {
+    for (Segment segment : segments.reversed()) {
+      if (segment.records() > 0) {
+        return new SegmentLink(logId, segment.endDigest());
+      }
+    }
+    return SegmentLink.UNKNOWN;
+  }
+
   LogImage image() {
     return image;
   }
@@ -83,7 +104,15 @@ final class LogReader {
    * @throws CorruptLogException if data is damaged or missing in a way that no crash explains
    */
   Optional<Snapshot> read(boolean withData) {
-    collect(disk.list(directory).stream().filter(SegmentFormat::isName).toList());
+    List<String> files = disk.list(directory);
+    List<String> names = files.stream().filter(SegmentFormat::isName).toList();
+    if (names.isEmpty()) {
+      requireNoSnapshot(files);
+    }
+    collect(names);
+    if (logId != 0) {
+      names.subList(0, names.size() - segments.size()).forEach(this::checkLeftover);
+    }
     checkSequence();
     segments.forEach(this::replay);
     return image.snapshot().equals(LogPosition.ORIGIN)
@@ -91,10 +120,20 @@ final class LogReader {
         : Optional.of(snapshots.load(image.snapshot(), withData));
   }
 
+  private void requireNoSnapshot(List<String> files) {
+    for (String name : files.reversed()) {
+      if (SnapshotFile.isName(name)) {
+        throw CorruptLogException.wrongFiles(
+            path(name), "the log of this snapshot is missing: there is no log-*.wal beside it");
+      }
+    }
+  }
+
   private void collect(List<String> names) {
     long bytes = 0;
     for (String name : names.reversed()) {
       Segment segment = segment(name);
+      checkSameLog(segment);
       checkEnd(segment);
       bytes += segment.fileBytes();
       segments.addFirst(
@@ -111,14 +150,60 @@ final class LogReader {
     byte[] bytes = disk.read(path(name));
     SegmentFormat.Content content = SegmentFormat.read(path(name), first, bytes);
     Optional<StoredRecord> head = content.records().stream().findFirst();
+    SegmentLink link =
+        content.blocks().isPresent() ? SegmentLink.read(path(name), bytes) : SegmentLink.UNKNOWN;
+    long digest = link.digest();
+    for (StoredRecord record : content.records()) {
+      digest = SegmentLink.extend(digest, record.checksum());
+    }
     return new Segment(
         name,
         first,
         bytes.length,
         content.records().size(),
+        link,
+        digest,
         head.filter(StoredRecord::isCheckpoint).isPresent(),
         head.flatMap(StoredRecord::provisional),
         Optional.of(content));
+  }
+
+  /** Checks a segment before the checkpoint, which recovery would delete. */
+  private void checkLeftover(String name) {
+    Segment leftover;
+    try {
+      leftover = segment(name);
+    } catch (CorruptLogException overwritten) {
+      // A crash can restore the old name of a file that was being reused.
+      return;
+    }
+    checkSameLog(leftover);
+  }
+
+  /** Compares a segment with the later ones. */
+  private void checkSameLog(Segment segment) {
+    long id = segment.link().logId();
+    if (logId == 0) {
+      logId = id;
+      logIdSegment = segment.name();
+    } else if (id != 0 && id != logId) {
+      throw twoLogs(segment, logIdSegment);
+    }
+    if (segments.isEmpty()) {
+      return;
+    }
+    Segment next = segments.getFirst();
+    long expected = next.link().digest();
+    boolean overlaps = segment.nextSequence() > next.firstSequence();
+    boolean adjacent = segment.nextSequence() == next.firstSequence();
+    if (overlaps || (adjacent && expected != 0 && expected != segment.endDigest())) {
+      throw twoLogs(segment, next.name());
+    }
+  }
+
+  private CorruptLogException twoLogs(Segment segment, String other) {
+    return CorruptLogException.wrongFiles(
+        path(segment.name()), "this segment and " + other + " belong to two different logs");
   }
 
   private void checkEnd(Segment segment) {

@@ -89,17 +89,18 @@ final class SegmentFormat {
   }
 
   /**
-   * Writes a record's header in front of its body.
+   * Writes a record's header in front of its body, and returns its checksum.
    *
    * @param record begins with room for the header, followed by the body
    */
-  static void putRecordHeader(
+  static int putRecordHeader(
       byte[] record, int bodyBytes, long firstSequence, long offset, long sequence) {
     int checksum =
         checksum(firstSequence, offset, sequence, record, RECORD_HEADER_BYTES, bodyBytes);
     putInt(record, 0, bodyBytes);
     putInt(record, 4, checksum);
     putLong(record, 8, sequence);
+    return checksum;
   }
 
   /** Returns the sequence in the header of a record. */

@@ -4,7 +4,7 @@ import static dev.swarmsim.raft.storage.BlockWriter.PAGE_BYTES;
 import static dev.swarmsim.raft.storage.BlockWriter.pages;
 
 import dev.swarmsim.raft.codec.FieldWriter;
-import java.util.Arrays;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
@@ -48,6 +48,10 @@ final class SegmentWriter {
   /** Null while a segment with blocks has no record. */
   private DiskFile file;
 
+  // The parts of the next segment's link.
+  private long logId;
+  private long digest;
+
   private long firstSequence;
   private long nextSequence;
   private long offset;
@@ -70,10 +74,24 @@ final class SegmentWriter {
   }
 
   /**
+   * Begins a new log. Its first segment is durable on return, so no crash leaves a snapshot without
+   * a segment. A segment with blocks cannot be empty, so it replaces an empty one of SWL1.
+   */
+  void create() {
+    firstSequence = 1;
+    if (reuses) {
+      file = disk.open(path());
+      writeHeader();
+      file.close();
+    }
+    begin(firstSequence);
+  }
+
+  /**
    * Begins a segment whose first record will have the given sequence. One with blocks gets its file
    * with that record, which saves a sync.
    */
-  void begin(long sequence) {
+  private void begin(long sequence) {
     firstSequence = sequence;
     nextSequence = sequence;
     blocks = Optional.empty();
@@ -93,7 +111,9 @@ final class SegmentWriter {
    * <p>A segment with blocks is not continued. A crash could undo the truncation, and mix the
    * blocks of the torn record with those of its successor, which has the same sequence.
    */
-  void resume(LogReader.Segment last) {
+  void resume(LogReader.Segment last, SegmentLink next) {
+    logId = next.logId();
+    digest = next.digest();
     firstSequence = last.firstSequence();
     nextSequence = last.nextSequence();
     offset = last.content().validBytes();
@@ -158,7 +178,7 @@ final class SegmentWriter {
 
   /** Writes a record at the end. The one before it must be durable. */
   void append(RecordBody body) {
-    encode(body);
+    int checksum = encode(body);
     boolean unnamed = file == null;
     if (unnamed) {
       openSpare();
@@ -187,6 +207,7 @@ final class SegmentWriter {
     fileBytes = newFileBytes;
     offset = end;
     nextSequence++;
+    digest = SegmentLink.extend(digest, checksum);
   }
 
   private void openSpare() {
@@ -194,7 +215,11 @@ final class SegmentWriter {
     String path = spares.path(format.fileId());
     blocks = Optional.of(format);
     file = disk.open(path);
-    file.write(0, Arrays.copyOf(format.header(), PAGE_BYTES));
+    if (logId == 0) {
+      logId = digest;
+    }
+    byte[] link = new SegmentLink(logId, digest).encoded();
+    file.write(0, ByteBuffer.allocate(PAGE_BYTES).put(format.header()).put(link).array());
     fileBytes = disk.length(path);
   }
 
@@ -271,12 +296,13 @@ final class SegmentWriter {
     return Math.max(end, Math.min(pages(end + ahead), pages(segmentBytes)));
   }
 
-  private void encode(RecordBody body) {
+  /** Encodes the next record into the buffer, and returns its checksum. */
+  private int encode(RecordBody body) {
     int header = SegmentFormat.RECORD_HEADER_BYTES;
     buffer.clear();
     buffer.zeros(header);
     body.write(buffer);
-    SegmentFormat.putRecordHeader(
+    return SegmentFormat.putRecordHeader(
         buffer.array(), buffer.size() - header, firstSequence, offset, nextSequence);
   }
 }

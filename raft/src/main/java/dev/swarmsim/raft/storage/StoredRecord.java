@@ -53,6 +53,10 @@ final class StoredRecord {
     return sequence;
   }
 
+  int checksum() {
+    return ByteBuffer.wrap(segment).getInt(at + Integer.BYTES);
+  }
+
   /** Returns the length of the body. */
   int lengthBytes() {
     return length;

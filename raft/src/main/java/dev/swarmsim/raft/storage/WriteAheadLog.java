@@ -36,7 +36,8 @@ import java.util.Optional;
  * writes and the member must stop and recover. A failed write or sync is never retried.
  *
  * <p>Limits of recovery: damage to the last record that looks like a torn write is truncated as one
- * ({@link BrokenRecord}, {@link BlockReader}), and deletion of the newest segment is not detected.
+ * ({@link BrokenRecord}, {@link BlockReader}), and deletion of the newest segment is not detected
+ * if an older one remains. Only segments with a {@link SegmentLink} identify their log.
  *
  * <p>Not thread-safe. Keeps the entries after the snapshot in memory, unless it is opened with
  * {@link #openWithCache}.
@@ -165,11 +166,11 @@ public final class WriteAheadLog implements AutoCloseable {
     var log = new WriteAheadLog(disk, directory, options, reader.image(), ownsSnapshots, reuses);
     var removed = new ArrayList<>(log.segments.spares().deleteAll());
     if (reader.segments().isEmpty()) {
-      log.segments.begin(1);
+      log.segments.create();
       return new Opened(log, DurableState.EMPTY, new Recovery(0, 0, 0, Optional.empty(), removed));
     }
     LogReader.Segment last = reader.segments().getLast();
-    log.segments.resume(last);
+    log.segments.resume(last, reader.nextLink());
     removed.addAll(log.removeUnneeded(reader.segments().getFirst().name(), true));
     long cutBytes = last.content().usedBytes() - last.content().validBytes();
     long records = reader.segments().stream().mapToLong(LogReader.Segment::records).sum();

@@ -127,7 +127,8 @@ class RecordedLogTest {
         "ssn2-078c7a8/member",
         "ended-sessions-393dc52/member",
         "new-group-7c0d0f5/member",
-        "swl2-38a71d5/member"
+        "swl2-38a71d5/member",
+        "swl2-linked/member"
       })
   void logIsContinuedInSegmentsThatCanBeReused(String name) {
     Recording recording = Recording.in(Path.of("src/test/resources/recorded", name));

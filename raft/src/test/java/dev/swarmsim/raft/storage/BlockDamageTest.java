@@ -104,7 +104,7 @@ class BlockDamageTest {
     write(last);
     for (int at = 0; at < end + 2 * BLOCK_BYTES; at++) {
       boolean data =
-          at < BlockFormat.HEADER_BYTES
+          at < BlockFormat.HEADER_BYTES + SegmentLink.BYTES
               || (at >= BLOCK_BYTES && at < end && at % BLOCK_BYTES < STAMP_AT);
       for (int value : new int[] {0, intact[at] ^ 1, ~intact[at]}) {
         byte[] damaged = intact.clone();
