@@ -78,7 +78,8 @@ final class ProgramRun {
         new ProgramTraffic(
             cluster,
             setup.trial(),
-            call -> setup.baseline().map(clean -> clean.names().of(call)).orElse(call));
+            call -> setup.baseline().map(clean -> clean.names().of(call)).orElse(call),
+            ignored);
     this.waiting =
         new Waiting(
             setup.mode(),
@@ -319,7 +320,8 @@ final class ProgramRun {
   }
 
   private Rest read() {
-    return cluster.ask(stage -> traffic.rest(now, ignored));
+    boolean ended = supervisor.isDone();
+    return cluster.ask(stage -> traffic.rest(now, ended));
   }
 
   private Waiting.ClusterState clusterState() {

@@ -10,6 +10,7 @@ import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.observed.ApiCall;
 import dev.swarmsim.server.observed.EffectLog;
 import dev.swarmsim.server.observed.ObjectEffect;
+import dev.swarmsim.server.observed.ObjectName;
 import dev.swarmsim.server.observed.ObservedObject;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ final class ProgramTraffic {
   private final SweptCluster cluster;
   private final Optional<SweepTrial> trial;
   private final UnaryOperator<ApiCall> names;
+  private final IgnorePatterns ignored;
   private final List<Watch> watches = new ArrayList<>();
   private final SortedSet<String> forbidden = new TreeSet<>();
   private final AtomicInteger accepted = new AtomicInteger();
@@ -63,7 +65,12 @@ final class ProgramTraffic {
   /**
    * @param names replaces the generated names in a call
    */
-  ProgramTraffic(SweptCluster cluster, Optional<SweepTrial> trial, UnaryOperator<ApiCall> names) {
+  ProgramTraffic(
+      SweptCluster cluster,
+      Optional<SweepTrial> trial,
+      UnaryOperator<ApiCall> names,
+      IgnorePatterns ignored) {
+    this.ignored = ignored;
     this.cluster = cluster;
     this.trial = trial;
     this.names = names;
@@ -178,10 +185,14 @@ final class ProgramTraffic {
     sentWrite.set(true);
     // The Engines' objects are polled, and this write may remove one.
     EffectLog effects = cluster.observer().effects();
-    if (!requests.addWrite(
-        new Rest.Request(call, cluster.dialect().canConflict(request)), request)) {
+    boolean isFirst = !requests.hasWritten(call.object());
+    Optional<Runnable> onChange =
+        requests.addWrite(new Rest.Request(call, cluster.dialect().canConflict(request)), request);
+    if (onChange.isEmpty()) {
       return cluster.send(stage, request);
     }
+    // The first write to an object gets its trials anyway, and a reading costs time.
+    List<Object> before = isFirst ? List.of() : stateOf(call.object());
     Optional<SweepFault> fault = faultOf(call);
     Optional<ClientFault> onNetwork = fault.flatMap(SweepFault::onNetwork);
     boolean conflicts = fault.equals(Optional.of(SweepFault.CONFLICT));
@@ -208,11 +219,29 @@ final class ProgramTraffic {
         .thenApply(
             response -> {
               accepted.addAndGet(response.status() < 300 ? 1 : 0);
+              if (!isFirst && response.status() < 300 && !stateOf(call.object()).equals(before)) {
+                onChange.get().run();
+              }
               if (conflicts) {
                 effects.resume();
               }
               return response;
             });
+  }
+
+  /** Returns all that is compared of an object: its fields, and the counts of its effects. */
+  private List<Object> stateOf(ObjectName name) {
+    List<ObservedObject> objects =
+        cluster.observer().objects().stream().filter(one -> one.name().equals(name)).toList();
+    Map<ObjectEffect, ObjectEffect.Count> effects = effects();
+    effects.keySet().removeIf(effect -> !effect.object().equals(name));
+    return List.of(ignored.without(objects), effects);
+  }
+
+  private Map<ObjectEffect, ObjectEffect.Count> effects() {
+    Map<ObjectEffect, ObjectEffect.Count> effects = cluster.observer().effects().counts();
+    effects.keySet().removeIf(effect -> ignored.includes(effect.object().toString()));
+    return effects;
   }
 
   private void stopCache() {
@@ -280,11 +309,10 @@ final class ProgramTraffic {
    * Returns the phase as it would end now.
    *
    * @param previous the last result
+   * @param ended whether the program has ended
    */
-  Rest rest(Rest previous, IgnorePatterns ignored) {
+  Rest rest(Rest previous, boolean ended) {
     List<ObservedObject> objects = ignored.without(cluster.observer().objects());
-    Map<ObjectEffect, ObjectEffect.Count> effects = cluster.observer().effects().counts();
-    effects.keySet().removeIf(effect -> ignored.includes(effect.object().toString()));
     if (!objects.equals(previous.objects())) {
       requests.objectsChanged();
     }
@@ -300,8 +328,8 @@ final class ProgramTraffic {
     return new Rest(
         phaseNanos,
         objects,
-        effects,
-        requests.requests(),
+        effects(),
+        requests.requests(ended),
         watched.isEmpty() ? requests.polls() : watched,
         accepted.get());
   }

@@ -2,6 +2,7 @@ package dev.swarmsim.server.sweep;
 
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.observed.ApiCall;
+import dev.swarmsim.server.observed.ObjectName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,7 +24,8 @@ final class RequestLog {
 
   private record Content(ApiCall call, int hash) {}
 
-  private final Set<Content> contents = new HashSet<>();
+  private final Set<Content> readContents = new HashSet<>();
+  private final Map<ObjectName, Set<Content>> writtenContents = new HashMap<>();
   private final List<Rest.Request> writes = new ArrayList<>();
   private final List<Rest.Request> reads = new ArrayList<>();
   private final Set<Rest.Request> watches = new LinkedHashSet<>();
@@ -31,17 +33,42 @@ final class RequestLog {
   /** How often each read was sent since the objects last changed. */
   private final Map<ApiCall, Integer> idleReads = new HashMap<>();
 
-  private int usefulWrites;
+  /** For each kind of write, the number of writes up to the last one that changed its object. */
+  private final Map<ApiCall, Integer> usefulWrites = new HashMap<>();
 
-  /** Records a write, and returns whether it is new. */
-  boolean addWrite(Rest.Request write, HttpRequest http) {
+  boolean hasWritten(ObjectName object) {
+    return writtenContents.containsKey(object);
+  }
+
+  /**
+   * Records a write, unless it is a repetition.
+   *
+   * @return for a new write, what to call if it changes its object. The earlier writes to that
+   *     object are then new again
+   */
+  Optional<Runnable> addWrite(Rest.Request write, HttpRequest http) {
+    if (writes.size() == MAX_REQUESTS) {
+      return Optional.empty();
+    }
     ApiCall call = write.call();
+    var content = new Content(call, Objects.hash(http.body(), http.query()));
+    Set<Content> contents = writtenContents.computeIfAbsent(call.object(), any -> new HashSet<>());
+    if (!contents.add(content) && !createsUnnamed(call)) {
+      return Optional.empty();
+    }
+    writes.add(write);
+    int count = writes.size();
+    return Optional.of(
+        () -> {
+          usefulWrites.merge(call, count, Math::max);
+          contents.retainAll(Set.of(content));
+        });
+  }
+
+  /** Equal requests for an object without a name each create another one. */
+  private static boolean createsUnnamed(ApiCall call) {
     String name = call.object().name();
-    // Equal requests for an object without a name each create another one.
-    boolean unnamed = call.verb().equals("create") && (name.isEmpty() || name.endsWith("*"));
-    return writes.size() < MAX_REQUESTS
-        && (unnamed || contents.add(new Content(call, Objects.hash(http.body(), http.query()))))
-        && writes.add(write);
+    return call.verb().equals("create") && (name.isEmpty() || name.endsWith("*"));
   }
 
   /**
@@ -57,7 +84,7 @@ final class RequestLog {
     idleReads.merge(read.call(), 1, Integer::sum);
     List<Optional<String>> selectors = SELECTORS.stream().map(http::parameter).toList();
     int hash = Objects.hash(selectors, found, read.versioned(), http.flag("continue"));
-    return contents.add(new Content(read.call(), hash)) && reads.add(read);
+    return readContents.add(new Content(read.call(), hash)) && reads.add(read);
   }
 
   /** Records a watch that has delivered an event. */
@@ -66,18 +93,26 @@ final class RequestLog {
   }
 
   void objectsChanged() {
-    usefulWrites = writes.size();
     idleReads.clear();
   }
 
   /**
-   * Returns the requests to try. Of the writes after the last change, such as heartbeats, these are
-   * only the first of each kind.
+   * Returns the requests to try.
+   *
+   * @param ended whether the program has ended. Otherwise the number of its heartbeats depends on
+   *     the time, so each kind of write counts only up to its last change, and at least once
    */
-  List<Rest.Request> requests() {
-    var requests = new ArrayList<>(writes.subList(0, usefulWrites));
-    var seen = new HashSet<>(requests);
-    writes.stream().skip(usefulWrites).filter(seen::add).forEach(requests::add);
+  List<Rest.Request> requests(boolean ended) {
+    var requests = new ArrayList<Rest.Request>();
+    var seen = new HashSet<Rest.Request>();
+    for (int i = 0; i < writes.size(); i++) {
+      Rest.Request write = writes.get(i);
+      boolean useful =
+          i < usefulWrites.getOrDefault(write.call(), 0) || createsUnnamed(write.call());
+      if (seen.add(write) || useful || ended) {
+        requests.add(write);
+      }
+    }
     requests.addAll(watches);
     requests.addAll(reads);
     return requests;

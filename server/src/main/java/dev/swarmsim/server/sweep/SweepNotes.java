@@ -70,6 +70,9 @@ final class SweepNotes {
     if (kubernetes && settings.account().isEmpty()) {
       add("Not tried without a service account: missing permissions");
     }
+    if (mode == Supervisor.Mode.CONTROLLER) {
+      add("Tried only once for a controller: writes that change nothing that is compared");
+    }
     if (operator) {
       add("Never tried for a controller: two running copies, and the loss of its lease");
     }

@@ -37,7 +37,10 @@ class EffectsTest {
       SweptCluster cluster = stepped.cluster();
       stepped.play(prepared);
       cluster.run(
-          stage -> new ProgramTraffic(cluster, Optional.empty(), call -> call).beginPhase(0));
+          stage ->
+              new ProgramTraffic(
+                      cluster, Optional.empty(), call -> call, new IgnorePatterns(List.of()))
+                  .beginPhase(0));
       stepped.play(commands.size() - prepared);
 
       var lines = new ArrayList<String>();

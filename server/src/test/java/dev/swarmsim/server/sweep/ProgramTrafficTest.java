@@ -48,7 +48,9 @@ class ProgramTrafficTest {
     stepped = new SteppedCluster(directory, commands, Map.of("reader.yaml", READER));
     stepped.play(1);
     cluster = stepped.cluster();
-    traffic = new ProgramTraffic(cluster, Optional.of(trial), call -> call);
+    traffic =
+        new ProgramTraffic(
+            cluster, Optional.of(trial), call -> call, new IgnorePatterns(List.of()));
     connection =
         new ProgramConnection(cluster, traffic, new Resumption(Set.of(GET), Set.of(LEASE)));
     cluster.run(stage -> traffic.beginPhase(0));
@@ -116,6 +118,36 @@ class ProgramTrafficTest {
     assertEquals(403, send("DELETE", MAPS + "/late", Map.of(), "").status());
     assertEquals(List.of("delete configmap/late"), cluster.ask(stage -> traffic.forbidden()));
     assertThrows(SweepException.class, () -> cluster.actAs("default/missing"));
+  }
+
+  private void setMode(String mode) {
+    apply(
+        MAPS + "/early",
+        "{apiVersion: v1, kind: ConfigMap, metadata: {name: early}, data: {mode: '" + mode + "'}}");
+  }
+
+  private int triedRequests(boolean ended) {
+    return cluster.ask(stage -> traffic.rest(Rest.EMPTY, ended)).requests().size();
+  }
+
+  @Test
+  void eachWriteThatUndoesAnotherGetsATrial() throws Exception {
+    begin(SweepTrial.atRest(SweepFault.RESTART, 0));
+
+    List.of("closed", "open", "closed", "open", "open").forEach(this::setMode);
+
+    assertEquals(4, triedRequests(false));
+  }
+
+  @Test
+  void heartbeatsCountOnceUnlessTheProgramEnds() throws Exception {
+    begin(SweepTrial.atRest(SweepFault.RESTART, 0));
+
+    List.of(1, 2, 3).forEach(second -> setMode("2020-01-01T00:00:0" + second + "Z"));
+    stepped.play(1);
+
+    assertEquals(1, triedRequests(false));
+    assertEquals(3, triedRequests(true));
   }
 
   private int applyLease(String holder) {
