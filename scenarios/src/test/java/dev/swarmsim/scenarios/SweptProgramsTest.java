@@ -49,6 +49,7 @@ class SweptProgramsTest {
         List.of(
             "sweep",
             PROGRAMS.resolve(scenario).toString(),
+            "--project=.",
             "--out",
             directory.toString(),
             "--trial",
@@ -91,6 +92,7 @@ class SweptProgramsTest {
             Stream.of(
                 "sweep",
                 PROGRAMS.resolve("websites.yaml").toString(),
+                "--project=.",
                 "--out",
                 directory.toString(),
                 "--trial",

@@ -1,9 +1,11 @@
 package dev.swarmsim.server.sweep;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** The user's program, which a sweep starts many times, also concurrently. */
@@ -46,8 +48,13 @@ public interface Program {
     return List.of();
   }
 
-  /** Returns a sentence on how it was run, which may explain why it fails without a fault. */
-  default Optional<String> hint() {
-    return Optional.empty();
-  }
+  /**
+   * Prepares a run, before its cluster and its timeouts start.
+   *
+   * @param run the parent of the directory in the run's {@link Address}
+   */
+  default void beforeRun(Path run, BooleanSupplier interrupted) throws InterruptedException {}
+
+  /** Cleans up when the run's processes have ended, or when {@link #beforeRun} has failed. */
+  default void afterRun(Path run) throws IOException {}
 }

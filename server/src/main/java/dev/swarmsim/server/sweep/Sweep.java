@@ -210,7 +210,6 @@ public final class Sweep {
       lines.addFirst(
           "cannot sweep this program: even without a fault, "
               + Deviation.summary(run.deviations()));
-      program.hint().ifPresent(lines::add);
       throw new SweepException(String.join("\n", lines));
     }
     mode = run.ended() ? Supervisor.Mode.SCRIPT : Supervisor.Mode.CONTROLLER;
@@ -359,8 +358,13 @@ public final class Sweep {
     try {
       Path directory = Files.createTempDirectory(settings.directory(), "swarmsim-trial-");
       disposable.add(directory);
-      try (var cluster = new SweptCluster(setup.scenario(), settings.build(), directory, files)) {
-        return new ProgramRun(setup, program, settings, ignored, cluster).run(directory);
+      try {
+        program.beforeRun(directory, settings.stop().interrupted());
+        try (var cluster = new SweptCluster(setup.scenario(), settings.build(), directory, files)) {
+          return new ProgramRun(setup, program, settings, ignored, cluster).run(directory);
+        }
+      } finally {
+        program.afterRun(directory);
       }
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);

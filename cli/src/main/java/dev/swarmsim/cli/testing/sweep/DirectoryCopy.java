@@ -2,71 +2,132 @@ package dev.swarmsim.cli.testing.sweep;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.function.BooleanSupplier;
 
-/**
- * One run's copy of the user's files.
- *
- * @param root the directory that stands for the root of the file system
- */
-record DirectoryCopy(Path root) {
+/** One job's copy of the project. It moves from run to run, and is restored for each. */
+final class DirectoryCopy {
+  private final ProjectFiles files;
+
+  /** The version of each entry after the last restore, in the order of the entries. */
+  private final long[] versions;
+
+  /** The directory that stands for the root of the file system. */
+  private Path root;
+
+  DirectoryCopy(ProjectFiles files, Path root) {
+    this.files = files;
+    this.versions = new long[files.entries.size()];
+    this.root = root;
+  }
+
   /** Returns the place of an absolute path in the copy. */
   Path pathOf(Path original) {
     return root.resolve(original.getRoot().relativize(original));
   }
 
-  /** Creates the copy, unless an earlier start of the run has done so. */
-  void create(CopyPlan plan) throws IOException {
-    if (Files.exists(root)) {
-      return;
-    }
-    var directoryTimes = new HashMap<Path, FileTime>();
-    for (Path original : plan.entries()) {
-      Path copy = pathOf(original);
-      try {
-        if (!plan.isCopied(original)) {
-          Files.createSymbolicLink(copy, original);
-        } else if (Files.isSymbolicLink(original)) {
-          Files.createSymbolicLink(copy, linkTarget(original, plan));
-        } else if (Files.isDirectory(original)) {
-          copyDirectory(original, copy);
-          directoryTimes.put(copy, Files.getLastModifiedTime(original));
-        } else {
-          Files.copy(original, copy, StandardCopyOption.COPY_ATTRIBUTES);
+  void moveTo(Path place) throws IOException {
+    root = Files.move(root, place);
+  }
+
+  /** Makes the copy equal to the project. Parents come first, so no trial's link is followed. */
+  void restore(BooleanSupplier interrupted) throws IOException, InterruptedException {
+    var touched = new HashSet<Path>();
+    int index = 0;
+    for (Path original : files.entries.keySet()) {
+      if (interrupted.getAsBoolean()) {
+        throw new InterruptedException();
+      }
+      if (versions[index++] != FileSnapshot.version(pathOf(original))) {
+        Collections.addAll(touched, original, original.getParent());
+        try {
+          create(original, pathOf(original));
+        } catch (NoSuchFileException deleted) {
+          // The report names it as changed.
         }
-      } catch (NoSuchFileException deleted) {
-        // The report names it as changed.
       }
     }
-    for (var directory : directoryTimes.entrySet()) {
-      Files.setLastModifiedTime(directory.getKey(), directory.getValue());
+    index = 0;
+    for (Path original : files.entries.keySet()) {
+      if (touched.contains(original)) {
+        versions[index] = finish(original, pathOf(original));
+      }
+      index++;
     }
   }
 
-  private static void copyDirectory(Path original, Path copy) throws IOException {
-    Files.copy(original, copy, StandardCopyOption.COPY_ATTRIBUTES);
-    // A read-only directory could be neither filled nor deleted.
-    var posix = Files.getFileAttributeView(copy, PosixFileAttributeView.class);
-    if (posix != null) {
-      var mode = new HashSet<>(posix.readAttributes().permissions());
-      mode.addAll(PosixFilePermissions.fromString("rwx------"));
-      posix.setPermissions(mode);
+  private void create(Path original, Path copy) throws IOException {
+    ProjectFiles.Form form = files.entries.get(original);
+    if (form != ProjectFiles.Form.DIRECTORY
+        || !Files.isDirectory(copy, LinkOption.NOFOLLOW_LINKS)) {
+      delete(copy);
+    }
+    switch (form) {
+      case FILE -> Files.copy(original, copy, StandardCopyOption.COPY_ATTRIBUTES);
+      case LINK ->
+          Files.createSymbolicLink(
+              copy, Files.isSymbolicLink(original) ? Files.readSymbolicLink(original) : original);
+      case BORROWED_OBJECTS -> GitFiles.borrow(original, copy);
+      case DIRECTORY -> {
+        copyMode(original, Files.createDirectories(copy));
+        for (Path entry : FileSnapshot.list(copy)) {
+          if (!files.entries.containsKey(original.resolve(entry.getFileName()))) {
+            delete(entry);
+          }
+        }
+      }
     }
   }
 
-  private Path linkTarget(Path link, CopyPlan plan) throws IOException {
-    Path target = Files.readSymbolicLink(link);
-    if (!target.isAbsolute()) {
-      return target;
+  /** Completes an entry, and returns its version, or 0 if it is valid only for this run. */
+  private long finish(Path original, Path copy) throws IOException {
+    ProjectFiles.Form form = files.entries.get(original);
+    if (form == ProjectFiles.Form.DIRECTORY) {
+      Files.setLastModifiedTime(copy, FileTime.fromMillis(original.toFile().lastModified()));
+    } else if (form == ProjectFiles.Form.LINK) {
+      Path real = FileSnapshot.realPath(original);
+      Path target = files.isCopied(real) ? pathOf(real) : real;
+      if (!FileSnapshot.realPath(copy).equals(target)) {
+        Files.deleteIfExists(copy);
+        Files.createSymbolicLink(copy, target);
+        return 0;
+      }
+    } else if (form != ProjectFiles.Form.FILE || GitFiles.rewrite(original, this::pathOf)) {
+      return 0;
     }
-    Path real = FileSnapshot.realPath(target);
-    return plan.isInProject(real) ? pathOf(real) : target;
+    return FileSnapshot.version(copy);
+  }
+
+  /** The owner gets all rights, because a read-only directory could not be filled or deleted. */
+  private static void copyMode(Path directory, Path copy) throws IOException {
+    if (FileSnapshot.IS_UNIX) {
+      Files.setAttribute(
+          copy, "unix:mode", (int) Files.getAttribute(directory, "unix:mode") | 0700);
+    }
+  }
+
+  /** Deletes as much of the copy as possible. */
+  void delete() {
+    try {
+      delete(root);
+    } catch (IOException undeletable) {
+      // It stays in the directory for journals.
+    }
+  }
+
+  static void delete(Path path) throws IOException {
+    if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+      copyMode(path, path);
+      for (Path entry : FileSnapshot.list(path)) {
+        delete(entry);
+      }
+    }
+    Files.deleteIfExists(path);
   }
 }

@@ -1,5 +1,6 @@
 package dev.swarmsim.cli.testing.sweep;
 
+import dev.swarmsim.cli.text.IoErrorText;
 import dev.swarmsim.server.sweep.Program;
 import dev.swarmsim.server.sweep.SweepException;
 import java.io.IOException;
@@ -9,19 +10,53 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** A program from the command line, which runs as a tree of processes. */
-record ExternalProgram(
-    List<String> command, ProgramEnvironment environment, WorkingDirectory directory)
-    implements Program {
+final class ExternalProgram implements Program {
+  private final List<String> command;
+  private final ProgramEnvironment environment;
+  private final WorkingDirectory directory;
+  private volatile boolean pushed;
+
+  ExternalProgram(
+      List<String> command, ProgramEnvironment environment, WorkingDirectory directory) {
+    this.command = command;
+    this.environment = environment;
+    this.directory = directory;
+  }
+
+  @Override
+  public void beforeRun(Path run, BooleanSupplier interrupted) throws InterruptedException {
+    try {
+      directory.acquire(run.toRealPath(), interrupted);
+    } catch (IOException failed) {
+      throw new SweepException(
+          "cannot copy the project to \"%s\": %s; give another --out, or --share"
+              .formatted(run, IoErrorText.of(failed)));
+    }
+  }
+
+  @Override
+  public void afterRun(Path run) throws IOException {
+    directory.release(run.toRealPath());
+    if (GitRemotes.remove(run)) {
+      pushed = true;
+    }
+  }
+
   @Override
   public Running start(Address cluster, Consumer<String> output) {
-    Path copy = directory.prepare(cluster.directory());
     try {
-      Map<String, String> variables = environment.prepare(cluster, copy);
-      var arguments = new ArrayList<>(directory.redirect(command, copy));
+      Path run = cluster.directory().getParent().toRealPath();
+      Path copy = directory.of(run);
+      UnaryOperator<String> redirect = text -> directory.redirect(text, run);
+      Map<String, String> variables = environment.prepare(cluster, copy, redirect);
+      GitRemotes.install(run, variables);
+      var arguments = new ArrayList<>(command);
+      arguments.replaceAll(redirect);
       arguments.replaceAll(argument -> ProgramEnvironment.expand(argument, variables));
       var builder =
           new ProcessBuilder(arguments).directory(copy.toFile()).redirectErrorStream(true);
@@ -60,11 +95,10 @@ record ExternalProgram(
   public List<String> notes() {
     var notes = new ArrayList<>(environment.notes());
     notes.addAll(directory.notes());
+    if (pushed) {
+      notes.add(
+          "Git pushed to a stand-in in each trial, so no hook or pipeline of your remote ran");
+    }
     return notes;
-  }
-
-  @Override
-  public Optional<String> hint() {
-    return directory.linkHint();
   }
 }

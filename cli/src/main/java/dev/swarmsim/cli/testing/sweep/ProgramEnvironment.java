@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -79,10 +80,17 @@ final class ProgramEnvironment {
     }
   }
 
-  /** Returns the variables for one start, and writes the files that they name. */
-  Map<String, String> prepare(Program.Address cluster, Path workingDirectory) throws IOException {
+  /**
+   * Returns the variables for one start, and writes the files that they name.
+   *
+   * @param redirect lets the paths in one of the user's values lead into the run's copy
+   */
+  Map<String, String> prepare(
+      Program.Address cluster, Path workingDirectory, UnaryOperator<String> redirect)
+      throws IOException {
     var variables = new TreeMap<>(user);
     variables.keySet().removeAll(removed);
+    variables.replaceAll((name, value) -> redirect.apply(value));
     variables.putAll(replacements(cluster, workingDirectory));
     Path run = cluster.directory();
     boolean firstStart = !ports.containsKey(run);

@@ -154,10 +154,7 @@ public final class SweepCommand extends CliCommand {
       description = "Keep the journals of failures in DIR (default: the temporary directory).")
   private Path out = Path.of(System.getProperty("java.io.tmpdir"));
 
-  @Option(
-      names = "--in-place",
-      description = "Run all trials in the working directory itself, not each in a copy of it.")
-  private boolean inPlace;
+  @Mixin private CopyOptions copying;
 
   @Option(
       names = "--keep-env",
@@ -193,7 +190,7 @@ public final class SweepCommand extends CliCommand {
     try (var sink = reporting.open(this)) {
       Files.createDirectories(out);
       // The report's file and --out exist by now, so they do not count as changed files.
-      SweepResult result = sweep(scenario, externalProgram(), settings);
+      SweepResult result = sweep(scenario, settings);
       var report =
           new SweepReport(result, file.toString(), System.nanoTime() - beganNanos, this::repeat);
       switch (reporting.format()) {
@@ -216,11 +213,13 @@ public final class SweepCommand extends CliCommand {
     }
   }
 
-  private ExternalProgram externalProgram() {
-    return new ExternalProgram(
-        program,
-        new ProgramEnvironment(context.environment(), keptVariables),
-        new WorkingDirectory(WorkingDirectory.current(context.environment()), program, inPlace));
+  private SweepResult sweep(ScenarioSpec scenario, SweepSettings settings)
+      throws IOException, InterruptedException {
+    var environment = new ProgramEnvironment(context.environment(), keptVariables);
+    try (var directory =
+        copying.open(Path.of("").toRealPath(), context.environment(), out, settings.jobs())) {
+      return sweep(scenario, new ExternalProgram(program, environment, directory), settings);
+    }
   }
 
   private SweepResult sweep(ScenarioSpec scenario, ExternalProgram external, SweepSettings settings)
@@ -284,7 +283,7 @@ public final class SweepCommand extends CliCommand {
     account.ifPresent(user -> words.addAll(List.of("--as", user)));
     ignored.forEach(pattern -> words.addAll(List.of("--ignore", pattern)));
     keptVariables.forEach(variable -> words.addAll(List.of("--keep-env", variable)));
-    words.addAll(inPlace ? List.of("--in-place") : List.of());
+    words.addAll(copying.words());
     patienceNanos.ifPresent(nanos -> words.addAll(List.of("--patience", Durations.format(nanos))));
     timeoutNanos.ifPresent(nanos -> words.addAll(List.of("--timeout", Durations.format(nanos))));
     words.addAll(jobs == 1 ? List.of("--jobs", "1") : List.of());

@@ -1,8 +1,5 @@
 package dev.swarmsim.cli.testing.sweep;
 
-import dev.swarmsim.cli.text.IoErrorText;
-import dev.swarmsim.server.sweep.SweepException;
-import dev.swarmsim.simulator.text.Prose;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,158 +8,131 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Queue;
 import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/**
- * Working directory of the program: a copy for each run, and notes on the files that runs shared.
- *
- * <p>The <em>project</em> around the directory is copied and watched too, because many tools do not
- * follow a link: {@code kubectl apply -f ../base} fails if {@code base} is one.
- */
-final class WorkingDirectory {
+/** Working directory of the program: a copy of its project for each job, and notes on the rest. */
+final class WorkingDirectory implements AutoCloseable {
   private static final int MAX_LISTED_PATHS = 10;
 
   private final Path directory;
-  private final Pattern absolutePath;
+  private final ProjectFiles files;
   private final FileSnapshot snapshot;
 
-  /** Empty with {@code --in-place}. */
-  private final Optional<CopyPlan> plan;
+  /** The copied directories by each of their spellings, the longest first. */
+  private final Map<String, Path> spellings = new TreeMap<>(Comparator.reverseOrder());
+
+  private final Queue<DirectoryCopy> idle = new ConcurrentLinkedQueue<>();
+  private final Map<Path, DirectoryCopy> inUse = new ConcurrentHashMap<>();
 
   /**
    * @param spelled the absolute path as the user's shell spells it, possibly through links
+   * @param files empty with {@code --in-place}
+   * @param watched further paths whose changes the report names
    */
-  WorkingDirectory(Path spelled, List<String> command, boolean inPlace) {
+  WorkingDirectory(Path spelled, ProjectFiles files, List<Path> watched) {
     this.directory = FileSnapshot.realPath(spelled);
-    this.absolutePath =
-        Pattern.compile(
-            "(?<=^|[\\s\"'=,:;<>(@]|file://)(%s|%s)(?=$|[/\\s\"',:;)])"
-                .formatted(Pattern.quote(spelled.toString()), Pattern.quote(directory.toString())));
-    Path project = projectOf(directory);
-    var named = new NamedPaths(redirect(command, directory), directory);
-    var watched = new ArrayList<>(named.all());
-    watched.removeIf(WorkingDirectory::isGeneral);
-    watched.add(project);
-    this.snapshot = new FileSnapshot(directory, watched, FileSnapshot.MAX_ENTRIES);
-    this.plan =
-        inPlace
-            ? Optional.empty()
-            : Optional.of(new CopyPlan(directory, project, named.reachable(), snapshot));
-  }
-
-  /** Returns the current directory, spelled as in {@code PWD} if that is valid. */
-  static Path current(Map<String, String> environment) {
-    Path spelled = Path.of(environment.getOrDefault("PWD", "")).toAbsolutePath();
-    Path actual = Path.of("").toAbsolutePath();
-    return isSameFile(spelled, actual) ? spelled : actual;
-  }
-
-  /** Returns the Git repository of a directory, or else its parent, but no general directory. */
-  private static Path projectOf(Path directory) {
-    for (Path above = directory; !isGeneral(above); above = above.getParent()) {
-      if (Files.exists(above.resolve(".git"))) {
-        return above;
+    this.files = files;
+    this.snapshot =
+        new FileSnapshot(Stream.concat(files.roots.stream(), watched.stream()).toList());
+    snapshot.versions.keySet().stream()
+        .filter(path -> !files.entries.containsKey(path))
+        .toList()
+        .forEach(files::addIfItLeadsBack);
+    files.roots.forEach(root -> spellings.put(root.toString(), root));
+    for (Path above = spelled; above != null; above = above.getParent()) {
+      if (files.roots.stream().anyMatch(FileSnapshot.realPath(above)::startsWith)) {
+        spellings.put(above.toString(), FileSnapshot.realPath(above));
       }
     }
-    // A parent such as /usr or /opt is not a project either.
-    boolean alone =
-        directory.getNameCount() <= 2 || isGeneral(directory) || isGeneral(directory.getParent());
-    return alone ? directory : directory.getParent();
   }
 
-  /** Returns whether a directory holds unrelated files, such as /tmp or the home directory. */
-  private static boolean isGeneral(Path path) {
-    return path.getParent() == null
-        || isSameFile(path, Path.of("/tmp"))
-        || isSameFile(path, Path.of(System.getProperty("java.io.tmpdir")))
-        || isSameFile(path, Path.of(System.getProperty("user.home")));
+  /** Returns whether a real path holds unrelated files, such as /tmp or the home directory. */
+  static boolean isGeneral(Path path) {
+    return Stream.of("/tmp", System.getProperty("java.io.tmpdir"), System.getProperty("user.home"))
+            .anyMatch(general -> FileSnapshot.realPath(Path.of(general)).startsWith(path))
+        || path.getParent() == null;
   }
 
-  /** Returns the working directory of a run, and creates it at the run's first start. */
-  Path prepare(Path run) {
-    if (plan.isEmpty()) {
-      return directory;
+  /** Gives a run an idle copy, or a new one. */
+  void acquire(Path run, BooleanSupplier interrupted) throws IOException, InterruptedException {
+    if (!files.roots.isEmpty()) {
+      DirectoryCopy copy = idle.poll();
+      if (copy == null) {
+        copy = new DirectoryCopy(files, Files.createDirectory(run.resolve("copy")));
+      }
+      inUse.put(run, copy);
+      copy.moveTo(run.resolve("copy"));
+      copy.restore(interrupted);
     }
-    // Hidden, so that it survives "rm -r $TMPDIR/*".
-    var copy = new DirectoryCopy(FileSnapshot.realPath(run).resolve(".copy"));
-    try {
-      copy.create(plan.get());
-    } catch (IOException failed) {
-      throw new SweepException(
-          "cannot copy the working directory to \"%s\": %s; give another --out, or --in-place"
-              .formatted(run, IoErrorText.of(failed)));
-    }
-    return copy.pathOf(directory);
   }
 
-  /** Returns a command whose absolute paths into the working directory lead into a copy. */
-  List<String> redirect(List<String> command, Path copy) {
-    if (directory.getParent() == null) {
-      return command;
+  void release(Path run) throws IOException {
+    if (inUse.containsKey(run)) {
+      inUse.get(run).moveTo(run.resolveSibling(run.getFileName() + "-copy"));
+      idle.add(inUse.remove(run));
     }
-    String replacement = Matcher.quoteReplacement(copy.toString());
-    return command.stream()
-        .map(word -> absolutePath.matcher(word).replaceAll(replacement))
-        .toList();
   }
 
-  /** Returns notes on the user's files that have changed, and on those that were not watched. */
+  @Override
+  public void close() {
+    List.copyOf(idle).parallelStream().forEach(DirectoryCopy::delete);
+  }
+
+  Path of(Path run) {
+    return inUse.containsKey(run) ? inUse.get(run).pathOf(directory) : directory;
+  }
+
+  /** Returns an argument or a variable whose absolute paths into the project lead into the copy. */
+  String redirect(String text, Path run) {
+    if (spellings.keySet().stream().noneMatch(text::contains)) {
+      return text;
+    }
+    String paths = spellings.keySet().stream().map(Pattern::quote).collect(Collectors.joining("|"));
+    return Pattern.compile(
+            "(?<=^|^-\\w|[\\s\"'=,:;<>(@]|file://)(" + paths + ")(?=$|[/\\s\"',:;)])")
+        .matcher(text)
+        .replaceAll(
+            found ->
+                Matcher.quoteReplacement(
+                    inUse.get(run).pathOf(spellings.get(found.group())).toString()));
+  }
+
+  /** Returns notes on what the trials have shared, and on the user's files that have changed. */
   List<String> notes() {
     var notes = new ArrayList<String>();
+    notes.add(
+        files.roots.isEmpty()
+            ? "Not copied, so the trials shared them: all files"
+            : "Not copied, so the trials shared them through links: %sall files outside %s"
+                .formatted(
+                    files.shared.isEmpty() ? "" : list(files.shared) + ", and ",
+                    list(files.roots)));
     SortedSet<Path> changed = snapshot.changed();
-    for (String stream : List.of("/dev/stdout", "/dev/stderr")) {
-      changed.removeIf(path -> isSameFile(path, Path.of(stream)));
-    }
+    changed.remove(FileSnapshot.realPath(Path.of("/dev/stdout")));
+    changed.remove(FileSnapshot.realPath(Path.of("/dev/stderr")));
     if (!changed.isEmpty()) {
       notes.add(
-          "The trials shared files that changed during the sweep, which can hide or cause a"
-              + " failure: "
+          "Your own files changed during the sweep, which can hide or cause a failure: "
               + list(changed));
     }
-    Optional<Path> unread = snapshot.firstUnread();
-    if (unread.isPresent()) {
-      notes.add(
-          "Only %s were watched for changes. The trials shared others, such as %s"
-              .formatted(Prose.count(snapshot.paths().size(), "file"), name(unread.get())));
+    if (snapshot.versions.size() == FileSnapshot.MAX_ENTRIES) {
+      notes.add("Some shared files were not searched for changes, or for links into the project");
     }
     return notes;
   }
 
-  /** Returns a hint for a program that fails without a fault, if links in its copy may be why. */
-  Optional<String> linkHint() {
-    List<Path> shared = plan.map(CopyPlan::shared).orElse(List.of());
-    if (shared.isEmpty()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        "The program ran in a copy of its directory (--in-place switches that off), with symbolic"
-            + " links for: "
-            + list(shared));
-  }
-
-  /** Lists some of the paths, those nearest to the working directory first. */
-  private String list(Collection<Path> paths) {
-    var sorted = new ArrayList<>(paths);
-    sorted.sort(
-        Comparator.comparing((Path path) -> !path.startsWith(directory))
-            .thenComparingInt(Path::getNameCount));
-    List<String> names = sorted.stream().limit(MAX_LISTED_PATHS).map(this::name).toList();
+  private static String list(Collection<Path> paths) {
+    List<String> names = paths.stream().limit(MAX_LISTED_PATHS).map(Path::toString).toList();
     int more = paths.size() - names.size();
     return String.join(", ", names) + (more == 0 ? "" : " and " + more + " more");
-  }
-
-  private String name(Path path) {
-    return (path.startsWith(directory) ? directory.relativize(path) : path).toString();
-  }
-
-  private static boolean isSameFile(Path one, Path other) {
-    try {
-      return Files.isSameFile(one, other);
-    } catch (IOException missing) {
-      return false;
-    }
   }
 }

@@ -31,7 +31,9 @@ class ProgramEnvironmentTest {
 
   private Map<String, String> start(ProgramEnvironment environment) throws IOException {
     return environment.prepare(
-        new Program.Address(Optional.empty(), Optional.empty(), directory), directory);
+        new Program.Address(Optional.empty(), Optional.empty(), directory),
+        directory,
+        value -> value);
   }
 
   private ProgramEnvironment keeping(String... names) {

@@ -40,7 +40,8 @@ class SweepCommandTest {
   private TestTerminal.CommandResult sweep(String... arguments) {
     return shell.type(
         Stream.concat(
-                Stream.of("sweep", scenario.toString(), "--out", directory.toString()),
+                Stream.of(
+                    "sweep", scenario.toString(), "--out", directory.toString(), "--project=."),
                 Stream.of(arguments))
             .toArray(String[]::new));
   }
@@ -133,15 +134,14 @@ class SweepCommandTest {
         scenario,
         "steps: [{at: 0s, on: m1, docker: config create b b.txt}]\n",
         StandardOpenOption.APPEND);
-    var result =
-        sweep("--keep-env", "PATH", "--in-place", "--format", "json", "--", "sh", "-c", CREATE);
+    var result = sweep("--keep-env", "PATH", "--format", "json", "--", "sh", "-c", CREATE);
     Files.delete(file);
 
     assertEquals(ExitCode.CHECK_FAILED, result.exitCode(), result.toString());
     JsonView failure = JsonView.of(Json.parse(result.out())).objects("failures").getFirst();
     assertEquals(
         List.of("kill create config/a", "lose-response create config/a"), failure.texts("trials"));
-    assertTrue(failure.text("repeat").contains("--keep-env PATH --in-place"), result.out());
+    assertTrue(failure.text("repeat").contains("--keep-env PATH --project ."), result.out());
     assertTrue(shell.type("replay", failure.text("journal")).out().contains("all identical"));
   }
 

@@ -1,172 +1,271 @@
 package dev.swarmsim.cli.testing.sweep;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.server.sweep.Program;
+import dev.swarmsim.server.sweep.SweepException;
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.OptionalInt;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
+/** Runs shell scripts as trials, in the repository {@code shop} with a remote beside it. */
 class WorkingDirectoryTest {
-  @TempDir private Path temporary;
-  private Path directory;
+  private static final String COMMIT = "echo $$ >>version; git commit -qam next; ";
+  private static final String LISTING =
+      "find . -type f -exec cksum {} + | sort; find . -perm -100 | sort; find . -type l | sort";
+
+  @TempDir private Path home;
+  @TempDir private Path out;
+  private final Map<String, String> variables = new HashMap<>();
+  private WorkingDirectory working;
+  private List<String> notes;
 
   @BeforeEach
-  void createDirectory() throws IOException {
-    directory = Files.createDirectories(temporary.resolve("project/app")).toRealPath();
+  void createRepository() throws Exception {
+    home = home.toRealPath();
+    variables.putAll(Map.of("PATH", System.getenv("PATH"), "HOME", home.toString()));
+    asUser(
+        """
+        printf '[user]\\nname=t\\nemail=t@t\\n[init]\\ndefaultBranch=main\\n' >.gitconfig
+        git config --global protocol.file.allow always
+        git init -q --bare remote.git; git clone -q remote.git shop; cd shop
+        mkdir src; echo a >src/a; echo 1 >version; touch -t 200001010000 src/a version
+        git add -A; git commit -qm first; git push -q origin main
+        """);
   }
 
-  private Path write(String name) throws IOException {
-    Path file = directory.resolve(name).normalize();
-    Files.createDirectories(file.getParent());
-    return Files.writeString(file, "old");
+  private String asUser(String script) throws IOException, InterruptedException {
+    var builder = new ProcessBuilder("sh", "-ec", script).directory(home.toFile());
+    builder.environment().clear();
+    builder.environment().putAll(variables);
+    Process process = builder.redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, process.waitFor(), output);
+    return output.strip();
   }
 
-  private void exceedBudgetIn(String name) throws IOException {
-    for (int i = 0; i <= CopyPlan.MAX_ENTRIES; i++) {
-      write(name + "/" + i);
+  private void open(String directory, String... options) {
+    working =
+        CommandLine.populateCommand(new CopyOptions(), options)
+            .open(home.resolve(directory), variables, out, 1);
+  }
+
+  /** Returns the output of a script, which must succeed. */
+  private String trial(String script) throws IOException, InterruptedException {
+    var program =
+        new ExternalProgram(
+            List.of("sh", "-ec", script), new ProgramEnvironment(variables, List.of()), working);
+    Path run = Files.createTempDirectory(out, "swarmsim-trial-");
+    var address =
+        new Program.Address(
+            Optional.empty(), Optional.empty(), Files.createDirectory(run.resolve("tmp")));
+    var output = new StringWriter();
+    program.beforeRun(run, () -> false);
+    Program.Running running = program.start(address, output::write);
+    while (running.exitCode().isEmpty()) {
+      // The subject is a real process.
+      LockSupport.parkNanos(2_000_000);
     }
+    running.kill(() -> {});
+    program.afterRun(run);
+    notes = program.notes();
+    assertEquals(OptionalInt.of(0), running.exitCode(), output.toString());
+    return output.toString().strip();
   }
 
-  private WorkingDirectory forCommand(String... command) {
-    return new WorkingDirectory(directory, List.of(command), false);
+  /** Runs a script in two trials, the second of which reuses the copy. */
+  private void assertHarmless(String script) throws IOException, InterruptedException {
+    String before = asUser(LISTING);
+    trial(script);
+    trial(script);
+    assertEquals(before, asUser(LISTING));
   }
 
-  /** The runs lie inside the directory, as with {@code --out .}. */
-  private Path newRun() throws IOException {
-    return Files.createTempDirectory(directory, "swarmsim-trial-");
+  private void assertNote(String text) {
+    assertTrue(notes.toString().contains(text), notes.toString());
   }
 
-  private static void assertChanged(String names, WorkingDirectory working) {
-    assertTrue(working.notes().getFirst().endsWith(": " + names), working.notes().toString());
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "rm -rf src .git",
+        "cp -p src/a version",
+        "mv src other; mv version src; mkdir -p version/new",
+        "chmod +x version; mkdir -p new/a; chmod 0 new src",
+        "rm -r src; ln -s $HOME/shop/src src",
+        "cd ..; rm -rf shop remote.git",
+        COMMIT + "git gc -q"
+      })
+  void nextTrialSeesNoChange(String script) throws Exception {
+    open("shop");
+    String fresh = trial(LISTING);
+
+    assertHarmless(script);
+
+    assertEquals(fresh, trial("git diff-index --quiet HEAD; " + LISTING));
   }
 
   @Test
-  void changeSurvivesARestartButReachesNoOtherRun() throws IOException {
-    write("state");
-    WorkingDirectory working = forCommand();
-    Path run = newRun();
+  void copyIsReusedUnlessAnotherRunHasIt() throws Exception {
+    open("shop");
+    String inode = trial("ls -i version");
+    assertEquals(inode, trial("ls -i version"));
 
-    Files.writeString(working.prepare(run).resolve("state"), "changed");
+    working.acquire(Files.createDirectory(out.resolve("other")).toRealPath(), () -> false);
 
-    assertEquals("changed", Files.readString(working.prepare(run).resolve("state")));
-    assertEquals("old", Files.readString(working.prepare(newRun()).resolve("state")));
-    assertEquals(List.of(), working.notes());
+    assertNotEquals(inode, trial("ls -i version"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ln -s $HOME/shop/version shop/link",
+        "ln -s $HOME/shop/missing shop/link",
+        "ln -s $HOME/shop alias; ln -s ../alias/version shop/link",
+        "mkdir other; ln -s ../shop/version other/back; ln -s ../other/back shop/link",
+        "ln -s $HOME shop/up; ln -s up/shop/version shop/link; ln -s loop shop/loop"
+      })
+  void linkIntoTheProjectLeadsIntoTheCopy(String links) throws Exception {
+    asUser(links);
+    open("shop");
+    assertHarmless("echo changed >link; grep -qs changed version missing");
   }
 
   @Test
-  void copyKeepsModesAndTimesButCanBeDeleted() throws IOException {
-    Path tool = write("bin/tool");
-    var readOnly = PosixFilePermissions.fromString("r-xr-x---");
-    for (Path path : List.of(tool, tool.getParent())) {
-      Files.setPosixFilePermissions(path, readOnly);
-      Files.setLastModifiedTime(path, FileTime.fromMillis(1_000));
+  void linkFromASharedDirectoryLeadsIntoTheCopy() throws Exception {
+    asUser("mkdir -p shop/modules/@shop; ln -s ../../src shop/modules/@shop/lib");
+    open("shop", "--share", "modules");
+    assertHarmless("rm modules/@shop/lib/a; test ! -e src/a");
+  }
+
+  @Test
+  void absolutePathInAnArgumentOrVariableLeadsIntoTheCopy() throws Exception {
+    asUser("ln -s shop alias");
+    variables.putAll(Map.of("PWD", home + "/alias/src", "WORKSPACE", home + "/alias"));
+    open("shop/src");
+    assertHarmless("rm $WORKSPACE/version " + home + "/shop/src/a");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"shop", "tree", "shop/lib", "apart"})
+  void worktreesAndSubmodulesBelongToTheCopy(String directory) throws Exception {
+    asUser(
+        """
+        git clone -q --separate-git-dir store remote.git apart; git -C apart config core.worktree $HOME/apart
+        cd shop; git worktree add -q ../tree; git submodule -q add $HOME/remote.git lib
+        """);
+    open(directory);
+    assertHarmless(
+        COMMIT + "git tag once; git push -q origin HEAD; git rm -qr src; git worktree repair");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"../shop", "../shop/.git"})
+  void sharedRepositoryGetsNoCommit(String shared) throws Exception {
+    asUser("git -C shop worktree add -q ../tree");
+    open("tree", "--share", shared);
+    assertHarmless(COMMIT + "git tag once; git gc -q --prune=now; git show -s HEAD^");
+  }
+
+  @Test
+  void repositoryAroundTheProjectOrTheTrialIsNotFound() throws Exception {
+    out = home.resolve("shop");
+    open("shop/src", "--project", ".");
+    assertEquals("none", trial("git tag a 2>/dev/null || echo none"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "git push -q",
+        "git -C . push -q --no-verify file://$HOME/remote.git HEAD",
+        "git remote set-url --push origin $HOME/remote.git; git push -q",
+        "$(git --exec-path)/git push -q $HOME/remote.git HEAD",
+        "cd $TMPDIR; git clone -q $HOME/remote.git; cd remote; " + COMMIT + "git push -q"
+      })
+  void pushIsSeenOnlyByItsOwnTrial(String push) throws Exception {
+    open("shop");
+    assertHarmless(COMMIT + push + "; git ls-remote origin | grep $(git rev-parse HEAD)");
+    assertNote("stand-in");
+  }
+
+  @Test
+  void pushWithoutTheTrialsVariablesFails() throws Exception {
+    open("shop");
+    assertHarmless(COMMIT + "! env -i $(git --exec-path)/git push -q");
+  }
+
+  @Test
+  void pushToAServerNeedsNoConnection() throws Exception {
+    asUser(
+        "git -C shop remote set-url origin unknown://server/shop; git config --global"
+            + " url.$HOME/remote.git.pushInsteadOf unknown://server/shop");
+    open("shop");
+    assertHarmless(
+        COMMIT
+            + "git push -q origin HEAD:new; git pull -q; test $(git rev-parse origin/main) = $(git"
+            + " rev-parse origin/new^)");
+  }
+
+  @Test
+  void sharedPathsAndTheirChangesAreNamed() throws Exception {
+    asUser("touch state; ln -s ../state shop/link");
+    open("shop", "--share", "src");
+
+    trial("echo changed >link; mv src/a src/b");
+
+    assertNote("%1$s/shop/src, %1$s/state, and all files outside %1$s/shop".formatted(home));
+    assertNote("failure: %1$s/shop/src/a, %1$s/shop/src/b, %1$s/state".formatted(home));
+  }
+
+  @Test
+  void changeInPlaceIsNamed() throws Exception {
+    open("shop", "--in-place");
+    trial("rm version");
+    assertNote("failure: " + home + "/shop/version");
+  }
+
+  @Test
+  void projectPastTheLimitIsRefusedWithItsLargestPart() throws Exception {
+    try (var sparse = new RandomAccessFile(home.resolve("shop/src/large").toFile(), "rw")) {
+      sparse.setLength(ProjectFiles.MAX_BYTES);
     }
 
-    Path bin = forCommand().prepare(newRun()).resolve("bin");
+    String message = assertThrows(SweepException.class, () -> open("shop")).getMessage();
 
-    assertEquals(readOnly, Files.getPosixFilePermissions(bin.resolve("tool")));
-    assertEquals("rwxr-x---", PosixFilePermissions.toString(Files.getPosixFilePermissions(bin)));
-    assertEquals(1_000, Files.getLastModifiedTime(bin.resolve("tool")).toMillis());
-    assertEquals(1_000, Files.getLastModifiedTime(bin).toMillis());
+    assertTrue(message.contains("--share " + home + "/shop/src,"), message);
+    open("shop", "--share", "src");
+    assertEquals("a", trial("cat src/a"));
   }
 
-  @Test
-  void absoluteLinkLeadsIntoTheCopy() throws IOException {
-    Files.createSymbolicLink(directory.resolve("link"), write("state"));
-    Path copy = forCommand().prepare(newRun());
-    assertEquals(copy.resolve("state"), copy.resolve("link").toRealPath());
-  }
-
-  @Test
-  void absoluteArgumentLeadsIntoTheCopy() throws IOException {
-    Path alias = Files.createSymbolicLink(temporary.resolve("alias"), directory);
-    var command = List.of(alias + "/deploy.sh", "-chdir=" + directory, directory + "2");
-
-    assertEquals(
-        List.of("/copy/deploy.sh", "-chdir=/copy", directory + "2"),
-        new WorkingDirectory(alias, command, false).redirect(command, Path.of("/copy")));
-  }
-
-  @Test
-  void projectAndNamedPathsAreCopiedAndOthersLinked() throws IOException {
-    write("../base/a");
-    write("../../named/a");
-    write("../../other/a");
-    Files.writeString(directory.resolve("deploy.sh"), "kubectl apply -f \"$HERE/../../named\"");
-
-    Path copy = forCommand("./deploy.sh").prepare(newRun());
-
-    assertTrue(Files.isDirectory(copy.resolve("../base"), LinkOption.NOFOLLOW_LINKS));
-    assertTrue(Files.isDirectory(copy.resolve("../../named"), LinkOption.NOFOLLOW_LINKS));
-    assertTrue(Files.isSymbolicLink(copy.resolve("../../other")));
-  }
-
-  @Test
-  void stateIsCopiedEvenBesideLargeFiles() throws IOException {
-    exceedBudgetIn("infra/.terraform/modules");
-    write("infra/.terraform/terraform.tfstate");
-    Files.write(write("infra/.terraform/provider"), new byte[(CopyPlan.MAX_MEBIBYTES << 20) + 1]);
-    WorkingDirectory working = forCommand();
-
-    Path copy = working.prepare(newRun()).resolve("infra/.terraform");
-    Files.writeString(copy.resolve("terraform.tfstate"), "changed");
-
-    assertTrue(Files.isSymbolicLink(copy.resolve("modules")));
-    assertTrue(Files.isSymbolicLink(copy.resolve("provider")));
-    assertEquals(List.of(), working.notes());
-  }
-
-  @Test
-  void changeInASharedDirectoryIsNamed() throws IOException {
-    exceedBudgetIn("node_modules");
-    WorkingDirectory working = forCommand("node_modules/1");
-
-    Files.writeString(working.prepare(newRun()).resolve("node_modules/1"), "changed");
-
-    assertChanged("node_modules/1", working);
-  }
-
-  @Test
-  void changeOutsideTheProjectIsNamed() throws IOException {
-    Path linked = write("../../linked");
-    Files.createSymbolicLink(directory.resolve("link"), linked);
-    Path named = linked.resolveSibling("named");
-    WorkingDirectory working = forCommand("--state=" + named);
-
-    Files.writeString(linked, "changed");
-    Files.createFile(named);
-
-    assertChanged(linked + ", " + named, working);
-  }
-
-  @Test
-  void createdAndDeletedFilesAreNamedInPlace() throws IOException {
-    write("a");
-    var working = new WorkingDirectory(directory, List.of(), true);
-
-    Files.move(working.prepare(newRun()).resolve("a"), directory.resolve("b"));
-
-    assertChanged("a, b", working);
-  }
-
-  @Test
-  void snapshotAtItsLimitLeavesOutDependenciesFirst() throws IOException {
-    Path dependencies = write("node_modules/a").getParent();
-    write("src/a");
-
-    var snapshot = new FileSnapshot(directory, List.of(), 3);
-
-    assertEquals(Optional.of(dependencies), snapshot.firstUnread());
-    assertEquals(Set.of(), snapshot.changed());
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "--share=missing",
+        "--share=.",
+        "--share=.git/refs",
+        "--project=src",
+        "--project=/"
+      })
+  void optionThatCannotWorkIsRefused(String option) {
+    assertThrows(SweepException.class, () -> open("shop", option));
   }
 }

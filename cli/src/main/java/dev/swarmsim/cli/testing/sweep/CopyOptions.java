@@ -1,0 +1,98 @@
+package dev.swarmsim.cli.testing.sweep;
+
+import dev.swarmsim.server.sweep.SweepException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import picocli.CommandLine.Option;
+
+/** The options that choose what a sweep copies. */
+final class CopyOptions {
+  @Option(
+      names = "--project",
+      paramLabel = "DIR",
+      description =
+          "The directory that is copied for the trials (default: the Git repository, or else the"
+              + " parent of the working directory).")
+  private Optional<Path> project = Optional.empty();
+
+  @Option(
+      names = "--share",
+      paramLabel = "PATH",
+      description =
+          "Link this part of the project instead of copying it, so trials can change it. Of .git,"
+              + " only the history is shared, for reading. Can be repeated.")
+  private List<Path> shared = new ArrayList<>();
+
+  @Option(
+      names = "--in-place",
+      description = "Run all trials in the working directory itself, not each in a copy of it.")
+  private boolean inPlace;
+
+  /** Returns the options as arguments. */
+  List<String> words() {
+    var words = new ArrayList<String>(inPlace ? List.of("--in-place") : List.of());
+    project.ifPresent(path -> words.addAll(List.of("--project", path.toString())));
+    shared.forEach(path -> words.addAll(List.of("--share", path.toString())));
+    return words;
+  }
+
+  /** Reads the project around a real directory. */
+  WorkingDirectory open(Path directory, Map<String, String> environment, Path out, int jobs) {
+    UnaryOperator<Path> real = path -> FileSnapshot.realPath(directory.resolve(path));
+    Path root = project.map(real).orElseGet(() -> projectOf(directory));
+    require(
+        !inPlace || words().size() == 1, "--in-place copies nothing; remove --project and --share");
+    require(
+        directory.startsWith(root), "--project must contain the working directory " + directory);
+    require(
+        inPlace || root.getParent() != null,
+        "cannot copy the whole file system; start in your project, or give --in-place");
+    var named = new HashSet<>(shared.stream().map(real).toList());
+    for (Path path : named) {
+      require(Files.exists(path), "--share %s: no such file or directory".formatted(path));
+      require(
+          !directory.startsWith(path),
+          "--share %s has the working directory; name a part of it, or give --in-place"
+              .formatted(path));
+      require(
+          GitFiles.withWorktree(path).equals(path)
+              || GitFiles.isRepository(path)
+              || path.endsWith("lfs"),
+          "--share %s would let a trial change your repository; name the whole directory .git"
+              .formatted(path));
+    }
+    var roots = new ArrayList<>(List.of(root));
+    for (String name : List.of("GIT_DIR", "GIT_WORK_TREE")) {
+      roots.add(real.apply(Path.of(environment.getOrDefault(name, ""))));
+    }
+    var files = new ProjectFiles(inPlace ? List.of() : roots, named);
+    files.requireSpace(out, jobs);
+    Path spelled = directory.resolve(environment.getOrDefault("PWD", ""));
+    return new WorkingDirectory(
+        real.apply(spelled).equals(directory) ? spelled : directory, files, roots);
+  }
+
+  private static Path projectOf(Path directory) {
+    for (Path above = directory; !WorkingDirectory.isGeneral(above); above = above.getParent()) {
+      if (Files.exists(above.resolve(".git"))) {
+        return above;
+      }
+    }
+    // A parent such as /usr or /opt is not a project either.
+    boolean alone =
+        directory.getNameCount() <= 2 || WorkingDirectory.isGeneral(directory.getParent());
+    return alone ? directory : directory.getParent();
+  }
+
+  private static void require(boolean valid, String message) {
+    if (!valid) {
+      throw new SweepException(message);
+    }
+  }
+}

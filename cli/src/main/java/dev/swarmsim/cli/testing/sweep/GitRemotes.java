@@ -1,0 +1,79 @@
+package dev.swarmsim.cli.testing.sweep;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Diverts the pushes of a run to stand-ins for the user's remotes.
+ *
+ * <p>The script {@code git} does that for any push. For a program that bypasses the search path,
+ * the environment and the copied repositories name the same transport.
+ */
+final class GitRemotes {
+  private static final Pattern REMOTE =
+      Pattern.compile("(?ims)^\\s*\\[remote\\b.*?(?=^\\s*\\[|\\z)");
+  private static final String DIRECTORY = "git";
+
+  private GitRemotes() {}
+
+  /** Returns a repository's configuration in which each remote pushes to its stand-in. */
+  static String divert(String config) {
+    return REMOTE
+        .matcher(config)
+        .replaceAll(found -> Matcher.quoteReplacement(withPushUrl(found.group())));
+  }
+
+  private static String withPushUrl(String remote) {
+    String diverted = remote.replaceAll("(?im)^\\s*pushurl\\s*=\\s*", "$0swarmsim::");
+    return diverted.equals(remote)
+        ? remote.replaceAll("(?im)^\\s*url\\s*=\\s*(.*)", "$0\n\tpushurl = swarmsim::$1")
+        : diverted;
+  }
+
+  /** Writes the scripts at a run's first start, and adds them to its variables. */
+  static void install(Path run, Map<String, String> variables) throws IOException {
+    Path scripts = Files.createDirectories(run.resolve(DIRECTORY));
+    String searchPath = variables.getOrDefault("PATH", "/usr/bin:/bin");
+    Optional<File> git =
+        Stream.of(searchPath.split(File.pathSeparator, -1))
+            .map(directory -> new File(directory, "git"))
+            .filter(file -> file.isFile() && file.canExecute())
+            .findFirst();
+    if (git.isPresent() && !Files.exists(scripts.resolve("git"))) {
+      Files.writeString(scripts.resolve("program"), git.get().getAbsolutePath());
+      for (String name : List.of("git", "git-remote-swarmsim")) {
+        try (InputStream text = GitRemotes.class.getResourceAsStream(name + ".sh")) {
+          Files.copy(text, scripts.resolve(name));
+        }
+        Files.setAttribute(scripts.resolve(name), "unix:mode", 0700);
+      }
+    }
+    variables.put("PATH", scripts + File.pathSeparator + searchPath);
+    variables.put("GIT_LFS_SKIP_PUSH", "1");
+    // The run may lie inside the user's repository.
+    variables.merge(
+        "GIT_CEILING_DIRECTORIES",
+        run.toString(),
+        (given, own) -> given + File.pathSeparator + own);
+    variables.merge(
+        "GIT_CONFIG_PARAMETERS",
+        "'url.swarmsim::.pushInsteadOf='",
+        (given, own) -> (given + " " + own).strip());
+  }
+
+  /** Deletes the stand-ins and the scripts of a run, and returns whether it has pushed. */
+  static boolean remove(Path run) throws IOException {
+    boolean pushed = Files.exists(run.resolve(DIRECTORY).resolve("config"));
+    DirectoryCopy.delete(run.resolve(DIRECTORY));
+    return pushed;
+  }
+}

@@ -1,0 +1,159 @@
+package dev.swarmsim.cli.testing.sweep;
+
+import dev.swarmsim.cli.text.ShellQuoting;
+import dev.swarmsim.server.sweep.SweepException;
+import dev.swarmsim.simulator.text.ByteSizes;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The paths of a copy: the whole project, with the other directories of its Git repository.
+ *
+ * <p>The directories above it are real ones too, and have links for their other entries, so that
+ * every relative path stays valid.
+ */
+final class ProjectFiles {
+  static final int MAX_ENTRIES = 500_000;
+  static final long MAX_BYTES = 8L << 30;
+
+  /** What a path is in the copy. */
+  enum Form {
+    DIRECTORY,
+    FILE,
+    LINK,
+    BORROWED_OBJECTS
+  }
+
+  /** Each directory comes before its entries. */
+  final NavigableMap<Path, Form> entries = new TreeMap<>();
+
+  /** What is copied whole. */
+  final SortedSet<Path> roots = new TreeSet<>();
+
+  /** The originals to which links inside the roots lead. */
+  final SortedSet<Path> shared = new TreeSet<>();
+
+  private final Set<Path> named;
+  private final Queue<Path> pending = new ArrayDeque<>();
+
+  /** The share of the limits that each entry of a root takes. */
+  private final Map<Path, Double> weights = new TreeMap<>();
+
+  private long bytes;
+
+  /**
+   * @param named the paths from {@code --share}
+   * @throws SweepException as soon as a limit is exceeded
+   */
+  ProjectFiles(List<Path> project, Set<Path> named) {
+    this.named = named;
+    project.forEach(this::addRoot);
+    shared.removeIf(this::isCopied);
+  }
+
+  private void addRoot(Path first) {
+    for (Path root = first; root != null; root = pending.poll()) {
+      boolean known = entries.containsKey(root) && roots.stream().anyMatch(root::startsWith);
+      if (!known && Files.exists(root)) {
+        Path outer = root;
+        roots.removeIf(inner -> inner.startsWith(outer));
+        roots.add(root);
+        open(root.getParent());
+        add(root, root.getNameCount() + 1);
+      }
+    }
+  }
+
+  /** Makes a directory a real one in the copy. Git must not find another repository there. */
+  private void open(Path directory) {
+    if (directory != null && entries.put(directory, Form.DIRECTORY) != Form.DIRECTORY) {
+      open(directory.getParent());
+      FileSnapshot.list(directory).forEach(entry -> entries.putIfAbsent(entry, Form.LINK));
+      entries.remove(directory.resolve(".git"), Form.LINK);
+    }
+  }
+
+  private void add(Path path, int topDepth) {
+    Form form = formOf(path);
+    long size = entries.put(path, form) != form && form == Form.FILE ? path.toFile().length() : 0;
+    bytes += size;
+    Path top = path.getRoot().resolve(path.subpath(0, Math.min(topDepth, path.getNameCount())));
+    weights.merge(top, 1.0 / MAX_ENTRIES + (double) size / MAX_BYTES, Double::sum);
+    if (entries.size() > MAX_ENTRIES || bytes > MAX_BYTES) {
+      throw refusal(
+          "it has more than %d files or %s".formatted(MAX_ENTRIES, ByteSizes.format(MAX_BYTES)));
+    }
+    // Even a shared worktree gets its own .git.
+    GitFiles.target(path)
+        .map(GitFiles::withWorktree)
+        .ifPresent(tree -> Collections.addAll(pending, tree, tree.resolve(".git")));
+    if (form == Form.DIRECTORY) {
+      FileSnapshot.list(path).forEach(entry -> add(entry, topDepth));
+    } else if (form != Form.FILE) {
+      shared.add(FileSnapshot.realPath(path));
+    }
+  }
+
+  private Form formOf(Path path) {
+    if (path.endsWith("objects") && named.contains(path.getParent())) {
+      return Form.BORROWED_OBJECTS;
+    } else if ((named.contains(path) && !GitFiles.isRepository(path)) || !Files.isReadable(path)) {
+      return Form.LINK;
+    } else if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
+      return Form.FILE;
+    }
+    return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) ? Form.DIRECTORY : Form.LINK;
+  }
+
+  /** Copies a shared path that leads back into the project, such as npm's link to a workspace. */
+  void addIfItLeadsBack(Path path) {
+    boolean isLink = Files.isSymbolicLink(path);
+    Optional<Path> target =
+        isLink ? Optional.of(FileSnapshot.realPath(path)) : GitFiles.target(path);
+    if (target.filter(this::isCopied).isPresent()) {
+      open(path.getParent());
+      entries.put(path, isLink ? Form.LINK : Form.FILE);
+    }
+  }
+
+  /** Returns whether a real path, which need not exist, has a place of its own in the copy. */
+  boolean isCopied(Path path) {
+    return path != null
+        && (entries.containsKey(path)
+            ? entries.get(path) != Form.LINK
+            : isCopied(path.getParent()));
+  }
+
+  /** Refuses copies that do not fit into a directory. An entry wastes up to a block of 4 KiB. */
+  void requireSpace(Path out, int jobs) {
+    long neededMebibytes = (jobs * (bytes + 4096L * entries.size())) >> 20;
+    if (neededMebibytes > out.toFile().getUsableSpace() >> 20) {
+      throw refusal(
+          "%s has no space for %d MiB; give another --out or fewer --jobs"
+              .formatted(out, neededMebibytes));
+    }
+  }
+
+  private SweepException refusal(String reason) {
+    Path largest = Collections.max(weights.keySet(), Comparator.comparing(weights::get));
+    return new SweepException(
+        """
+        cannot copy the project %s: %s
+        Name what the program only reads, as in --share %s, or a smaller directory with --project\
+        """
+            .formatted(roots.first(), reason, ShellQuoting.quote(largest.toString())));
+  }
+}
