@@ -23,6 +23,12 @@ class SharedRunTest {
     sender = new PageStandIn();
   }
 
+  private static void assertLeavesNothingOut(Map<?, ?> link) {
+    for (Object note : (List<?>) link.get("notes")) {
+      assertTrue(note.toString().startsWith("kept: typed commands"), note.toString());
+    }
+  }
+
   @ParameterizedTest
   @CsvSource({
     "swarm, docker, service create --name web --replicas 4 nginx",
@@ -42,7 +48,7 @@ class SharedRunTest {
     Map<?, ?> link = sender.send("GET link?at=200s").json();
     PageStandIn receiver = receive(link, "200s");
 
-    assertEquals(List.of(), link.get("notes"));
+    assertLeavesNothingOut(link);
     assertEquals(sender.send("GET nodes"), receiver.send("GET nodes"));
     assertEquals(
         sender.send("GET state").json().get("tasks"),
@@ -75,7 +81,7 @@ class SharedRunTest {
 
     Map<?, ?> link = sender.send("GET link?at=55s").json();
 
-    assertEquals(List.of(), link.get("notes"));
+    assertLeavesNothingOut(link);
     assertEquals(false, receive(link, "55s").send("GET state").json().get("writable"));
   }
 
@@ -85,7 +91,7 @@ class SharedRunTest {
     type("step", "crash m2");
     String at = sender.state("end") + "us";
     Map<?, ?> link = sender.send("GET link?at=" + at).json();
-    assertEquals(List.of(), link.get("notes"));
+    assertLeavesNothingOut(link);
     assertEquals(sender.send("GET nodes"), receive(link, at).send("GET nodes"));
   }
 

@@ -74,7 +74,8 @@ public final class ReportCommand extends CliCommand {
 
   @Option(
       names = "--with-secrets",
-      description = "Keep the values of secrets and passwords in the scenario of a session.")
+      description =
+          "Keep secrets, passwords and all values of real clients in the scenario of a session.")
   private boolean withSecrets;
 
   private final Simulator simulator;

@@ -8,6 +8,7 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.schema.TreeDecoder;
 import dev.swarmsim.server.observed.ClientCommand;
 import dev.swarmsim.server.observed.StepQuoting;
+import dev.swarmsim.simulator.imported.ValueMask;
 import dev.swarmsim.simulator.kubectl.text.GoYaml;
 import dev.swarmsim.simulator.kubectl.text.ManifestYaml;
 import dev.swarmsim.simulator.text.json.Json;
@@ -43,13 +44,15 @@ final class KubeWrite {
   private final ResourcePath path;
   private final ApiRequest request;
   private final ApiKind kind;
+  private final Optional<MaskedObjects> masked;
   private final Tree body;
   private final Tree stored;
   private final boolean hasGeneratedName;
   private final boolean sharesNode;
   private final List<String> omissions = new ArrayList<>();
 
-  KubeWrite(ResourcePath path, ApiRequest request, ObjectCache objects) {
+  KubeWrite(ResourcePath path, ApiRequest request, ObjectCache objects, Optional<ValueMask> mask) {
+    this.masked = mask.map(one -> new MaskedObjects(one, request.kind()));
     this.path = path;
     this.request = request;
     this.kind = request.kind();
@@ -173,7 +176,7 @@ final class KubeWrite {
     return kind.typed(new TreeDecoder(false).decode(kind.type(), converted));
   }
 
-  /** Returns an object or a patch without the metadata that is valid only in this run. */
+  /** Returns an object or a patch without private values, and without metadata of only this run. */
   private Tree portable(Tree object) {
     Tree rest = object;
     if (!object.trees(OWNERS).isEmpty()) {
@@ -183,6 +186,7 @@ final class KubeWrite {
     for (String field : GENERATED) {
       rest = rest.without("metadata." + field);
     }
+    rest = masked.isPresent() ? masked.get().hide(rest) : rest;
     return rest.tree("metadata").isEmpty() ? rest.without("metadata") : rest;
   }
 
@@ -253,7 +257,10 @@ final class KubeWrite {
       if (field.equals("ownerReferences")) {
         omissions.add(OWNERS_OMISSION);
       } else if (!GENERATED.contains(field) && !operation.text("op").equals("test")) {
-        operations.add(operation);
+        masked
+            .map(one -> one.hideOperation(operation))
+            .orElse(Optional.of(operation))
+            .ifPresent(operations::add);
       }
     }
     return line(List.of("patch", target(), "--type", "json", "-p", TreeJson.of(operations)));

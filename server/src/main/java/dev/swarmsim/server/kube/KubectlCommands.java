@@ -10,6 +10,7 @@ import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.observed.ClientCommand;
 import dev.swarmsim.server.observed.ClientCommands;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.imported.ValueMask;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
 import java.util.HashSet;
@@ -36,7 +37,13 @@ public final class KubectlCommands implements ClientCommands {
   private final KubeSoftware cluster;
   private final Set<String> fileNames = new HashSet<>();
 
-  public KubectlCommands(SimStage stage) {
+  private final Optional<ValueMask> mask;
+
+  /**
+   * @param mask empty to keep private values
+   */
+  public KubectlCommands(SimStage stage, Optional<ValueMask> mask) {
+    this.mask = mask;
     this.cluster = KubeCluster.of(stage.cluster()).software();
   }
 
@@ -64,7 +71,7 @@ public final class KubectlCommands implements ClientCommands {
 
   private Function<Optional<HttpResponse>, ClientCommand> translateWrite(
       ResourcePath path, ApiRequest request) {
-    var write = new KubeWrite(path, request, cluster.objects());
+    var write = new KubeWrite(path, request, cluster.objects(), mask);
     if (write.deletes() && !write.deleteOptions().texts("dryRun").isEmpty()) {
       return response -> ClientCommand.NONE;
     }

@@ -1,16 +1,18 @@
 package dev.swarmsim.server.observed;
 
 import com.google.protobuf.ByteString;
+import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Numbers secret values, and replaces the passwords in text that has no known structure. */
 final class SecretPlaceholders {
@@ -55,7 +57,15 @@ final class SecretPlaceholders {
                   + QUOTED
                   + "|(\\S*[^\\s;'\"]))"));
 
-  private final Map<String, String> placeholders = new HashMap<>();
+  /** A client's value that is too common to be searched for, such as {@code true} or a path. */
+  private static final Pattern COMMON =
+      Pattern.compile("(?s).{0,7}|[A-Za-z][a-z]{0,10}|(/[a-z.]{1,11})++/?");
+
+  /** The placeholder of a client's value, whose group is its number. */
+  private static final Pattern OF_CLIENT = Pattern.compile("hidden:(\\d{8})");
+
+  private final Map<String, Integer> numbers = new LinkedHashMap<>();
+  private final Set<String> passwords = new HashSet<>();
 
   /** The variables from which a password takes its value. */
   private final Set<String> variables = new HashSet<>();
@@ -66,10 +76,43 @@ final class SecretPlaceholders {
 
   /** Returns the placeholder of a value. It is valid as a label, in a URL and in a shell. */
   String of(String value) {
-    if (value.isEmpty() || SWARM_TOKEN.matcher(value).matches()) {
+    if (value.isEmpty() || SWARM_TOKEN.matcher(value).matches() || HiddenValues.isHidden(value)) {
       return value;
     }
-    return placeholders.computeIfAbsent(value, unused -> "hidden-" + (placeholders.size() + 1));
+    passwords.add(value);
+    return "hidden-" + number(value);
+  }
+
+  /** Returns the placeholder of a real client's value, which the simulation takes as unknown. */
+  String ofClient(String value) {
+    return value.isEmpty() || HiddenValues.isHidden(value)
+        ? value
+        : HiddenValues.numbered(number(value));
+  }
+
+  private int number(String value) {
+    return numbers.computeIfAbsent(value, unused -> numbers.size() + 1);
+  }
+
+  /** Returns the placeholders of all passwords, and of the clients' values that a text hides. */
+  Map<String, String> byValue(String text) {
+    Set<Integer> used =
+        OF_CLIENT
+            .matcher(text)
+            .results()
+            .map(found -> Integer.valueOf(found.group(1)))
+            .collect(Collectors.toSet());
+    var placeholders = new LinkedHashMap<String, String>();
+    numbers.forEach(
+        (value, number) -> {
+          boolean isPrivate =
+              passwords.contains(value)
+                  || (used.contains(number) && !COMMON.matcher(value).matches());
+          if (isPrivate && !value.isBlank() && !value.matches("hidden-\\d+")) {
+            placeholders.put(value.strip(), "hidden-" + number);
+          }
+        });
+    return placeholders;
   }
 
   /** Returns the placeholder for one key of a secret. Kubernetes requires JSON for two keys. */

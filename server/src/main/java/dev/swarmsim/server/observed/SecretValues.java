@@ -1,6 +1,7 @@
 package dev.swarmsim.server.observed;
 
 import dev.swarmsim.server.observed.SecretDocument.SecretScope;
+import dev.swarmsim.simulator.imported.ValueMask;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
 import java.util.ArrayList;
@@ -35,6 +36,16 @@ public final class SecretValues {
 
   /** The files whose whole content is a secret, each with its key in that secret. */
   private final Map<String, String> secretFiles = new TreeMap<>();
+
+  /** Returns the mask for the requests of real clients. It uses the same numbers. */
+  public ValueMask mask() {
+    return new CommandOutline(placeholders::ofClient);
+  }
+
+  /** Returns the placeholders, by value, of what must occur nowhere else in a scenario's text. */
+  public Map<String, String> hiddenIn(String text) {
+    return placeholders.byValue(text);
+  }
 
   /** Returns a command without secrets. A line that may have one and does not parse is removed. */
   public ClientCommand hide(ClientCommand command) {

@@ -2,6 +2,7 @@
  * A cluster's objects, the effects on them, and a client's requests, in a form that can be compared
  * between runs. Each orchestrator implements {@link dev.swarmsim.server.observed.ApiObserver}, and
  * {@code sweep} compares. For {@code saved}, {@code ClientCommands} turns requests into commands,
- * and {@code SecretValues} removes their secrets. Internal: not a supported API.
+ * and {@code SecretValues} removes their secrets. Its {@code CommandOutline} masks what {@code
+ * import} hides. Internal: not a supported API.
  */
 package dev.swarmsim.server.observed;

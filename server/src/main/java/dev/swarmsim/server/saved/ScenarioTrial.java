@@ -31,6 +31,7 @@ final class ScenarioTrial {
   private final StageHistory session;
   private final ScenarioSpec scenario;
   private final List<String> differences = new ArrayList<>();
+  private int failures;
 
   /**
    * @param steps a scenario without expectations, which ends when the session does
@@ -59,6 +60,11 @@ final class ScenarioTrial {
     return differences;
   }
 
+  /** Returns the number of steps and expectations that fail in the run. */
+  int failures() {
+    return failures;
+  }
+
   private void run(long endNanos) {
     ScenarioRun run = ScenarioRun.open(scenario, RunSettings.DEFAULT);
     var played = new StageHistory(run.stage());
@@ -82,6 +88,7 @@ final class ScenarioTrial {
     }
     for (CheckResult check : run.end().checks()) {
       if (check.outcome() == CheckResult.Outcome.BROKEN && violation.isEmpty()) {
+        failures++;
         differences.add("the run fails at \"" + check.name() + "\"");
       }
     }

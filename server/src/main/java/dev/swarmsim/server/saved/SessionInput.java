@@ -1,5 +1,6 @@
 package dev.swarmsim.server.saved;
 
+import dev.swarmsim.server.observed.ClientCommand;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.scenario.Step;
 import java.util.Map;
@@ -13,6 +14,9 @@ final class SessionInput {
 
   /** The files that a command has read, by path. */
   final Map<String, String> files = new TreeMap<>();
+
+  /** The command of a real client without its private values. */
+  Optional<ClientCommand> masked = Optional.empty();
 
   /** Empty for a fault, and while a command runs. */
   Optional<CommandClient.Result> result = Optional.empty();

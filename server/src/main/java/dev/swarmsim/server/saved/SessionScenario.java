@@ -5,12 +5,15 @@ import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.kube.KubectlCommands;
 import dev.swarmsim.server.observed.ClientCommand;
 import dev.swarmsim.server.observed.ClientCommands;
+import dev.swarmsim.server.observed.SecretValues;
 import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.server.swarm.EngineCommands;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.imported.ValueMask;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.scenario.Action;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
@@ -21,9 +24,13 @@ import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -31,9 +38,10 @@ import java.util.function.Function;
 public final class SessionScenario implements Journal {
   private static final int FIRST_ERROR = 400;
 
-  /** The translator of an API, and the built-in client whose commands it writes. */
-  private record Api(String program, ClientCommands commands) {}
+  /** The translators of an API, and the built-in client whose commands they write. */
+  private record Api(String program, ClientCommands whole, ClientCommands masked) {}
 
+  private final SecretValues secrets = new SecretValues();
   private final Omissions omissions = new Omissions();
   private final Map<Long, Consumer<Optional<HttpResponse>>> pending = new TreeMap<>();
   private long calls;
@@ -56,10 +64,18 @@ public final class SessionScenario implements Journal {
     world = opened;
     history = new StageHistory(world.cluster());
     apis = new TreeMap<>();
-    apis.put("engine", new Api("docker", new EngineCommands(world.cluster())));
+    apis.put("engine", api("docker", EngineCommands::new));
     if (world.header().kubernetes().isPresent()) {
-      apis.put("kube-apiserver", new Api("kubectl", new KubectlCommands(world.cluster())));
+      apis.put("kube-apiserver", api("kubectl", KubectlCommands::new));
     }
+  }
+
+  private Api api(
+      String program, BiFunction<SimStage, Optional<ValueMask>, ClientCommands> translators) {
+    return new Api(
+        program,
+        translators.apply(world.cluster(), Optional.empty()),
+        translators.apply(world.cluster(), Optional.of(secrets.mask())));
   }
 
   @Override
@@ -77,7 +93,8 @@ public final class SessionScenario implements Journal {
 
   private Consumer<Optional<HttpResponse>> translate(Api api, String node, HttpRequest request) {
     Function<Optional<HttpResponse>, ClientCommand> translation =
-        api.commands().translate(node, request);
+        api.whole().translate(node, request);
+    Function<Optional<HttpResponse>, ClientCommand> masking = api.masked().translate(node, request);
     long atNanos = history.nowNanos();
     return response -> {
       ClientCommand command = translation.apply(response);
@@ -92,6 +109,10 @@ public final class SessionScenario implements Journal {
               Optional.empty());
       input.step = input.step.at(atNanos);
       input.files.putAll(command.files());
+      ClientCommand masked = masking.apply(response);
+      List<String> further =
+          masked.omissions().stream().filter(one -> !command.omissions().contains(one)).toList();
+      input.masked = Optional.of(new ClientCommand(masked.line(), masked.files(), further));
       if (response.isPresent()) {
         int status = response.get().status();
         int exitCode = status > 0 && status < FIRST_ERROR ? 0 : 1;
@@ -115,7 +136,7 @@ public final class SessionScenario implements Journal {
   /**
    * Returns the scenario. Call it once, after the replay.
    *
-   * @param withSecrets whether to keep the values of secrets and passwords
+   * @param withSecrets whether to keep secrets, passwords and the private values of real clients
    */
   public SavedScenario save(ScenarioParser parser, boolean withSecrets) {
     return save(parser, withSecrets, true);
@@ -124,12 +145,21 @@ public final class SessionScenario implements Journal {
   private SavedScenario save(ScenarioParser parser, boolean withSecrets, boolean rounds) {
     pending.values().forEach(request -> request.accept(Optional.empty()));
     noteSettings();
-    ScenarioSpec setup = setup();
-    var steps = new SessionSteps(history, setup, parser, withSecrets, omissions);
-
-    ScenarioTrial best =
-        rounds ? closestTrial(steps, parser) : new ScenarioTrial(steps.exact(), history, parser);
+    var steps =
+        new SessionSteps(
+            history,
+            setup(withSecrets),
+            parser,
+            withSecrets ? Optional.empty() : Optional.of(secrets),
+            omissions);
+    var repeated =
+        new RepeatedValues(
+            secrets.hiddenIn(withSecrets ? "" : ScenarioWriter.write(steps.exact())));
+    repeated.choose(steps.exact(), history, parser);
+    Set<ScenarioSpec> drafts = rounds ? steps.roundings() : Set.of(steps.exact());
+    ScenarioTrial best = closestTrial(drafts.stream().map(repeated::hide).toList(), parser);
     var notes = new ArrayList<>(omissions.notes());
+    notes.replaceAll(repeated::hideInNote);
     best.differences().forEach(difference -> notes.add("differs: " + difference));
     history.violation.ifPresent(
         failure ->
@@ -158,6 +188,14 @@ public final class SessionScenario implements Journal {
       notes.add(
           "left out: the reads of real clients, and any faults for clients, such as lose-response");
     }
+    notes.addAll(
+        withSecrets
+            ? List.of("kept: all values, with any secrets and passwords")
+            : privacyNotes(repeated));
+    if (hasClients && !withSecrets && !best.differences().isEmpty()) {
+      notes.add(
+          "note: the run may differ because of a hidden value; report --with-secrets keeps them");
+    }
     notes.replaceAll(Prose::oneLine);
     head.addAll(notes);
     return new SavedScenario(
@@ -166,15 +204,45 @@ public final class SessionScenario implements Journal {
         notes);
   }
 
+  private List<String> privacyNotes(RepeatedValues repeated) {
+    var notes = new ArrayList<String>();
+    if (hasClients) {
+      notes.add(
+          "left out: of real clients, the values that import hides, such as those of variables,"
+              + " commands and configs");
+      notes.add(
+          "kept: of real clients, names, images, paths, addresses, numbers, labels for selectors,"
+              + " and commands such as sleep 5");
+    }
+    if (history.inputs.stream()
+        .anyMatch(
+            input -> input.step.action() instanceof Action.Command && input.masked.isEmpty())) {
+      notes.add(
+          "kept: typed commands and their files, with any password that was not recognized by its"
+              + " name");
+    }
+    if (repeated.needed() > 0) {
+      notes.add(
+          "kept: "
+              + Prose.count(repeated.needed(), "hidden value")
+              + " in other places, because the run needs the same text as a name, an image or a"
+              + " setting");
+    }
+    if (world.scenario().cluster().imported().isPresent()) {
+      notes.add("kept: the imported cluster, with hashes in place of its private values");
+    }
+    return notes;
+  }
+
   /** Like {@link #save}, but the times are not rounded, so that a run has the same events. */
   public SavedScenario saveExactly(ScenarioParser parser, boolean withSecrets) {
     return save(parser, withSecrets, false);
   }
 
   /** Returns the trial with the roundest times that keep the outcome, or else the closest one. */
-  private ScenarioTrial closestTrial(SessionSteps steps, ScenarioParser parser) {
+  private ScenarioTrial closestTrial(List<ScenarioSpec> roundings, ScenarioParser parser) {
     var trials = new ArrayList<ScenarioTrial>();
-    for (ScenarioSpec rounded : steps.roundings()) {
+    for (ScenarioSpec rounded : roundings) {
       trials.add(new ScenarioTrial(rounded, history, parser));
       if (trials.getLast().differences().isEmpty()) {
         break;
@@ -198,9 +266,15 @@ public final class SessionScenario implements Journal {
   }
 
   /** Returns the parts of the served scenario that a session uses. */
-  private ScenarioSpec setup() {
+  private ScenarioSpec setup(boolean withSecrets) {
     ScenarioSpec served = world.scenario();
-    return ScenarioSpec.on(served.cluster(), "experiment")
+    ClusterLayout cluster = served.cluster();
+    if (!withSecrets && cluster.imported().isPresent()) {
+      cluster =
+          ClusterLayout.of(cluster.imported().get().withoutValues(UUID.randomUUID().toString()))
+              .withSpares(cluster.spares());
+    }
+    return ScenarioSpec.on(cluster, "experiment")
         .seed(world.header().seed())
         .servedNanos(Optional.of(served.servedNanos().orElse(world.cluster().bootNanos())))
         .settings(served.settings())

@@ -52,12 +52,12 @@ final class SessionSteps {
       StageHistory history,
       ScenarioSpec setup,
       ScenarioParser parser,
-      boolean withSecrets,
+      Optional<SecretValues> secrets,
       Omissions omissions) {
     this.history = history;
     this.setup = setup;
     this.parser = parser;
-    this.secrets = withSecrets ? Optional.empty() : Optional.of(new SecretValues());
+    this.secrets = secrets;
     this.omissions = omissions;
     this.lines = new StepLines(omissions);
 
@@ -100,6 +100,10 @@ final class SessionSteps {
     }
     var typed = new ClientCommand(command.command(), input.files, List.of());
     ClientCommand shown = secrets.isPresent() ? secrets.get().hide(typed) : typed;
+    if (secrets.isPresent() && input.masked.isPresent()) {
+      // The whole command was needed too, to find its passwords wherever they are repeated.
+      shown = secrets.get().hide(input.masked.get());
+    }
     shown.omissions().forEach(omissions::add);
     if (shown.line().isEmpty()) {
       return;

@@ -203,6 +203,17 @@ final class StageHistory implements ClusterObserver {
     return names;
   }
 
+  /** Returns the images of the containers on the running machines. */
+  Set<String> images() {
+    var images = new TreeSet<String>();
+    for (String node : stage.names()) {
+      stage
+          .engine(node)
+          .ifPresent(engine -> engine.containers().forEach(one -> images.add(one.imageName())));
+    }
+    return images;
+  }
+
   Facts facts() {
     return stage.facts();
   }

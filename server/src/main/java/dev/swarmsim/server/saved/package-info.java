@@ -4,7 +4,8 @@
  * <p>The session is replayed, and a {@code StageHistory} observes it. {@code SessionSteps} turns
  * its commands and faults into steps, and {@code SeenExpectations} what followed into expectations.
  * A {@code ScenarioTrial} then runs the result and compares it with the session, so that a
- * difference is reported and not assumed away.
+ * difference is reported and not assumed away. {@code RepeatedValues} hides each private value in
+ * its other places too.
  *
  * <p>Internal: not a supported API.
  */

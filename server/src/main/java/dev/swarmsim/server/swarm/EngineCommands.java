@@ -8,6 +8,7 @@ import dev.swarmsim.server.observed.ClientCommand;
 import dev.swarmsim.server.observed.ClientCommands;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.engine.EngineException;
+import dev.swarmsim.simulator.imported.ValueMask;
 import dev.swarmsim.simulator.text.json.JsonException;
 import java.util.Base64;
 import java.util.List;
@@ -42,8 +43,13 @@ public final class EngineCommands implements ClientCommands {
           "a commit of a container");
 
   private final SimStage stage;
+  private final Optional<ValueMask> mask;
 
-  public EngineCommands(SimStage stage) {
+  /**
+   * @param mask empty to keep private values
+   */
+  public EngineCommands(SimStage stage, Optional<ValueMask> mask) {
+    this.mask = mask;
     this.stage = stage;
   }
 
@@ -68,12 +74,13 @@ public final class EngineCommands implements ClientCommands {
     }
     if (action.equals("create")) {
       return response -> {
-        var write = new EngineWrite(stage, node, request, kind, newObject(request, response));
+        var write = new EngineWrite(stage, mask, node, request, kind, newObject(request, response));
         return isRejected(response) ? rejected("creation", write) : command(kind, action, write);
       };
     }
     var write =
-        new EngineWrite(stage, node, request, kind, Objects.requireNonNullElse(route.group(2), ""));
+        new EngineWrite(
+            stage, mask, node, request, kind, Objects.requireNonNullElse(route.group(2), ""));
     ClientCommand rejected = rejected(action, write);
     ClientCommand command = command(kind, action, write);
     return response -> isRejected(response) ? rejected : command;

@@ -15,6 +15,8 @@ import dev.swarmsim.simulator.engine.EngineErrors;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.Lookup;
 import dev.swarmsim.simulator.engine.NetworkInfo;
+import dev.swarmsim.simulator.imported.PrivateFields;
+import dev.swarmsim.simulator.imported.ValueMask;
 import dev.swarmsim.simulator.json.ClusterJson;
 import dev.swarmsim.simulator.json.ConfigJson;
 import dev.swarmsim.simulator.json.NodeJson;
@@ -39,6 +41,7 @@ final class EngineWrite {
   private final StoreView store;
   private final Optional<Engine> engine;
   private final HttpRequest request;
+  private final Optional<ValueMask> mask;
   private final String kind;
   private final String reference;
   private final List<String> omitted = new ArrayList<>();
@@ -47,7 +50,15 @@ final class EngineWrite {
   private final Set<String> parameters;
 
   /** Creates a write to the object with a name or id, which is empty for the swarm itself. */
-  EngineWrite(SimStage stage, String node, HttpRequest request, String kind, String reference) {
+  EngineWrite(
+      SimStage stage,
+      Optional<ValueMask> mask,
+      String node,
+      HttpRequest request,
+      String kind,
+      String reference) {
+    // Constraints need the labels of nodes.
+    this.mask = kind.equals("node") ? Optional.empty() : mask;
     boolean hasSwarm = stage.orchestrator().has(Capability.SWARM_API);
     this.store = hasSwarm ? ServedStore.of(stage).orElseGet(Store::new) : new Store();
     this.engine = stage.engine(node);
@@ -72,7 +83,13 @@ final class EngineWrite {
   }
 
   Tree body() {
-    return parse(request.body());
+    return masked(parse(request.body()));
+  }
+
+  private Tree masked(Tree json) {
+    return mask.isEmpty()
+        ? json
+        : tree(PrivateFields.hideInJson(Json.parse(json.toString()), mask.get()));
   }
 
   FlagWriter flags() {
@@ -158,15 +175,16 @@ final class EngineWrite {
 
   /** Returns the spec of the object without any data, or throws an {@link EngineException}. */
   Tree storedSpec() {
-    return tree(switch (kind) {
+    Object spec =
+        switch (kind) {
           case "service" -> ServiceJson.spec(stored(Lookup.SERVICES, ObjectKind.SERVICE).getSpec());
           case "node" -> NodeJson.spec(stored(Lookup.NODES, ObjectKind.NODE).getSpec());
           case "secret" -> SecretJson.of(stored(Lookup.SECRETS, ObjectKind.SECRET)).get("Spec");
           case "config" -> ConfigJson.of(stored(Lookup.CONFIGS, ObjectKind.CONFIG)).get("Spec");
           default ->
               ClusterJson.spec(store.cluster().orElseThrow(EngineErrors::notInSwarm).getSpec());
-        })
-        .without("Data");
+        };
+    return masked(tree(spec).without("Data"));
   }
 
   private <T> T stored(Lookup<T> lookup, ObjectKind<T> type) {

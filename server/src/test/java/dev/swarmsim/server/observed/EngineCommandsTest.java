@@ -60,7 +60,11 @@ class EngineCommandsTest {
   private final TranslatedWorlds worlds;
 
   EngineCommandsTest() throws ScenarioException {
-    worlds = new TranslatedWorlds("{managers: 3}", EndpointName::engine, EngineCommands::new);
+    worlds =
+        new TranslatedWorlds(
+            "{managers: 3}",
+            EndpointName::engine,
+            stage -> new EngineCommands(stage, Optional.empty()));
     worlds.send("POST /networks/create", "{Name: back, Driver: overlay, Attachable: true}");
   }
 
@@ -179,11 +183,14 @@ class EngineCommandsTest {
         new TranslatedWorlds(
             "{orchestrator: kubernetes, control-planes: 1}",
             EndpointName::engine,
-            EngineCommands::new);
+            stage -> new EngineCommands(stage, Optional.empty()));
     String id = kube.served.engine("cp1").orElseThrow().networks().local().getFirst().id();
     var request = new HttpRequest("DELETE", "/networks/" + id, Map.of(), Map.of(), "");
     String line =
-        new EngineCommands(kube.served).translate("cp1", request).apply(Optional.empty()).line();
+        new EngineCommands(kube.served, Optional.empty())
+            .translate("cp1", request)
+            .apply(Optional.empty())
+            .line();
     assertTrue(line.matches("network rm (bridge|host|none)"), line);
   }
 }

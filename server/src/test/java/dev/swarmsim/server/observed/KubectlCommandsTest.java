@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class KubectlCommandsTest {
@@ -38,7 +39,7 @@ class KubectlCommandsTest {
         new TranslatedWorlds(
             "{orchestrator: kubernetes, control-planes: 3, workers: 1}",
             EndpointName::api,
-            KubectlCommands::new);
+            stage -> new KubectlCommands(stage, Optional.empty()));
   }
 
   private String roundTrip(String request, String type, String body) {

@@ -1,7 +1,7 @@
 package dev.swarmsim.server.saved;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.cluster.RunSettings;
@@ -33,6 +33,10 @@ class SessionScenarioTest {
     assertTrue(text.contains(part), text);
   }
 
+  private static void assertOnlySaysWhatItKept(SavedScenario saved) {
+    assertLinesMatch(List.of("kept: typed commands .*"), saved.notes());
+  }
+
   @Test
   void lostQuorumBecomesAnExpectation() throws ScenarioException {
     SavedScenario saved =
@@ -42,7 +46,7 @@ class SessionScenarioTest {
             .type("docker node ls", 3 * PAUSE)
             .save(false);
 
-    assertEquals(List.of(), saved.notes());
+    assertOnlySaysWhatItKept(saved);
     assertHas("{at: 20s, crash: [m2, m3]}", saved.text());
     assertHas("docker: node ls, refused: The swarm does not have a leader}", saved.text());
     assertHas("never:\n    - {that: \"writable\", from: 21s,", saved.text());
@@ -71,7 +75,7 @@ class SessionScenarioTest {
     String whole = session.save(true).text();
 
     assertFalse(hidden.contains("hunter") || hidden.contains("aHVudGVy"), hidden);
-    assertHas("left out: the values of secrets and passwords (2 times)", hidden);
+    assertHas("left out: the values of secrets and passwords", hidden);
     assertHas("left out: the docker command at 0:20.001, which is not valid", hidden);
     assertHas("on: m2, docker: secret create b - <<< hunter3", whole);
     assertHas("hunter\n    2", whole);
@@ -102,7 +106,7 @@ docker TAG=1 stack deploy -c - shop <<< 'services:
             .type("docker service update -d --env-add 'A=$HOME' shop_web", PAUSE)
             .save(false);
 
-    assertEquals(List.of(), saved.notes());
+    assertOnlySaysWhatItKept(saved);
     assertHas("running(shop_web) == 1", saved.text());
     assertTrue(passes(saved.text()));
   }
@@ -124,7 +128,7 @@ docker TAG=1 stack deploy -c - shop <<< 'services:
 
     SavedScenario saved = session.save(false);
 
-    assertEquals(List.of(), saved.notes());
+    assertOnlySaysWhatItKept(saved);
     assertHas("apply -f v2/app", saved.text());
     assertHas("running(two) == 1", saved.text());
   }

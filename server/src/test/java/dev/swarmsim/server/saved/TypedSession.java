@@ -27,11 +27,15 @@ final class TypedSession {
 
   /** Like a served session, it begins at some date. */
   TypedSession(String cluster, long seed) throws ScenarioException {
-    String text =
+    this(
+        seed,
         "{scenario: 1, name: typed, network: {wire: direct}, cluster: {"
             + cluster
             + "}, files: {db.txt: hunter2, a.yml: '{services: {a: {image: nginx, secrets: [s]}},"
-            + " secrets: {s: {file: db.txt}}}'}}";
+            + " secrets: {s: {file: db.txt}}}'}}");
+  }
+
+  TypedSession(long seed, String text) throws ScenarioException {
     ScenarioSpec scenario = PARSER.read("typed.yaml", text);
     long beginsNanos = new SplittableRandom(seed).nextLong(100, 100_000_000) * SECOND;
     var kubernetes =

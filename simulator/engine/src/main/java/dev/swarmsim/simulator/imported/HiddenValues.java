@@ -57,6 +57,11 @@ public record HiddenValues(String key) {
               + " exist.*|starting container failed: unable to get \\w+ from \\w+ store: \\w+ \\w+"
               + " not found");
 
+  /** Returns a placeholder that has a number in place of the hash. */
+  public static String numbered(int number) {
+    return "hidden:%08d".formatted(number);
+  }
+
   /** Returns whether a text is a placeholder. */
   public static boolean isHidden(String text) {
     return PLACEHOLDER.matcher(text).matches();

@@ -4,7 +4,11 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.MapEntry;
 import com.google.protobuf.Message;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -12,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds and replaces the values that may hold credentials, in any object except a node. */
-record PrivateFields(Replacement replacement) {
+public final class PrivateFields {
   /** Labels and options that Docker itself sets and reads. */
   private static final Pattern DOCKER_KEY =
       Pattern.compile(
@@ -38,6 +42,73 @@ record PrivateFields(Replacement replacement) {
   interface Replacement {
     /** Returns the new text, or empty to keep the value. {@code name} is its key or field. */
     Optional<String> of(Kind kind, String name, ByteString value);
+  }
+
+  private final Replacement replacement;
+
+  PrivateFields(Replacement replacement) {
+    this.replacement = replacement;
+  }
+
+  /** Replaces the same values in the parsed JSON of a request to the Engine API. */
+  public static Object hideInJson(Object json, ValueMask mask) {
+    if (json instanceof List<?> items) {
+      return items.stream().map(item -> hideInJson(item, mask)).toList();
+    } else if (!(json instanceof Map)) {
+      return json;
+    }
+    var holder = new JsonTree(json);
+    var hider =
+        new PrivateFields((kind, name, value) -> Optional.of(mask.text(value.toStringUtf8())));
+    Map<String, Object> fields = holder.fields();
+    fields.replaceAll((name, value) -> value == null ? null : hider.replaced(holder, name, mask));
+    return fields;
+  }
+
+  private Object replaced(JsonTree holder, String name, ValueMask mask) {
+    Object value = holder.at(name).value();
+    List<String> words = texts(holder.at(name));
+    // Go reads the name of a field in any case.
+    return switch (name.toLowerCase(Locale.ROOT)) {
+      case "env" -> words.stream().map(this::variable).toList();
+      case "command", "entrypoint" -> mask.command(List.of(), words);
+      case "args" -> mask.command(texts(holder.at("Command")), words);
+      case "cmd" -> mask.command(texts(holder.at("Entrypoint")), words);
+      case "test" -> words.size() < 2 ? value : healthTest(words, mask);
+      case "labels", "options", "driveropts", "config" ->
+          value instanceof Map ? options(holder.at(name), mask) : value;
+      case "data" -> {
+        var data = ByteString.copyFrom(Base64.getMimeDecoder().decode(holder.text(name)));
+        String hidden = mask.text(data.isValidUtf8() ? data.toStringUtf8() : holder.text(name));
+        yield Base64.getEncoder().encodeToString(hidden.getBytes(StandardCharsets.UTF_8));
+      }
+      default -> hideInJson(value, mask);
+    };
+  }
+
+  private static List<String> texts(JsonTree list) {
+    return list.value() instanceof String one
+        ? List.of(one)
+        : list.items().stream().map(JsonTree::text).toList();
+  }
+
+  private static List<String> healthTest(List<String> words, ValueMask mask) {
+    List<String> shell = words.getFirst().equals("CMD-SHELL") ? List.of("sh", "-c") : List.of();
+    return Stream.concat(
+            Stream.of(words.getFirst()),
+            mask.command(shell, words.subList(1, words.size())).stream())
+        .toList();
+  }
+
+  private static Map<String, Object> options(JsonTree map, ValueMask mask) {
+    Map<String, Object> options = map.fields();
+    options.replaceAll(
+        (key, value) ->
+            DOCKER_KEY.matcher(key).matches()
+                    || PublicParts.LOCAL_VOLUME.matcher(key + "=" + value).matches()
+                ? value
+                : mask.text(map.text(key)));
+    return options;
   }
 
   /** Replaces the values in an object and in everything that it contains. */

@@ -33,7 +33,7 @@ public final class PublicParts {
 
   private static final Pattern PROXY_LABEL =
       Pattern.compile("(?i)(traefik|com\\.df)\\.((.*\\.)?port=\\d{1,5}|enable=(true|false))");
-  private static final Pattern LOCAL_VOLUME =
+  static final Pattern LOCAL_VOLUME =
       Pattern.compile("type=(none|bind|tmpfs|ext4|xfs|btrfs)|o=r?bind");
 
   private final Set<String> services = new HashSet<>();

@@ -97,6 +97,12 @@ public final class SwarmFile implements ImportedCluster {
         SwarmFileFormat.write(key.hide(capture), PublicParts.of(capture.objects(), key)));
   }
 
+  @Override
+  public SwarmFile withoutValues(String key) {
+    SwarmFile hidden = hiding(capture(), new HiddenValues(key));
+    return hidden.objects().equals(objects()) ? this : hidden.with(hidden.capture().withoutKey());
+  }
+
   /** Returns this file with other content, which has the same hidden values. */
   public SwarmFile with(SwarmCapture changed) {
     return new SwarmFile(SwarmFileFormat.write(changed, publicParts));

@@ -20,6 +20,15 @@ public interface ImportedCluster {
     return Optional.empty();
   }
 
+  /**
+   * Returns the file as it would be without {@code --with-values}, for use in a shared scenario.
+   *
+   * @param key a random key for the hashes, which the result does not contain
+   */
+  default ImportedCluster withoutValues(String key) {
+    return this;
+  }
+
   /** Returns the names of the services. */
   List<String> serviceNames();
 

@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.archive.FileTrees;
 import dev.swarmsim.simulator.engine.PodLabels;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.image.ImageConfig;
+import dev.swarmsim.simulator.imported.HiddenValues;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -122,7 +123,7 @@ final class ImageChecks {
       return Optional.of(words.getFirst())
           .filter(this::isMissingInBusyBox)
           .map(ImageChecks::notFound);
-    } else if (files.isEmpty() || words.isEmpty()) {
+    } else if (files.isEmpty() || words.isEmpty() || HiddenValues.isHidden(words.getFirst())) {
       return Optional.empty();
     }
     String program = words.getFirst();
@@ -156,7 +157,9 @@ final class ImageChecks {
             : spec.getEnvList().stream().anyMatch(entry -> entry.startsWith("PATH="))
                 || spec.getMountsList().stream()
                     .anyMatch(mount -> mount.getTarget().matches(".*bin(/.*)?|/usr(/local)?/?"));
-    return !mayBeMounted && BusyBoxPrograms.lack(program.substring(program.lastIndexOf('/') + 1));
+    return !mayBeMounted
+        && !HiddenValues.isHidden(program)
+        && BusyBoxPrograms.lack(program.substring(program.lastIndexOf('/') + 1));
   }
 
   /** Returns a command with the message and exit code of docker-init if the program is unusable. */

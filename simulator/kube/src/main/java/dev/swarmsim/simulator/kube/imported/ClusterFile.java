@@ -4,6 +4,7 @@ import dev.swarmsim.kubernetes.apiserver.ImportedObjects;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ImportedCluster;
@@ -163,6 +164,12 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
   @Override
   public List<NodePlan> machines(NodePlan.Part part) {
     return machines.of(part);
+  }
+
+  @Override
+  public ClusterFile withoutValues(String key) {
+    ClusterCapture hidden = PrivateValues.hide(capture(), new HiddenValues(key));
+    return hidden.objects().equals(capture().objects()) ? this : of(hidden.withoutKey());
   }
 
   @Override

@@ -3,8 +3,10 @@ package dev.swarmsim.simulator.kube.imported;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.schema.SchemaField;
+import dev.swarmsim.kubernetes.schema.SchemaType;
 import dev.swarmsim.kubernetes.schema.TreeDecoder;
 import dev.swarmsim.simulator.imported.HiddenValues;
+import dev.swarmsim.simulator.imported.ValueMask;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonException;
@@ -61,9 +63,17 @@ public final class PrivateValues {
   /** Selects the placeholders that replace their values. */
   private final Predicate<String> used;
 
+  /** Takes the place of the key. */
+  private final Optional<ValueMask> mask;
+
   private PrivateValues(HiddenValues key, Predicate<String> used) {
+    this(key, used, Optional.empty());
+  }
+
+  private PrivateValues(HiddenValues key, Predicate<String> used, Optional<ValueMask> mask) {
     this.key = key;
     this.used = used;
+    this.mask = mask;
   }
 
   /** Returns an object that a user writes, with those placeholders that its stored version has. */
@@ -80,6 +90,14 @@ public final class PrivateValues {
   /** Returns one object without private values. Placeholders that it has already stay. */
   public static Tree hide(HiddenValues key, ApiKind kind, Tree object) {
     return new PrivateValues(key, any -> true).hide(object.namespace(), kind, object);
+  }
+
+  /**
+   * Returns a manifest or a patch without private values. An import has no unknown fields and no
+   * content of custom resources, so all texts in those are private too.
+   */
+  public static Tree hide(ValueMask mask, ApiKind kind, Tree object) {
+    return new PrivateValues(HiddenValues.NONE, any -> true, Optional.of(mask)).hide(kind, object);
   }
 
   /** Returns a capture without private values, with this key and a note that counts them. */
@@ -121,6 +139,9 @@ public final class PrivateValues {
    * manifest no longer has.
    */
   private static Optional<Tree> applied(ApiKind kind, Tree object) {
+    if (kind == ApiKind.CUSTOM) {
+      return Optional.empty();
+    }
     try {
       return Tree.fromJson(Json.parseWhole(object.annotations().value(LAST_APPLIED)))
                   instanceof Tree applied
@@ -136,27 +157,48 @@ public final class PrivateValues {
     return SchemaWalk.rewrite(
         kind,
         object,
-        (owner, holder, field, value) ->
-            switch (field.name()) {
-              case "message" ->
-                  holder.text("reason").equals("Unschedulable")
-                          || PUBLIC_MESSAGE.matcher((String) value).matches()
-                      ? value
-                      : "message left out by swarmsim import";
-              case "caBundle" -> null;
-              // Controllers copy the last applied configuration to objects of other kinds.
-              case "annotations" ->
-                  hashed(
-                      namespace,
-                      owner.name(),
-                      holder,
-                      field,
-                      ((Tree) value).put(LAST_APPLIED, null));
-              default ->
-                  field.element().equals("RawExtension")
-                      ? null
-                      : hashed(namespace, owner.name(), holder, field, value);
-            });
+        new SchemaWalk.Change() {
+          @Override
+          public Object apply(SchemaType owner, Tree holder, SchemaField field, Object value) {
+            return hidden(namespace, owner, holder, field, value);
+          }
+
+          @Override
+          public Object unknown(String name, Object value) {
+            boolean isSyntax =
+                name.matches(
+                    "apiVersion|kind|\\$(patch|retainKeys|(setElementOrder|deleteFromPrimitiveList)/.*)");
+            return isSyntax || mask.isEmpty() ? value : allTexts(value);
+          }
+        });
+  }
+
+  private Object allTexts(Object value) {
+    return switch (value) {
+      case String text -> mask.orElseThrow().text(text);
+      case Tree tree -> tree.mapValues((name, inner) -> allTexts(inner));
+      case List<?> items -> items.stream().map(this::allTexts).toList();
+      default -> value;
+    };
+  }
+
+  private Object hidden(
+      String namespace, SchemaType owner, Tree holder, SchemaField field, Object value) {
+    return switch (field.name()) {
+      case "message" ->
+          holder.text("reason").equals("Unschedulable")
+                  || PUBLIC_MESSAGE.matcher((String) value).matches()
+              ? value
+              : "message left out by swarmsim import";
+      case "caBundle" -> null;
+      // Controllers copy the last applied configuration to objects of other kinds.
+      case "annotations" ->
+          hashed(namespace, owner.name(), holder, field, ((Tree) value).put(LAST_APPLIED, null));
+      default ->
+          field.element().equals("RawExtension")
+              ? null
+              : hashed(namespace, owner.name(), holder, field, value);
+    };
   }
 
   private Object hashed(
@@ -164,6 +206,11 @@ public final class PrivateValues {
     String name = field.name();
     return switch (name) {
       case "command", "args", "mountOptions" -> {
+        if (mask.isPresent()) {
+          yield mask.get()
+              .command(
+                  name.equals("args") ? holder.texts("command") : List.of(), holder.texts(name));
+        }
         // One placeholder for all words, since a single word is easy to guess.
         String words = String.join("\0", holder.texts(name));
         String hidden = placeholder(namespace, name, words);
@@ -182,8 +229,11 @@ public final class PrivateValues {
               ? placeholder(namespace, holder.text("name"), (String) value)
               : value;
       case "path" -> type.equals("HTTPGetAction") ? path(namespace, (String) value) : value;
-      case "url",
-          "repository",
+      // A webhook that is created again needs a valid address.
+      case "url" ->
+          (mask.isPresent() ? "https://hidden/" : "")
+              + placeholder(namespace, name, (String) value);
+      case "repository",
           "expression",
           "messageExpression",
           "valueExpression",
@@ -198,18 +248,27 @@ public final class PrivateValues {
     Tree hidden =
         annotations.mapValues(
             (name, value) ->
-                PUBLIC_ANNOTATION.matcher(name).matches()
+                PUBLIC_ANNOTATION.matcher(name).matches() || isDirective(name, value)
                     ? value
                     : placeholder(namespace, name, (String) value));
-    return hidden.isEmpty() ? null : hidden;
+    return hidden.isEmpty() && mask.isEmpty() ? null : hidden;
   }
 
   private Tree values(String namespace, SchemaField field, Tree map) {
     return map.mapValues(
-        (name, value) ->
-            field.element().equals("bytes")
-                ? binary(namespace, name, (String) value)
-                : placeholder(namespace, name, (String) value));
+        (name, value) -> {
+          if (isDirective(name, value)) {
+            return value;
+          }
+          return field.element().equals("bytes")
+              ? binary(namespace, name, (String) value)
+              : placeholder(namespace, name, (String) value);
+        });
+  }
+
+  /** Returns whether an entry of a map tells a patch to delete or replace something. */
+  private static boolean isDirective(String name, Object value) {
+    return value == Tree.Null.NULL || name.equals("$patch");
   }
 
   private String binary(String namespace, String name, String base64) {
@@ -239,6 +298,8 @@ public final class PrivateValues {
       String namespace, String name, String value, UnaryOperator<String> encoding) {
     if (value.isEmpty() || HiddenValues.isHidden(value)) {
       return value;
+    } else if (mask.isPresent()) {
+      return encoding.apply(mask.get().text(value));
     }
     String hidden =
         encoding.apply(

@@ -19,12 +19,24 @@ final class SchemaWalk {
      * @param holder the tree of the type {@code owner} that has the field
      */
     Object apply(SchemaType owner, Tree holder, SchemaField field, Object value);
+
+    /** Returns the new value of a field that the schema lacks, or has in another shape. */
+    default Object unknown(String key, Object value) {
+      return value;
+    }
   }
 
   private SchemaWalk() {}
 
-  /** Rewrites an object in normal form, including the template in a controller revision. */
+  /** Rewrites an object or a patch, including the template in a controller revision. */
   static Tree rewrite(ApiKind kind, Tree object, Change change) {
+    if (kind == ApiKind.CUSTOM) {
+      return object.mapValues(
+          (key, value) ->
+              key.equals("metadata")
+                  ? nested(SchemaTable.type("ObjectMeta"), key, value, change)
+                  : change.unknown(key, value));
+    }
     Tree changed = rewrite(kind.type(), object, change);
     return kind == ApiKind.CONTROLLER_REVISION
         ? ClusterCollector.withTemplate(
@@ -33,18 +45,30 @@ final class SchemaWalk {
         : changed;
   }
 
+  private static Object nested(SchemaType type, String key, Object value, Change change) {
+    return value instanceof Tree tree ? rewrite(type, tree, change) : change.unknown(key, value);
+  }
+
+  private static boolean fits(SchemaField field, Object value) {
+    return switch (field.arity()) {
+      case ONE -> value != Tree.Null.NULL;
+      case LIST -> value instanceof List;
+      case MAP -> value instanceof Tree;
+    };
+  }
+
   private static Tree rewrite(SchemaType type, Tree tree, Change change) {
     return tree.mapValues(
         (key, value) -> {
           SchemaField field = type.field(key);
-          if (field == null) {
-            return value;
+          if (field == null || !fits(field, value)) {
+            return change.unknown(key, value);
           }
           SchemaType inner = field.type();
           if (inner == null) {
             return change.apply(type, tree, field, value);
           }
-          UnaryOperator<Object> each = item -> rewrite(inner, (Tree) item, change);
+          UnaryOperator<Object> each = item -> nested(inner, key, item, change);
           return switch (field.arity()) {
             case ONE -> each.apply(value);
             case LIST -> ((List<?>) value).stream().map(each).toList();

@@ -1,0 +1,123 @@
+package dev.swarmsim.server.observed;
+
+import dev.swarmsim.simulator.container.shell.Shell;
+import dev.swarmsim.simulator.imported.ValueMask;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Keeps of a container's command only what the simulated shell needs to run it: its own programs,
+ * their flags, times, exit codes and local ports. Any other command becomes one placeholder, which
+ * the shell takes for an unknown program.
+ */
+record CommandOutline(UnaryOperator<String> placeholders) implements ValueMask {
+  private static final Pattern SHELL = Pattern.compile("((/usr)?/bin/)?(ba|a)?sh -[eux]*c");
+  private static final Pattern OPERATOR = Pattern.compile("&&|\\|\\||[;|&\\n]");
+  private static final Pattern TOKEN =
+      Pattern.compile(
+          "#[^\\n]*+|[12]?>&[12]|[12]?>>?|"
+              + OPERATOR
+              + "|(?s:'[^']*+'|\"(?:[^\"\\\\]|\\\\.)*+\"|\\$\\([^)]*+\\)|\\\\.|[^\\s;|&>])++");
+  private static final Set<String> KEYWORDS =
+      Set.of("while", "until", "do", "done", "if", "then", "elif", "else", "fi", "!", "exec");
+  private static final Set<String> BUILTINS =
+      Set.of(":", "break", "continue", "exit", "set", "wait");
+
+  /** Arguments that any program may show. */
+  private static final Pattern PLAIN =
+      Pattern.compile(
+          "-([a-zA-Z]|[efkLOqrsSuvxz]{2,4})?-?|--(fail|no-verbose|quiet|silent|spider|(timeout|tries)=\\d\\d?)"
+              + "|[12]?>(>|&[12])?|]|/dev/null|infinity|localhost|127\\.0\\.0\\.1");
+
+  /** A number, with the word before it that makes it a time, an exit code or a port. */
+  private static final Pattern NUMBER =
+      Pattern.compile(
+          "((.*/)?sleep|exit|-[mTw]|localhost|127\\.0\\.0\\.1) \\d{1,9}(\\.\\d{1,3})?[smhd]?");
+
+  private static final Pattern LOCAL_URL =
+      Pattern.compile("((?:http://)?(?:localhost|127\\.0\\.0\\.1)(?::\\d{1,5})?)(?:/(.*))?");
+
+  @Override
+  public String text(String value) {
+    return placeholders.apply(value);
+  }
+
+  @Override
+  public List<String> command(List<String> entrypoint, List<String> words) {
+    var all = new ArrayList<>(entrypoint);
+    all.addAll(words);
+    if (words.isEmpty()) {
+      return words;
+    } else if (all.size() == 3 && SHELL.matcher(all.get(0) + " " + all.get(1)).matches()) {
+      all.set(2, script(all.get(2)));
+      return List.copyOf(all.subList(entrypoint.size(), all.size()));
+    }
+    return simple(all)
+        .map(shown -> shown.subList(entrypoint.size(), shown.size()))
+        .orElseGet(() -> List.of(text(String.join(" ", words))));
+  }
+
+  private String script(String script) {
+    var shown = new ArrayList<String>();
+    var words = new ArrayList<String>();
+    for (MatchResult match : TOKEN.matcher(script.replace("\\\n", "") + "\n").results().toList()) {
+      String token = match.group();
+      if (token.contains("<<")
+          || (words.isEmpty() && token.matches("(?s)for|case|function|[({].*|\\w+\\(.*"))) {
+        // The parts of this syntax are not commands.
+        return text(script);
+      } else if (OPERATOR.matcher(token).matches()) {
+        boolean ends = !words.isEmpty() || (!shown.isEmpty() && shown.getLast().matches("done|fi"));
+        if (!words.isEmpty()) {
+          shown.addAll(simple(words).orElseGet(() -> List.of(text(String.join(" ", words)))));
+        }
+        if (ends) {
+          shown.add(token.replace('\n', ';'));
+        }
+        words.clear();
+      } else if (words.isEmpty() && KEYWORDS.contains(token)) {
+        shown.add(token);
+      } else if (!token.startsWith("#")) {
+        words.add(token.replaceFirst("^(['\"])([\\w/:.-]+)\\1$", "$2"));
+      }
+    }
+    return String.join(" ", shown).replace(" ;", ";").replaceFirst(";$", "");
+  }
+
+  /** Returns a word for each word of a command; empty if the command cannot be shown. */
+  private Optional<List<String>> simple(List<String> words) {
+    String program = words.getFirst();
+    if (SHELL.matcher(String.join(" ", words)).matches()) {
+      return Optional.of(words);
+    } else if (!Shell.isProgram(program) && !BUILTINS.contains(program)) {
+      return Optional.empty();
+    }
+    var shown = new ArrayList<>(List.of(program));
+    for (int i = 1; i < words.size(); i++) {
+      argument(program, words.get(i - 1), words.get(i)).ifPresent(shown::add);
+    }
+    return shown.size() == words.size() ? Optional.of(shown) : Optional.empty();
+  }
+
+  private Optional<String> argument(String program, String previous, String word) {
+    Matcher url = LOCAL_URL.matcher(word);
+    if (PLAIN.matcher(word).matches() || NUMBER.matcher(previous + " " + word).matches()) {
+      return Optional.of(word);
+    } else if (url.matches()) {
+      return Optional.of(
+          url.group(2) == null || url.group(2).isEmpty() ? word : url.group(1) + "/?" + text(word));
+    } else if (word.startsWith("/tmp/")
+        || previous.matches("[12]?>>?")
+        || program.endsWith("touch")) {
+      // A probe may read the file that the command writes.
+      return Optional.of("/tmp/" + text(word));
+    }
+    return program.matches(".*(echo|printf)") ? Optional.of(text(word)) : Optional.empty();
+  }
+}
