@@ -73,6 +73,9 @@ final class CopyOptions {
     }
     var files = new ProjectFiles(inPlace ? List.of() : roots, named);
     files.requireSpace(out, jobs);
+    // The report names a commit in a repository beside the project.
+    FileSnapshot.list(root.resolve("..").normalize())
+        .forEach(beside -> roots.add(beside.resolve(".git/refs/heads")));
     Path spelled = directory.resolve(environment.getOrDefault("PWD", ""));
     return new WorkingDirectory(
         real.apply(spelled).equals(directory) ? spelled : directory, files, roots);

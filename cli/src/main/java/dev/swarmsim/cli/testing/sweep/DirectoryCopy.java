@@ -98,6 +98,8 @@ final class DirectoryCopy {
         Files.createSymbolicLink(copy, target);
         return 0;
       }
+    } else if (original.endsWith(".git/info/exclude")) {
+      GitFiles.exclude(files.shared, GitFiles.withWorktree(original), copy);
     } else if (form != ProjectFiles.Form.FILE || GitFiles.rewrite(original, this::pathOf)) {
       return 0;
     }

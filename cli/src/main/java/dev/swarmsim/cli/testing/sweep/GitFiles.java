@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -90,6 +92,13 @@ final class GitFiles {
         inCopy.apply(file),
         file.endsWith("config") ? GitRemotes.divert(text) + LENIENT_INDEX : text);
     return true;
+  }
+
+  /** Lets Git ignore shared directories, whose links a rule such as {@code lib/} would miss. */
+  static void exclude(Set<Path> shared, Path worktree, Path rules) throws IOException {
+    for (Path path : shared.stream().filter(one -> one.startsWith(worktree)).toList()) {
+      Files.writeString(rules, "\n/" + worktree.relativize(path) + "\n", StandardOpenOption.APPEND);
+    }
   }
 
   /** Creates a store of objects that also reads those of the original, which Git never deletes. */

@@ -15,13 +15,18 @@ import java.util.stream.Stream;
 /**
  * Diverts the pushes of a run to stand-ins for the user's remotes.
  *
- * <p>The script {@code git} does that for any push. For a program that bypasses the search path,
- * the environment and the copied repositories name the same transport.
+ * <p>The script {@code git} does that. A push that bypasses it fails: the environment has a setting
+ * that {@code git push} rejects, and the copied remotes name a transport that only the run has.
  */
 final class GitRemotes {
   private static final Pattern REMOTE =
       Pattern.compile("(?ims)^\\s*\\[remote\\b.*?(?=^\\s*\\[|\\z)");
   private static final String DIRECTORY = "git";
+
+  /** Only a push reads this setting, and its error quotes the value. */
+  private static final String BLOCKED =
+      "'push.recurseSubmodules=the sweep has blocked this push; call git push through the PATH of"
+          + " the sweep'";
 
   private GitRemotes() {}
 
@@ -64,10 +69,7 @@ final class GitRemotes {
         "GIT_CEILING_DIRECTORIES",
         run.toString(),
         (given, own) -> given + File.pathSeparator + own);
-    variables.merge(
-        "GIT_CONFIG_PARAMETERS",
-        "'url.swarmsim::.pushInsteadOf='",
-        (given, own) -> (given + " " + own).strip());
+    variables.merge("GIT_CONFIG_PARAMETERS", BLOCKED, (given, own) -> (given + " " + own).strip());
   }
 
   /** Deletes the stand-ins and the scripts of a run, and returns whether it has pushed. */

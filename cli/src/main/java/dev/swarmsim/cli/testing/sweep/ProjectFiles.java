@@ -2,7 +2,7 @@ package dev.swarmsim.cli.testing.sweep;
 
 import dev.swarmsim.cli.text.ShellQuoting;
 import dev.swarmsim.server.sweep.SweepException;
-import dev.swarmsim.simulator.text.ByteSizes;
+import dev.swarmsim.simulator.text.Prose;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -92,9 +92,10 @@ final class ProjectFiles {
     bytes += size;
     Path top = path.getRoot().resolve(path.subpath(0, Math.min(topDepth, path.getNameCount())));
     weights.merge(top, 1.0 / MAX_ENTRIES + (double) size / MAX_BYTES, Double::sum);
-    if (entries.size() > MAX_ENTRIES || bytes > MAX_BYTES) {
-      throw refusal(
-          "it has more than %d files or %s".formatted(MAX_ENTRIES, ByteSizes.format(MAX_BYTES)));
+    if (entries.size() > MAX_ENTRIES) {
+      throw refusal("it has more than " + Prose.count(MAX_ENTRIES, "file"));
+    } else if (bytes > MAX_BYTES) {
+      throw refusal("it has more than " + (MAX_BYTES >> 30) + " GiB");
     }
     // Even a shared worktree gets its own .git.
     GitFiles.target(path)

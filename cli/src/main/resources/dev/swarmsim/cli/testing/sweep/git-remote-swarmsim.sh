@@ -13,23 +13,24 @@ case $address in "$run"/*) stand_in=$address ;; esac
 
 if [ ! -d "$stand_in" ]; then
   draft=$stand_in.$$
-  if [ -d "$address" ]; then
-    git clone -q --mirror --shared "$address" "$draft"
+  : >>"$home/config"
+  # A build server's credentials are in the repository's own configuration.
+  git --git-dir="$repository" config --local --includes --get-regexp '^(http|credential)\.|^url\..*\.insteadof|^core\.sshcommand' |
+    while read -r key value; do git config -f "$draft.config" --add "$key" "$value"; done
+  # A repository that the trial has made may be deleted again, so its objects are not borrowed.
+  objects=--dissociate
+  case $repository in "$run"/tmp/*) ;; *) [ ! -d "${repository#"$run"/copy}" ] || objects=--shared ;; esac
+  [ -d "$address" ] && form=--mirror || form=--bare
+  if GIT_TERMINAL_PROMPT=0 git -c include.path="$draft.config" clone -q "$form" --no-hardlinks "$objects" \
+    --reference-if-able "$repository" "$address" "$draft"; then
+    mv "$draft" "$stand_in"
+    for name in "$2" "$address" "$fetch_address"; do
+      git config -f "$home/config" --add "url.file://$stand_in.insteadOf" "$name"
+    done
   else
-    # No server is asked: it has the branches that were last fetched from it.
-    # A repository that the trial has made may be deleted again, so its objects are not borrowed.
-    objects=--shared
-    [ -d "${repository#"$run"/copy}" ] && [ "${repository#"$run"/tmp}" = "$repository" ] || objects=--local
-    git clone -q --mirror "$objects" "$repository" "$draft"
-    if git --git-dir="$repository" config "remote.$1.url" >/dev/null; then
-      git --git-dir="$draft" update-ref -d "refs/remotes/$1/HEAD"
-      git --git-dir="$draft" fetch -q --prune "$draft" "+refs/remotes/$1/*:refs/heads/*"
-    fi
+    echo "swarmsim: cannot read the remote, so this push goes to an empty repository"
+    git init -q --bare "$stand_in"
   fi
-  mv "$draft" "$stand_in"
-  for name in "$2" "$address" "$fetch_address"; do
-    git config -f "$home/config" --add "url.file://$stand_in.insteadOf" "$name"
-  done
 fi </dev/null >&2
 
 read -r _ && printf 'connect\n\n'

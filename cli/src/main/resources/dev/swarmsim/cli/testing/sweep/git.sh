@@ -10,11 +10,14 @@ for word; do
   esac
   previous=$word
 done
-case $word in
-  push | send-pack)
-    # The longest prefix wins, so the second rule keeps an address that is diverted already.
-    GIT_ALLOW_PROTOCOL=swarmsim exec "$git" -c url.swarmsim::.insteadOf= -c url.swarmsim::.insteadOf=swarmsim:: "$@"
+case "$word: $* " in
+  push:* | send-pack:* | subtree:*' push '*)
+    # GitRemotes has blocked all pushes with this setting.
+    GIT_CONFIG_PARAMETERS=$(printf %s "$GIT_CONFIG_PARAMETERS" | sed "s/ *'push.recurseSubmodules=the sweep[^']*'//; s/^ //")
+    # The longest prefix wins, so the last rule keeps an address that is diverted already.
+    GIT_ALLOW_PROTOCOL=swarmsim exec "$git" -c url.swarmsim::.pushInsteadOf= \
+      -c url.swarmsim::.insteadOf= -c url.swarmsim::.insteadOf=swarmsim:: "$@"
     ;;
-  fetch | pull | clone | ls-remote) exec "$git" -c include.path="$home/config" "$@" ;;
+  fetch:* | pull:* | clone:* | ls-remote:* | remote:*' update '*) exec "$git" -c include.path="$home/config" "$@" ;;
 esac
 exec "$git" "$@"

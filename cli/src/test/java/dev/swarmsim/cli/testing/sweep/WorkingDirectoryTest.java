@@ -198,7 +198,7 @@ class WorkingDirectoryTest {
         "git push -q",
         "git -C . push -q --no-verify file://$HOME/remote.git HEAD",
         "git remote set-url --push origin $HOME/remote.git; git push -q",
-        "$(git --exec-path)/git push -q $HOME/remote.git HEAD",
+        "git subtree push -q --prefix src origin part; git push -q",
         "cd $TMPDIR; git clone -q $HOME/remote.git; cd remote; " + COMMIT + "git push -q"
       })
   void pushIsSeenOnlyByItsOwnTrial(String push) throws Exception {
@@ -207,22 +207,53 @@ class WorkingDirectoryTest {
     assertNote("stand-in");
   }
 
-  @Test
-  void pushWithoutTheTrialsVariablesFails() throws Exception {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "! env -i $(git --exec-path)/git push -q",
+        "git remote set-url --push origin $HOME/remote.git; $(git --exec-path)/git push 2>&1 | grep"
+            + " 'the sweep has blocked'"
+      })
+  void pushThatCannotBeDivertedFails(String push) throws Exception {
     open("shop");
-    assertHarmless(COMMIT + "! env -i $(git --exec-path)/git push -q");
+    assertHarmless(COMMIT + push);
   }
 
   @Test
-  void pushToAServerNeedsNoConnection() throws Exception {
+  void standInBeginsAsTheServerIs() throws Exception {
     asUser(
-        "git -C shop remote set-url origin unknown://server/shop; git config --global"
-            + " url.$HOME/remote.git.pushInsteadOf unknown://server/shop");
+        """
+        git -C remote.git branch unfetched main; cd shop; git tag unpushed
+        git config --global protocol.ext.allow always
+        git remote set-url origin "ext::git %s $HOME/remote.git"
+        """);
     open("shop");
-    assertHarmless(
-        COMMIT
-            + "git push -q origin HEAD:new; git pull -q; test $(git rev-parse origin/main) = $(git"
-            + " rev-parse origin/new^)");
+
+    assertEquals(
+        "refs/heads/main refs/heads/new refs/heads/unfetched",
+        trial("git push -q origin HEAD:new; git ls-remote --refs origin | cut -f2 | xargs"));
+  }
+
+  @Test
+  void unreadableRemoteAcceptsAPushButNoFetch() throws Exception {
+    asUser("git -C shop remote set-url origin unknown://shop");
+    open("shop");
+    assertHarmless(COMMIT + "git push -q; ! git fetch -q");
+  }
+
+  @Test
+  void sharedDirectoryStaysIgnored() throws Exception {
+    asUser("cd shop; mkdir modules; echo modules/ >>.git/info/exclude");
+    open("shop", "--share", "modules");
+    assertEquals("", trial("git status --porcelain"));
+  }
+
+  @Test
+  void commitBesideTheProjectIsNamed() throws Exception {
+    asUser("git clone -q remote.git ops");
+    open("shop");
+    trial("cd ../ops; " + COMMIT);
+    assertNote("failure: " + home + "/ops/.git/refs/heads/main");
   }
 
   @Test
