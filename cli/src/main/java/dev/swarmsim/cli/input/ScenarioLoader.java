@@ -111,6 +111,19 @@ public final class ScenarioLoader {
     return scenario;
   }
 
+  /** Like {@link #read}, but a session keeps the values of its real clients. */
+  public ScenarioSpec readForRun(Path file) throws ScenarioException {
+    return SessionDirectory.isSession(file)
+        ? reader.read(file.toString(), session(file).asUnsavedScenario(reader, warnings))
+        : read(file);
+  }
+
+  private Session session(Path file) throws ScenarioException {
+    SessionDirectory directory = SessionDirectory.of(file);
+    directory.branchNote().ifPresent(warnings);
+    return Session.read(directory, reader);
+  }
+
   /** Rejects a scenario whose imported cluster is too large to be written with it. */
   public static void requireRecordable(ScenarioSpec scenario) {
     if (scenario
@@ -125,11 +138,8 @@ public final class ScenarioLoader {
   /** Like {@link #read}, for a command that records no run. */
   public ScenarioSpec readOfAnySize(Path file) throws ScenarioException {
     if (SessionDirectory.isSession(file)) {
-      SessionDirectory directory = SessionDirectory.of(file);
-      directory.branchNote().ifPresent(warnings);
       return reader.read(
-          file.toString(),
-          Session.read(directory, reader).asScenario(reader, false, () -> false, warnings));
+          file.toString(), session(file).asScenario(reader, false, () -> false, warnings));
     }
     Optional<Path> swarm = SwarmWithFaults.swarmFile(file);
     if (swarm.isPresent()) {

@@ -164,7 +164,22 @@ public record Session(SessionFile past, ScenarioSpec scenario, long untilNanos) 
       boolean withSecrets,
       BooleanSupplier interrupted,
       Consumer<String> notes) {
+    return asScenario(new SessionScenario(), reader, withSecrets, interrupted, notes);
+  }
+
+  /** Returns the text of a scenario that is only run, and so keeps all values but passwords. */
+  public String asUnsavedScenario(ScenarioParser reader, Consumer<String> notes) {
     var recorder = new SessionScenario();
+    recorder.keepValuesOfClients();
+    return asScenario(recorder, reader, false, () -> false, notes);
+  }
+
+  private String asScenario(
+      SessionScenario recorder,
+      ScenarioParser reader,
+      boolean withSecrets,
+      BooleanSupplier interrupted,
+      Consumer<String> notes) {
     replay(RunSettings.DEFAULT, recorder, reader, interrupted, notes);
     if (!past.lines().isEmpty() && past.lines().getLast() instanceof SessionLine.Full) {
       recorder.omit("the rest of the session, because its recording had reached its size limit");

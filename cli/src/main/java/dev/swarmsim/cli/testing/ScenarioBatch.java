@@ -152,7 +152,7 @@ final class ScenarioBatch {
       Path file, boolean printsLog, Consumer<String> lines, Consumer<ScenarioSpec> onRead) {
     ScenarioSpec scenario;
     try {
-      scenario = loader.read(file);
+      scenario = loader.readForRun(file);
     } catch (ScenarioException invalid) {
       return new Outcome.Invalid(file.toString(), invalid.problems());
     }

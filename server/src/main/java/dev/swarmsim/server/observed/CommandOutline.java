@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
+import java.util.function.BinaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * their flags, times, exit codes and local ports. Any other command becomes one placeholder, which
  * the shell takes for an unknown program.
  */
-record CommandOutline(UnaryOperator<String> placeholders) implements ValueMask {
+record CommandOutline(BinaryOperator<String> placeholders) implements ValueMask {
   private static final Pattern SHELL = Pattern.compile("((/usr)?/bin/)?(ba|a)?sh -[eux]*c");
   private static final Pattern OPERATOR = Pattern.compile("&&|\\|\\||[;|&\\n]");
   private static final Pattern TOKEN =
@@ -27,7 +27,7 @@ record CommandOutline(UnaryOperator<String> placeholders) implements ValueMask {
   private static final Set<String> KEYWORDS =
       Set.of("while", "until", "do", "done", "if", "then", "elif", "else", "fi", "!", "exec");
   private static final Set<String> BUILTINS =
-      Set.of(":", "break", "continue", "exit", "set", "wait");
+      Set.of(":", "break", "continue", "exit", "export", "set", "wait");
 
   /** Arguments that any program may show. */
   private static final Pattern PLAIN =
@@ -40,12 +40,13 @@ record CommandOutline(UnaryOperator<String> placeholders) implements ValueMask {
       Pattern.compile(
           "((.*/)?sleep|exit|-[mTw]|localhost|127\\.0\\.0\\.1) \\d{1,9}(\\.\\d{1,3})?[smhd]?");
 
+  private static final Pattern ASSIGNMENT = Pattern.compile("[A-Z_]+=[^=].*");
   private static final Pattern LOCAL_URL =
       Pattern.compile("((?:http://)?(?:localhost|127\\.0\\.0\\.1)(?::\\d{1,5})?)(?:/(.*))?");
 
   @Override
-  public String text(String value) {
-    return placeholders.apply(value);
+  public String text(String name, String value) {
+    return placeholders.apply(name, value);
   }
 
   @Override
@@ -93,7 +94,9 @@ record CommandOutline(UnaryOperator<String> placeholders) implements ValueMask {
   /** Returns a word for each word of a command; empty if the command cannot be shown. */
   private Optional<List<String>> simple(List<String> words) {
     String program = words.getFirst();
-    if (SHELL.matcher(String.join(" ", words)).matches()) {
+    if (words.size() == 1 && ASSIGNMENT.matcher(program).matches()) {
+      return argument("export", "", program).map(List::of);
+    } else if (SHELL.matcher(String.join(" ", words)).matches()) {
       return Optional.of(words);
     } else if (!Shell.isProgram(program) && !BUILTINS.contains(program)) {
       return Optional.empty();
@@ -109,6 +112,9 @@ record CommandOutline(UnaryOperator<String> placeholders) implements ValueMask {
     Matcher url = LOCAL_URL.matcher(word);
     if (PLAIN.matcher(word).matches() || NUMBER.matcher(previous + " " + word).matches()) {
       return Optional.of(word);
+    } else if (program.equals("export") && ASSIGNMENT.matcher(word).matches()) {
+      String[] pair = word.split("=", 2);
+      return Optional.of(pair[0] + "=" + text(pair[0], pair[1]));
     } else if (url.matches()) {
       return Optional.of(
           url.group(2) == null || url.group(2).isEmpty() ? word : url.group(1) + "/?" + text(word));

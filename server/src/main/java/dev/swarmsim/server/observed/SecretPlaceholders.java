@@ -64,7 +64,9 @@ final class SecretPlaceholders {
   /** The placeholder of a client's value, whose group is its number. */
   private static final Pattern OF_CLIENT = Pattern.compile("hidden:(\\d{8})");
 
-  private final Map<String, Integer> numbers = new LinkedHashMap<>();
+  private record NamedValue(String name, String value) {}
+
+  private final Map<NamedValue, Integer> numbers = new LinkedHashMap<>();
   private final Set<String> passwords = new HashSet<>();
 
   /** The variables from which a password takes its value. */
@@ -80,18 +82,18 @@ final class SecretPlaceholders {
       return value;
     }
     passwords.add(value);
-    return "hidden-" + number(value);
+    return "hidden-" + number("", value);
   }
 
   /** Returns the placeholder of a real client's value, which the simulation takes as unknown. */
-  String ofClient(String value) {
+  String ofClient(String name, String value) {
     return value.isEmpty() || HiddenValues.isHidden(value)
         ? value
-        : HiddenValues.numbered(number(value));
+        : HiddenValues.numbered(number(name, value));
   }
 
-  private int number(String value) {
-    return numbers.computeIfAbsent(value, unused -> numbers.size() + 1);
+  private int number(String name, String value) {
+    return numbers.computeIfAbsent(new NamedValue(name, value), unused -> numbers.size() + 1);
   }
 
   /** Returns the placeholders of all passwords, and of the clients' values that a text hides. */
@@ -104,7 +106,8 @@ final class SecretPlaceholders {
             .collect(Collectors.toSet());
     var placeholders = new LinkedHashMap<String, String>();
     numbers.forEach(
-        (value, number) -> {
+        (named, number) -> {
+          String value = named.value();
           boolean isPrivate =
               passwords.contains(value)
                   || (used.contains(number) && !COMMON.matcher(value).matches());

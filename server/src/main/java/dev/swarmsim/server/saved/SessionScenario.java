@@ -46,6 +46,7 @@ public final class SessionScenario implements Journal {
   private final Map<Long, Consumer<Optional<HttpResponse>>> pending = new TreeMap<>();
   private long calls;
   private boolean hasClients;
+  private boolean masksClients = true;
 
   // Set when the world is opened.
   private SessionWorld world;
@@ -75,7 +76,8 @@ public final class SessionScenario implements Journal {
     return new Api(
         program,
         translators.apply(world.cluster(), Optional.empty()),
-        translators.apply(world.cluster(), Optional.of(secrets.mask())));
+        translators.apply(
+            world.cluster(), masksClients ? Optional.of(secrets.mask()) : Optional.empty()));
   }
 
   @Override
@@ -128,6 +130,11 @@ public final class SessionScenario implements Journal {
     }
   }
 
+  /** Treats real clients like typed commands, for a scenario that is run and not saved. */
+  public void keepValuesOfClients() {
+    masksClients = false;
+  }
+
   /** Names a part of the session that the replay lacks. */
   public void omit(String what) {
     omissions.add(what);
@@ -148,7 +155,7 @@ public final class SessionScenario implements Journal {
     var steps =
         new SessionSteps(
             history,
-            setup(withSecrets),
+            setup(withSecrets || !masksClients),
             parser,
             withSecrets ? Optional.empty() : Optional.of(secrets),
             omissions);
@@ -188,13 +195,18 @@ public final class SessionScenario implements Journal {
       notes.add(
           "left out: the reads of real clients, and any faults for clients, such as lose-response");
     }
-    notes.addAll(
-        withSecrets
-            ? List.of("kept: all values, with any secrets and passwords")
-            : privacyNotes(repeated));
-    if (hasClients && !withSecrets && !best.differences().isEmpty()) {
+    if (withSecrets) {
+      notes.add("kept: all values, with any secrets and passwords");
+    } else if (masksClients) {
+      notes.addAll(privacyNotes(repeated));
+      if (hasClients && !best.differences().isEmpty()) {
+        notes.add(
+            "note: the run may differ because of a hidden value; report --with-secrets keeps them");
+      }
+    } else if (hasClients) {
       notes.add(
-          "note: the run may differ because of a hidden value; report --with-secrets keeps them");
+          "kept: the values of real clients, except recognized passwords; a lock file has them"
+              + " too");
     }
     notes.replaceAll(Prose::oneLine);
     head.addAll(notes);
@@ -211,8 +223,8 @@ public final class SessionScenario implements Journal {
           "left out: of real clients, the values that import hides, such as those of variables,"
               + " commands and configs");
       notes.add(
-          "kept: of real clients, names, images, paths, addresses, numbers, labels for selectors,"
-              + " and commands such as sleep 5");
+          "kept: of real clients, all other settings, such as names, images, mounts and labels for"
+              + " selectors, and commands such as sleep 5");
     }
     if (history.inputs.stream()
         .anyMatch(

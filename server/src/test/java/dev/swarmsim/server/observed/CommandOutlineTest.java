@@ -13,6 +13,7 @@ class CommandOutlineTest {
       quoteCharacter = '`',
       textBlock =
           """
+          export A=b; C=b; exit 1 => export A=#1; C=#2; exit 1
           sleep 30; exit 1 => sleep 30; exit 1
           while true; do echo "a; b" 1234; sleep 5; done => while true; do echo #1 #2; sleep 5; done
           touch /tmp/up && sleep 9 && rm -f /tmp/up => touch /tmp/#1 && sleep 9 && rm -f /tmp/#1

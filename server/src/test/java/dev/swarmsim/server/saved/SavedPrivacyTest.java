@@ -208,6 +208,19 @@ class SavedPrivacyTest {
   }
 
   @Test
+  void scenarioThatIsOnlyRunKeepsAllButPasswords() throws ScenarioException {
+    open(TypedSession.SWARM, SEED);
+    create(
+        "/services/create",
+        "{Name: a, TaskTemplate: {ContainerSpec: {Image: app, Env: [N=3, PASS=%]}}}");
+    var replay = new SessionScenario();
+    replay.keepValuesOfClients();
+    session.world.replay().join().accept(replay);
+
+    assertTrue(replay.save(TypedSession.PARSER, false).text().contains("N=3 --env PASS=hidden-1"));
+  }
+
+  @Test
   void importWithValuesLosesThem() throws IOException, ScenarioException {
     SwarmFile shop = SwarmFile.parse(Files.readString(Path.of("../docs/examples/shop.swarm")));
     var objects = shop.objects().toBuilder();

@@ -59,7 +59,8 @@ public final class PrivateFields {
     }
     var holder = new JsonTree(json);
     var hider =
-        new PrivateFields((kind, name, value) -> Optional.of(mask.text(value.toStringUtf8())));
+        new PrivateFields(
+            (kind, name, value) -> Optional.of(mask.text(name, value.toStringUtf8())));
     Map<String, Object> fields = holder.fields();
     fields.replaceAll((name, value) -> value == null ? null : hider.replaced(holder, name, mask));
     return fields;
@@ -107,7 +108,7 @@ public final class PrivateFields {
             DOCKER_KEY.matcher(key).matches()
                     || PublicParts.LOCAL_VOLUME.matcher(key + "=" + value).matches()
                 ? value
-                : mask.text(map.text(key)));
+                : mask.text(key, map.text(key)));
     return options;
   }
 

@@ -8,8 +8,15 @@ import java.util.List;
  * <p>Internal: not a supported API.
  */
 public interface ValueMask {
-  /** Returns the placeholder of a value, in the form of {@link HiddenValues}. */
-  String text(String value);
+  /**
+   * Returns the placeholder of a value, in the form of {@link HiddenValues}. It depends on the
+   * name, so it does not show that a password equals the name of its user.
+   */
+  String text(String name, String value);
+
+  default String text(String value) {
+    return text("", value);
+  }
 
   /**
    * Returns what may be shown of a command's words.

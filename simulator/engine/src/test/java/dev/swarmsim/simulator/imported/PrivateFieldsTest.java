@@ -17,7 +17,7 @@ class PrivateFieldsTest {
   private static final ValueMask MASK =
       new ValueMask() {
         @Override
-        public String text(String value) {
+        public String text(String name, String value) {
           return "hidden";
         }
 

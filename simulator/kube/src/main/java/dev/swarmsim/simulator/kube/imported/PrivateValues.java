@@ -299,7 +299,7 @@ public final class PrivateValues {
     if (value.isEmpty() || HiddenValues.isHidden(value)) {
       return value;
     } else if (mask.isPresent()) {
-      return encoding.apply(mask.get().text(value));
+      return encoding.apply(mask.get().text(name, value));
     }
     String hidden =
         encoding.apply(
