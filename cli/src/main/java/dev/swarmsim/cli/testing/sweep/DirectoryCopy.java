@@ -29,7 +29,8 @@ final class DirectoryCopy {
 
   /** Returns the place of an absolute path in the copy. */
   Path pathOf(Path original) {
-    return root.resolve(original.getRoot().relativize(original));
+    int names = original.getNameCount();
+    return names == 0 ? root : root.resolve(original.subpath(0, names));
   }
 
   void moveTo(Path place) throws IOException {
@@ -38,16 +39,17 @@ final class DirectoryCopy {
 
   /** Makes the copy equal to the project. Parents come first, so no trial's link is followed. */
   void restore(BooleanSupplier interrupted) throws IOException, InterruptedException {
+    boolean isNew = FileSnapshot.list(root).isEmpty();
     var touched = new HashSet<Path>();
     int index = 0;
     for (Path original : files.entries.keySet()) {
       if (interrupted.getAsBoolean()) {
         throw new InterruptedException();
       }
-      if (versions[index++] != FileSnapshot.version(pathOf(original))) {
+      if (isNew || versions[index++] != FileSnapshot.version(pathOf(original))) {
         Collections.addAll(touched, original, original.getParent());
         try {
-          create(original, pathOf(original));
+          create(original, pathOf(original), isNew);
         } catch (NoSuchFileException deleted) {
           // The report names it as changed.
         }
@@ -62,10 +64,11 @@ final class DirectoryCopy {
     }
   }
 
-  private void create(Path original, Path copy) throws IOException {
+  private void create(Path original, Path copy, boolean isNew) throws IOException {
     ProjectFiles.Form form = files.entries.get(original);
-    if (form != ProjectFiles.Form.DIRECTORY
-        || !Files.isDirectory(copy, LinkOption.NOFOLLOW_LINKS)) {
+    boolean stays =
+        form == ProjectFiles.Form.DIRECTORY && Files.isDirectory(copy, LinkOption.NOFOLLOW_LINKS);
+    if (!isNew && !stays) {
       delete(copy);
     }
     switch (form) {

@@ -11,8 +11,10 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,7 +32,12 @@ final class WorkingDirectory implements AutoCloseable {
   /** The copied directories by each of their spellings, the longest first. */
   private final Map<String, Path> spellings = new TreeMap<>(Comparator.reverseOrder());
 
-  private final Queue<DirectoryCopy> idle = new ConcurrentLinkedQueue<>();
+  /**
+   * More copies are idle only near the end. Deletion is slow, so it begins during the last trials.
+   */
+  private final Queue<DirectoryCopy> idle = new ArrayBlockingQueue<>(2);
+
+  private final ExecutorService deletions = Executors.newCachedThreadPool();
   private final Map<Path, DirectoryCopy> inUse = new ConcurrentHashMap<>();
 
   /**
@@ -78,13 +85,17 @@ final class WorkingDirectory implements AutoCloseable {
   void release(Path run) throws IOException {
     if (inUse.containsKey(run)) {
       inUse.get(run).moveTo(run.resolveSibling(run.getFileName() + "-copy"));
-      idle.add(inUse.remove(run));
+      DirectoryCopy copy = inUse.remove(run);
+      if (!idle.offer(copy)) {
+        deletions.execute(copy::delete);
+      }
     }
   }
 
   @Override
   public void close() {
-    List.copyOf(idle).parallelStream().forEach(DirectoryCopy::delete);
+    idle.forEach(copy -> deletions.execute(copy::delete));
+    deletions.close();
   }
 
   Path of(Path run) {
