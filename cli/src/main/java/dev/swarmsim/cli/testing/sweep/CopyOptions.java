@@ -1,6 +1,7 @@
 package dev.swarmsim.cli.testing.sweep;
 
 import dev.swarmsim.server.sweep.SweepException;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,7 +44,9 @@ final class CopyOptions {
   }
 
   /** Reads the project around a real directory. */
-  WorkingDirectory open(Path directory, Map<String, String> environment, Path out, int jobs) {
+  WorkingDirectory open(
+      Path directory, List<String> command, Map<String, String> environment, Path out, int jobs)
+      throws IOException {
     UnaryOperator<Path> real = path -> FileSnapshot.realPath(directory.resolve(path));
     Path root = project.map(real).orElseGet(() -> projectOf(directory));
     require(
@@ -71,8 +74,14 @@ final class CopyOptions {
     for (String name : List.of("GIT_DIR", "GIT_WORK_TREE")) {
       roots.add(real.apply(Path.of(environment.getOrDefault(name, ""))));
     }
-    var files = new ProjectFiles(inPlace ? List.of() : roots, named);
+    var files = new ProjectFiles(named, !inPlace && Placeholders.workIn(out));
+    files.addRoots(inPlace ? List.of() : roots);
+    var paths = new NamedPaths(command, directory);
+    files.addRoots(
+        paths.relative.stream().flatMap(path -> files.neighbourWith(path).stream()).toList());
     files.requireSpace(out, jobs);
+    roots.addAll(paths.absolute);
+    roots.addAll(paths.relative);
     // The report names a commit in a repository beside the project.
     FileSnapshot.list(root.resolve("..").normalize())
         .forEach(beside -> roots.add(beside.resolve(".git/refs/heads")));

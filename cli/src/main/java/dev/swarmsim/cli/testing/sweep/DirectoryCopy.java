@@ -9,6 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /** One job's copy of the project. It moves from run to run, and is restored for each. */
@@ -20,6 +21,9 @@ final class DirectoryCopy {
 
   /** The directory that stands for the root of the file system. */
   private Path root;
+
+  /** Empty unless the last restore was completed. */
+  private List<Path> placeholders = List.of();
 
   DirectoryCopy(ProjectFiles files, Path root) {
     this.files = files;
@@ -39,6 +43,7 @@ final class DirectoryCopy {
 
   /** Makes the copy equal to the project. Parents come first, so no trial's link is followed. */
   void restore(BooleanSupplier interrupted) throws IOException, InterruptedException {
+    placeholders = List.of();
     boolean isNew = FileSnapshot.list(root).isEmpty();
     var touched = new HashSet<Path>();
     int index = 0;
@@ -62,6 +67,19 @@ final class DirectoryCopy {
       }
       index++;
     }
+    placeholders = files.placeholders();
+  }
+
+  /** Replaces the broken links by the other kind of placeholder, until the next restore. */
+  void emptyPlaceholders() throws IOException {
+    for (Path original : placeholders) {
+      Files.delete(pathOf(original));
+      Placeholders.create(original, pathOf(original), true);
+    }
+  }
+
+  List<Path> usedPlaceholders() {
+    return placeholders.stream().filter(path -> Placeholders.wasUsed(pathOf(path))).toList();
   }
 
   private void create(Path original, Path copy, boolean isNew) throws IOException {
@@ -76,6 +94,7 @@ final class DirectoryCopy {
       case LINK ->
           Files.createSymbolicLink(
               copy, Files.isSymbolicLink(original) ? Files.readSymbolicLink(original) : original);
+      case PLACEHOLDER -> Placeholders.create(original, copy, false);
       case BORROWED_OBJECTS -> GitFiles.borrow(original, copy);
       case DIRECTORY -> {
         copyMode(original, Files.createDirectories(copy));
@@ -96,17 +115,25 @@ final class DirectoryCopy {
     } else if (form == ProjectFiles.Form.LINK) {
       Path real = FileSnapshot.realPath(original);
       Path target = files.isCopied(real) ? pathOf(real) : real;
-      if (!FileSnapshot.realPath(copy).equals(target)) {
+      if (!leadsToNeighbour(original, real) && !FileSnapshot.realPath(copy).equals(target)) {
         Files.deleteIfExists(copy);
         Files.createSymbolicLink(copy, target);
         return 0;
       }
     } else if (original.endsWith(".git/info/exclude")) {
       GitFiles.exclude(files.shared, GitFiles.withWorktree(original), copy);
-    } else if (form != ProjectFiles.Form.FILE || GitFiles.rewrite(original, this::pathOf)) {
+    } else if (form == ProjectFiles.Form.BORROWED_OBJECTS
+        || (form == ProjectFiles.Form.FILE && GitFiles.rewrite(original, this::pathOf))) {
       return 0;
     }
     return FileSnapshot.version(copy);
+  }
+
+  /** Such a link is right as it is, and following it would count as a use of the placeholder. */
+  private boolean leadsToNeighbour(Path link, Path real) throws IOException {
+    return Files.isSymbolicLink(link)
+        && !Files.readSymbolicLink(link).isAbsolute()
+        && files.neighbourWith(real).isPresent();
   }
 
   /** The owner gets all rights, because a read-only directory could not be filled or deleted. */

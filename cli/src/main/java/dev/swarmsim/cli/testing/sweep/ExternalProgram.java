@@ -41,10 +41,10 @@ final class ExternalProgram implements Program {
 
   @Override
   public void afterRun(Path run) throws IOException {
-    directory.release(run.toRealPath());
     if (GitRemotes.remove(run)) {
       pushed = true;
     }
+    directory.release(run.toRealPath());
   }
 
   @Override

@@ -26,12 +26,12 @@ final class FileSnapshot {
   final Map<Path, Long> versions = new HashMap<>();
 
   /** Reads some paths breadth first, with the targets of their links. */
-  FileSnapshot(Collection<Path> roots) {
+  void add(Collection<Path> roots) {
     var pending = new ArrayDeque<>(roots);
     while (!pending.isEmpty() && versions.size() < MAX_ENTRIES) {
       Path path = pending.remove();
       boolean ofKernel = Stream.of("/proc", "/sys", "/dev").anyMatch(path::startsWith);
-      if (!ofKernel && versions.put(path, version(path)) == null) {
+      if (!ofKernel && versions.putIfAbsent(path, version(path)) == null) {
         pending.addAll(Files.isSymbolicLink(path) ? List.of(realPath(path)) : list(path));
       }
     }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -22,8 +23,8 @@ import java.util.TreeSet;
 /**
  * The paths of a copy: the whole project, with the other directories of its Git repository.
  *
- * <p>The directories above it are real ones too, and have links for their other entries, so that
- * every relative path stays valid.
+ * <p>The directories above it are real ones too. Their other entries are the project's neighbours,
+ * each of which is copied whole if the program uses it.
  */
 final class ProjectFiles {
   static final int MAX_ENTRIES = 500_000;
@@ -34,6 +35,7 @@ final class ProjectFiles {
     DIRECTORY,
     FILE,
     LINK,
+    PLACEHOLDER,
     BORROWED_OBJECTS
   }
 
@@ -46,6 +48,9 @@ final class ProjectFiles {
   /** The originals to which links inside the roots lead. */
   final SortedSet<Path> shared = new TreeSet<>();
 
+  /** If not, the neighbours are links to their originals. */
+  final boolean hasPlaceholders;
+
   private final Set<Path> named;
   private final Queue<Path> pending = new ArrayDeque<>();
 
@@ -56,12 +61,49 @@ final class ProjectFiles {
 
   /**
    * @param named the paths from {@code --share}
+   */
+  ProjectFiles(Set<Path> named, boolean hasPlaceholders) {
+    this.named = named;
+    this.hasPlaceholders = hasPlaceholders;
+    shared.addAll(named.stream().filter(path -> !GitFiles.isRepository(path)).toList());
+  }
+
+  /**
+   * Adds paths that are copied whole.
+   *
    * @throws SweepException as soon as a limit is exceeded
    */
-  ProjectFiles(List<Path> project, Set<Path> named) {
-    this.named = named;
-    project.forEach(this::addRoot);
+  void addRoots(Collection<Path> paths) {
+    // A neighbour may have been deleted since it got its placeholder.
+    paths.forEach(path -> entries.remove(path, Form.PLACEHOLDER));
+    paths.forEach(this::addRoot);
     shared.removeIf(this::isCopied);
+    entries.replaceAll(
+        (path, form) -> hasPlaceholders && isNeighbour(path) ? Form.PLACEHOLDER : form);
+  }
+
+  List<Path> placeholders() {
+    return entries.entrySet().stream()
+        .filter(entry -> entry.getValue() == Form.PLACEHOLDER)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** Returns the neighbour that has a path, unless it is copied or shared. */
+  Optional<Path> neighbourWith(Path path) {
+    return entryWith(path).filter(this::isNeighbour);
+  }
+
+  private boolean isNeighbour(Path path) {
+    if (isCopied(path) || roots.stream().noneMatch(root -> root.startsWith(path.getParent()))) {
+      return false;
+    }
+    // Many tools look for a directory such as .config in all parents, up to the home directory.
+    boolean isHidden = path.getFileName().toString().startsWith(".") && Files.isDirectory(path);
+    return roots.stream().noneMatch(path::startsWith)
+        && formOf(path) != Form.LINK
+        && !path.toString().matches("/(dev|etc|proc|run|sys|usr|var)")
+        && !WorkingDirectory.isGeneral(isHidden ? path.getParent() : path);
   }
 
   private void addRoot(Path first) {
@@ -69,10 +111,12 @@ final class ProjectFiles {
       boolean known = entries.containsKey(root) && roots.stream().anyMatch(root::startsWith);
       if (!known && Files.exists(root)) {
         Path outer = root;
+        // A refusal suggests sharing a part of the first root, or all of another one.
+        int topDepth = root.getNameCount() + (roots.isEmpty() ? 1 : 0);
         roots.removeIf(inner -> inner.startsWith(outer));
         roots.add(root);
         open(root.getParent());
-        add(root, root.getNameCount() + 1);
+        add(root, topDepth);
       }
     }
   }
@@ -125,6 +169,7 @@ final class ProjectFiles {
     Optional<Path> target =
         isLink ? Optional.of(FileSnapshot.realPath(path)) : GitFiles.target(path);
     if (target.filter(this::isCopied).isPresent()) {
+      neighbourWith(path).ifPresent(neighbour -> addRoots(List.of(neighbour)));
       open(path.getParent());
       entries.put(path, isLink ? Form.LINK : Form.FILE);
     }
@@ -132,10 +177,14 @@ final class ProjectFiles {
 
   /** Returns whether a real path, which need not exist, has a place of its own in the copy. */
   boolean isCopied(Path path) {
-    return path != null
-        && (entries.containsKey(path)
-            ? entries.get(path) != Form.LINK
-            : isCopied(path.getParent()));
+    Form form = entryWith(path).map(entries::get).orElse(Form.LINK);
+    return form != Form.LINK && form != Form.PLACEHOLDER;
+  }
+
+  private Optional<Path> entryWith(Path path) {
+    return path == null || entries.containsKey(path)
+        ? Optional.ofNullable(path)
+        : entryWith(path.getParent());
   }
 
   /** Refuses copies that do not fit into a directory. An entry wastes up to a block of 4 KiB. */
@@ -155,6 +204,7 @@ final class ProjectFiles {
         cannot copy the project %s: %s
         Name what the program only reads, as in --share %s, or a smaller directory with --project\
         """
-            .formatted(roots.first(), reason, ShellQuoting.quote(largest.toString())));
+            .formatted(
+                WorkingDirectory.list(roots), reason, ShellQuoting.quote(largest.toString())));
   }
 }

@@ -217,8 +217,16 @@ public final class SweepCommand extends CliCommand {
       throws IOException, InterruptedException {
     var environment = new ProgramEnvironment(context.environment(), keptVariables);
     try (var directory =
-        copying.open(Path.of("").toRealPath(), context.environment(), out, settings.jobs())) {
-      return sweep(scenario, new ExternalProgram(program, environment, directory), settings);
+        copying.open(
+            Path.of("").toRealPath(), program, context.environment(), out, settings.jobs())) {
+      while (true) {
+        try {
+          return sweep(scenario, new ExternalProgram(program, environment, directory), settings);
+        } catch (WorkingDirectory.IncompleteCopyException incomplete) {
+          printError(InertText.of(incomplete.getMessage()));
+          directory.addMissed();
+        }
+      }
     }
   }
 

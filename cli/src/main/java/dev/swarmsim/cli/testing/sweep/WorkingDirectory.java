@@ -9,12 +9,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,9 +28,28 @@ import java.util.stream.Stream;
 final class WorkingDirectory implements AutoCloseable {
   private static final int MAX_LISTED_PATHS = 10;
 
+  /** Every sweep begins with at least three runs without faults. */
+  private static final int RUN_WITH_EMPTY_PLACEHOLDERS = 3;
+
+  private static final List<Path> GENERAL =
+      Stream.of("/tmp", System.getProperty("java.io.tmpdir"), System.getProperty("user.home"))
+          .map(general -> FileSnapshot.realPath(Path.of(general)))
+          .toList();
+
+  /** A run has used a placeholder, so its result is void. */
+  static final class IncompleteCopyException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private IncompleteCopyException(Set<Path> missed) {
+      super("starting again, with a copy of what the program also uses: " + list(missed));
+    }
+  }
+
   private final Path directory;
   private final ProjectFiles files;
-  private final FileSnapshot snapshot;
+  private final FileSnapshot snapshot = new FileSnapshot();
+  private final Set<Path> missed = new ConcurrentSkipListSet<>();
+  private final AtomicInteger runs = new AtomicInteger();
 
   /** The copied directories by each of their spellings, the longest first. */
   private final Map<String, Path> spellings = new TreeMap<>(Comparator.reverseOrder());
@@ -48,13 +70,8 @@ final class WorkingDirectory implements AutoCloseable {
   WorkingDirectory(Path spelled, ProjectFiles files, List<Path> watched) {
     this.directory = FileSnapshot.realPath(spelled);
     this.files = files;
-    this.snapshot =
-        new FileSnapshot(Stream.concat(files.roots.stream(), watched.stream()).toList());
-    snapshot.versions.keySet().stream()
-        .filter(path -> !files.entries.containsKey(path))
-        .toList()
-        .forEach(files::addIfItLeadsBack);
-    files.roots.forEach(root -> spellings.put(root.toString(), root));
+    snapshot.add(watched);
+    readRoots();
     for (Path above = spelled; above != null; above = above.getParent()) {
       if (files.roots.stream().anyMatch(FileSnapshot.realPath(above)::startsWith)) {
         spellings.put(above.toString(), FileSnapshot.realPath(above));
@@ -62,11 +79,28 @@ final class WorkingDirectory implements AutoCloseable {
     }
   }
 
+  private void readRoots() {
+    snapshot.add(files.roots);
+    snapshot.add(files.shared);
+    snapshot.versions.keySet().stream()
+        .filter(path -> !files.entries.containsKey(path))
+        .toList()
+        .forEach(files::addIfItLeadsBack);
+    files.roots.forEach(root -> spellings.put(root.toString(), root));
+  }
+
+  /** Adds the neighbours that runs have missed, for a new sweep. No run may be in progress. */
+  void addMissed() {
+    deleteIdle();
+    files.addRoots(missed);
+    missed.clear();
+    runs.set(0);
+    readRoots();
+  }
+
   /** Returns whether a real path holds unrelated files, such as /tmp or the home directory. */
   static boolean isGeneral(Path path) {
-    return Stream.of("/tmp", System.getProperty("java.io.tmpdir"), System.getProperty("user.home"))
-            .anyMatch(general -> FileSnapshot.realPath(Path.of(general)).startsWith(path))
-        || path.getParent() == null;
+    return path.getParent() == null || GENERAL.stream().anyMatch(one -> one.startsWith(path));
   }
 
   /** Gives a run an idle copy, or a new one. */
@@ -79,6 +113,9 @@ final class WorkingDirectory implements AutoCloseable {
       inUse.put(run, copy);
       copy.moveTo(run.resolve("copy"));
       copy.restore(interrupted);
+      if (runs.incrementAndGet() == RUN_WITH_EMPTY_PLACEHOLDERS) {
+        copy.emptyPlaceholders();
+      }
     }
   }
 
@@ -86,16 +123,25 @@ final class WorkingDirectory implements AutoCloseable {
     if (inUse.containsKey(run)) {
       inUse.get(run).moveTo(run.resolveSibling(run.getFileName() + "-copy"));
       DirectoryCopy copy = inUse.remove(run);
+      missed.addAll(copy.usedPlaceholders());
       if (!idle.offer(copy)) {
         deletions.execute(copy::delete);
       }
+    }
+    if (!missed.isEmpty()) {
+      throw new IncompleteCopyException(missed);
     }
   }
 
   @Override
   public void close() {
-    idle.forEach(copy -> deletions.execute(copy::delete));
+    deleteIdle();
     deletions.close();
+  }
+
+  private void deleteIdle() {
+    idle.forEach(copy -> deletions.execute(copy::delete));
+    idle.clear();
   }
 
   Path of(Path run) {
@@ -123,10 +169,19 @@ final class WorkingDirectory implements AutoCloseable {
     notes.add(
         files.roots.isEmpty()
             ? "Not copied, so the trials shared them: all files"
-            : "Not copied, so the trials shared them through links: %sall files outside %s"
+            : "Not copied, so the trials shared them: %sall files outside %s"
                 .formatted(
                     files.shared.isEmpty() ? "" : list(files.shared) + ", and ",
                     list(files.roots)));
+    if (!files.roots.isEmpty() && !files.hasPlaceholders) {
+      notes.add(
+          "The file system of --out does not record access. If your program uses other files beside"
+              + " the project, it may have changed or skipped them; give a --project that has"
+              + " them");
+    } else if (files.hasPlaceholders && runs.get() < RUN_WITH_EMPTY_PLACEHOLDERS) {
+      notes.add(
+          "If your program has missed files beside the project, give a --project that has them");
+    }
     SortedSet<Path> changed = snapshot.changed();
     changed.remove(FileSnapshot.realPath(Path.of("/dev/stdout")));
     changed.remove(FileSnapshot.realPath(Path.of("/dev/stderr")));
@@ -141,7 +196,7 @@ final class WorkingDirectory implements AutoCloseable {
     return notes;
   }
 
-  private static String list(Collection<Path> paths) {
+  static String list(Collection<Path> paths) {
     List<String> names = paths.stream().limit(MAX_LISTED_PATHS).map(Path::toString).toList();
     int more = paths.size() - names.size();
     return String.join(", ", names) + (more == 0 ? "" : " and " + more + " more");

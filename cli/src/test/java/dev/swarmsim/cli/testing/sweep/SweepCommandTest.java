@@ -87,6 +87,13 @@ class SweepCommandTest {
   }
 
   @Test
+  void sweepStartsAgainWithTheNeighbourThatARunHasMissed() throws IOException {
+    assumeTrue(Placeholders.workIn(directory), "the file system records no access");
+    String script = "cd ..; grep -q modules ./pom.xml || exit 4; exit 3";
+    assertRejects("it ends with exit code 3", "--", "sh", "-c", script);
+  }
+
+  @Test
   void randomStepsAreRejected() throws IOException {
     Files.writeString(
         scenario, "random: {from: [crash], during: 1s..9s}\n", StandardOpenOption.APPEND);

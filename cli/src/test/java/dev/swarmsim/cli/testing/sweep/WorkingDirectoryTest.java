@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.swarmsim.server.sweep.Program;
 import dev.swarmsim.server.sweep.SweepException;
@@ -35,6 +36,7 @@ class WorkingDirectoryTest {
   @TempDir private Path home;
   @TempDir private Path out;
   private final Map<String, String> variables = new HashMap<>();
+  private List<String> command = List.of();
   private WorkingDirectory working;
   private List<String> notes;
 
@@ -62,10 +64,10 @@ class WorkingDirectoryTest {
     return output.strip();
   }
 
-  private void open(String directory, String... options) {
+  private void open(String directory, String... options) throws IOException {
     working =
         CommandLine.populateCommand(new CopyOptions(), options)
-            .open(home.resolve(directory), variables, out, 1);
+            .open(home.resolve(directory), command, variables, out, 1);
   }
 
   /** Returns the output of a script, which must succeed. */
@@ -85,7 +87,12 @@ class WorkingDirectoryTest {
       LockSupport.parkNanos(2_000_000);
     }
     running.kill(() -> {});
-    program.afterRun(run);
+    try {
+      program.afterRun(run);
+    } catch (WorkingDirectory.IncompleteCopyException incomplete) {
+      working.addMissed();
+      return trial(script);
+    }
     notes = program.notes();
     assertEquals(OptionalInt.of(0), running.exitCode(), output.toString());
     return output.toString().strip();
@@ -248,17 +255,81 @@ class WorkingDirectoryTest {
     assertEquals("", trial("git status --porcelain"));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "cd ../ops; git tag once; " + COMMIT + "git push -q",
+        "test ! -s ../state; echo done >../state",
+        "rm ../ops/src/a ../state",
+        "mv ../ops here; rm here/version",
+        "rm link/a"
+      })
+  void neighbourThatTheProgramUsesIsCopied(String script) throws Exception {
+    assumeTrue(Placeholders.workIn(out), "the file system records no access");
+    asUser("git clone -q remote.git ops; touch state; ln -s ../ops/src shop/link");
+    open("shop");
+    assertHarmless(script);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"../ops", "../*", ".. -maxdepth 1"})
+  void searchBesideTheProjectSucceedsByTheLastRunWithoutFaults(String start) throws Exception {
+    assumeTrue(Placeholders.workIn(out), "the file system records no access");
+    asUser("mkdir ops; echo found | tee hook >ops/hook");
+    open("shop");
+    String search = "find " + start + " -type f -name hook -exec cat {} +";
+
+    trial(search);
+    trial(search);
+
+    assertEquals(asUser("cd shop; " + search), trial(search));
+  }
+
   @Test
-  void commitBesideTheProjectIsNamed() throws Exception {
+  void unusedNeighbourIsNotCopied() throws Exception {
+    asUser("mkdir ops; ln -s ../ops shop/link");
+    open("shop");
+
+    assertHarmless("git status; ls ..");
+    assertHarmless("find .");
+
+    assertTrue(
+        notes.stream().anyMatch(note -> note.endsWith("outside " + home + "/shop")), "" + notes);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"find ../ops", "cd $(dirname $0)/../../ops", "cat $HERE/../../ops/hook"})
+  void neighbourThatAScriptNamesIsCopiedFromTheStart(String script) throws Exception {
+    asUser("mkdir ops; touch ops/hook");
+    Files.writeString(home.resolve("shop/src/deploy"), script);
+    command = List.of("sh", "src/deploy");
+    open("shop");
+
+    assertEquals("../ops/hook", trial("find ../ops -type f"));
+  }
+
+  @Test
+  void changedFileOutsideTheCopyIsNamed() throws Exception {
+    asUser("mkdir ops; echo touch $HOME/done >shop/deploy");
+    command = List.of("./deploy", "--state=" + home + "/state");
+    open("shop", "--share", "../ops");
+
+    trial("sh deploy; touch $HOME/state ../ops/new");
+
+    assertNote("failure: %1$s/done, %1$s/ops/new, %1$s/state".formatted(home));
+  }
+
+  @Test
+  void commitByAnAbsolutePathBesideTheProjectIsNamed() throws Exception {
     asUser("git clone -q remote.git ops");
     open("shop");
-    trial("cd ../ops; " + COMMIT);
+    trial("cd $HOME/ops; " + COMMIT);
     assertNote("failure: " + home + "/ops/.git/refs/heads/main");
   }
 
   @Test
   void sharedPathsAndTheirChangesAreNamed() throws Exception {
-    asUser("touch state; ln -s ../state shop/link");
+    asUser("touch state; ln -s $HOME/state shop/link");
     open("shop", "--share", "src");
 
     trial("echo changed >link; mv src/a src/b");
