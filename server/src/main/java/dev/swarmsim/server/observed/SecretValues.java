@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * placeholders. Equal values get the same number, and text without secrets stays as it is.
  */
 public final class SecretValues {
-  private static final String OMISSION = "the values of secrets and passwords";
+  private static final String OMISSION = "the values of secrets and passwords in a command";
 
   /** A flag that has its value in the same word. */
   private static final Pattern JOINED_FLAG =

@@ -220,11 +220,11 @@ public final class SessionScenario implements Journal {
     var notes = new ArrayList<String>();
     if (hasClients) {
       notes.add(
-          "left out: of real clients, the values that import hides, such as those of variables,"
-              + " commands and configs");
+          "left out: the private values from real clients, such as those of variables, commands and"
+              + " configs");
       notes.add(
-          "kept: of real clients, all other settings, such as names, images, mounts and labels for"
-              + " selectors, and commands such as sleep 5");
+          "kept: their other settings, such as names, images, mounts, labels for selectors, and"
+              + " commands like sleep 5");
     }
     if (history.inputs.stream()
         .anyMatch(
@@ -236,9 +236,8 @@ public final class SessionScenario implements Journal {
     if (repeated.needed() > 0) {
       notes.add(
           "kept: "
-              + Prose.count(repeated.needed(), "hidden value")
-              + " in other places, because the run needs the same text as a name, an image or a"
-              + " setting");
+              + Prose.count(repeated.needed(), "private value")
+              + " whose text is also a name, an image or a setting that the run needs");
     }
     if (world.scenario().cluster().imported().isPresent()) {
       notes.add("kept: the imported cluster, with hashes in place of its private values");

@@ -16,7 +16,7 @@ class SecretValuesTest {
   private ClientCommand assertHidden(String line, Map<String, String> files) {
     ClientCommand hidden = secrets.hide(new ClientCommand(line, files, List.of()));
     assertFalse(hidden.toString().matches("(?s).*(hunter|aHVudGVy).*"), hidden.toString());
-    assertEquals("the values of secrets and passwords", hidden.omissions().getLast());
+    assertEquals("the values of secrets and passwords in a command", hidden.omissions().getLast());
     return hidden;
   }
 

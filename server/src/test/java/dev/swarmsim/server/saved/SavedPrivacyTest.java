@@ -258,7 +258,7 @@ class SavedPrivacyTest {
             + " C_PASS=hunter postgres -phunter",
         PAUSE);
 
-    assertTrue(assertHidden().contains("kept: 2 hidden values in other places"));
+    assertTrue(assertHidden().contains("kept: 2 private values whose text is also"));
   }
 
   @Test
