@@ -99,6 +99,24 @@ class ClientSweepTest {
   }
 
   @Test
+  void workOfOnlyTheFirstRunIsUndecidedAlthoughItLeavesNothing() {
+    var calls = new AtomicInteger();
+    assertReports(
+        "only its first run has tried to",
+        "",
+        cluster -> {
+          createConfig(cluster, "a");
+          if (calls.incrementAndGet() == 1) {
+            createConfig(cluster, "b");
+            URI config = URI.create(cluster.dockerHost().replace("tcp:", "http:") + "/configs/b");
+            http.send(
+                HttpRequest.newBuilder(config).DELETE().build(),
+                HttpResponse.BodyHandlers.discarding());
+          }
+        });
+  }
+
+  @Test
   void unrepeatableClientIsUndecided() {
     var calls = new AtomicInteger();
     assertReports(

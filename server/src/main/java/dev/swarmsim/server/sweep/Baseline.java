@@ -10,10 +10,12 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -176,6 +178,21 @@ final class Baseline {
   /** Returns the end of a phase in each run. */
   List<Rest> rests(int phase) {
     return runs.stream().map(run -> run.get(phase)).toList();
+  }
+
+  /** Returns the writes that the first run has sent, and no other. */
+  List<ApiCall> writesOfOnlyTheFirstRun() {
+    Set<ApiCall> writes = writesOf(runs.getFirst());
+    runs.stream().skip(1).map(this::writesOf).forEach(writes::removeAll);
+    return List.copyOf(writes);
+  }
+
+  private Set<ApiCall> writesOf(List<Rest> run) {
+    return run.stream()
+        .flatMap(rest -> rest.requests().stream())
+        .map(request -> names.of(request.call()))
+        .filter(ApiCall::isWrite)
+        .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
   /** Returns the watches or reads with which every run waits for work after a phase. */

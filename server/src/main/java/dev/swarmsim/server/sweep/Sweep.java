@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.Wildcards;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -131,6 +132,18 @@ public final class Sweep {
           found,
           clean.stream().filter(RunOutcome::failed).findFirst().orElse(clean.getLast()));
     }
+    List<String> skipped = skippedAfterFirst(clean);
+    if (!skipped.isEmpty()) {
+      // Their cause may be the seed, which the trials share with the first run.
+      skipped = skippedAfterFirst(Stream.concat(clean.stream(), Stream.of(cleanRun(0))).toList());
+    }
+    if (!skipped.isEmpty()) {
+      return undecided(
+          "The program is not repeatable: only its first run has tried to %s. Does it keep state outside the cluster and its copied files?"
+              .formatted(Prose.list(skipped)),
+          List.of(),
+          first);
+    }
     Baseline baseline = baseline(clean);
     var plan = new TrialPlan(baseline, scenario.cluster().managers().count() > 1, mode);
     if (plan.writes() == 0) {
@@ -227,6 +240,15 @@ public final class Sweep {
     // A name or a value with the time in seconds must show as chance.
     TimeUnit.SECONDS.sleep(mode == Supervisor.Mode.SCRIPT ? 1 : 0);
     return concurrently(List.of(() -> first, () -> cleanRun(1), () -> cleanRun(2)));
+  }
+
+  /** Returns work that no trial would do. A controller's other writes depend on its timing. */
+  private List<String> skippedAfterFirst(List<RunOutcome> clean) {
+    return baseline(clean).writesOfOnlyTheFirstRun().stream()
+        .filter(call -> mode == Supervisor.Mode.SCRIPT || call.verb().equals("create"))
+        .filter(call -> !ignored.includes(call.object().toString()))
+        .map(Object::toString)
+        .toList();
   }
 
   private static Baseline baseline(List<RunOutcome> clean) {
