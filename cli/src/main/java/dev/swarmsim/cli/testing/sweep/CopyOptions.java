@@ -60,7 +60,7 @@ final class CopyOptions {
     for (Path path : named) {
       require(Files.exists(path), "--share %s: no such file or directory".formatted(path));
       require(
-          !directory.startsWith(path),
+          !directory.startsWith(path) || !path.startsWith(root),
           "--share %s has the working directory; name a part of it, or give --in-place"
               .formatted(path));
       require(
@@ -76,7 +76,7 @@ final class CopyOptions {
     }
     var files = new ProjectFiles(named, !inPlace && Placeholders.workIn(out));
     files.addRoots(inPlace ? List.of() : roots);
-    var paths = new NamedPaths(command, directory);
+    var paths = new NamedPaths(command, environment, directory);
     files.addRoots(
         paths.relative.stream().flatMap(path -> files.neighbourWith(path).stream()).toList());
     files.requireSpace(out, jobs);

@@ -67,7 +67,11 @@ final class DirectoryCopy {
       }
       index++;
     }
+    Placeholders.markUnused(root);
     placeholders = files.placeholders();
+    for (Path parent : placeholders.stream().map(Path::getParent).distinct().toList()) {
+      Placeholders.markUnused(pathOf(parent));
+    }
   }
 
   /** Replaces the broken links by the other kind of placeholder, until the next restore. */
@@ -78,8 +82,21 @@ final class DirectoryCopy {
     }
   }
 
+  /** A listing uses all entries, because it shows a placeholder with the wrong type. */
   List<Path> usedPlaceholders() {
-    return placeholders.stream().filter(path -> Placeholders.wasUsed(pathOf(path))).toList();
+    boolean countsListings = !listedAllParents();
+    return placeholders.stream()
+        .filter(path -> wasUsed(path) || (countsListings && wasUsed(path.getParent())))
+        .toList();
+  }
+
+  /** A tool such as esbuild does that to find its settings. It is no reason to copy the disk. */
+  boolean listedAllParents() {
+    return !placeholders.isEmpty() && Placeholders.wasUsed(root);
+  }
+
+  private boolean wasUsed(Path original) {
+    return Placeholders.wasUsed(pathOf(original));
   }
 
   private void create(Path original, Path copy, boolean isNew) throws IOException {

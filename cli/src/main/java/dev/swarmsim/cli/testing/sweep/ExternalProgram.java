@@ -54,6 +54,7 @@ final class ExternalProgram implements Program {
       Path copy = directory.of(run);
       UnaryOperator<String> redirect = text -> directory.redirect(text, run);
       Map<String, String> variables = environment.prepare(cluster, copy, redirect);
+      WrapperScripts.install(run, variables);
       GitRemotes.install(run, variables);
       var arguments = new ArrayList<>(command);
       arguments.replaceAll(redirect);

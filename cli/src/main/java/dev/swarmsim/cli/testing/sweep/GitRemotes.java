@@ -2,15 +2,11 @@ package dev.swarmsim.cli.testing.sweep;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Diverts the pushes of a run to stand-ins for the user's remotes.
@@ -21,7 +17,6 @@ import java.util.stream.Stream;
 final class GitRemotes {
   private static final Pattern REMOTE =
       Pattern.compile("(?ims)^\\s*\\[remote\\b.*?(?=^\\s*\\[|\\z)");
-  private static final String DIRECTORY = "git";
 
   /** Only a push reads this setting, and its error quotes the value. */
   private static final String BLOCKED =
@@ -44,25 +39,8 @@ final class GitRemotes {
         : diverted;
   }
 
-  /** Writes the scripts at a run's first start, and adds them to its variables. */
-  static void install(Path run, Map<String, String> variables) throws IOException {
-    Path scripts = Files.createDirectories(run.resolve(DIRECTORY));
-    String searchPath = variables.getOrDefault("PATH", "/usr/bin:/bin");
-    Optional<File> git =
-        Stream.of(searchPath.split(File.pathSeparator, -1))
-            .map(directory -> new File(directory, "git"))
-            .filter(file -> file.isFile() && file.canExecute())
-            .findFirst();
-    if (git.isPresent() && !Files.exists(scripts.resolve("git"))) {
-      Files.writeString(scripts.resolve("program"), git.get().getAbsolutePath());
-      for (String name : List.of("git", "git-remote-swarmsim")) {
-        try (InputStream text = GitRemotes.class.getResourceAsStream(name + ".sh")) {
-          Files.copy(text, scripts.resolve(name));
-        }
-        Files.setAttribute(scripts.resolve(name), "unix:mode", 0700);
-      }
-    }
-    variables.put("PATH", scripts + File.pathSeparator + searchPath);
+  /** Adds the settings that keep Git away from the originals to the variables of a run. */
+  static void install(Path run, Map<String, String> variables) {
     variables.put("GIT_LFS_SKIP_PUSH", "1");
     // The run may lie inside the user's repository.
     variables.merge(
@@ -74,8 +52,8 @@ final class GitRemotes {
 
   /** Deletes the stand-ins and the scripts of a run, and returns whether it has pushed. */
   static boolean remove(Path run) throws IOException {
-    boolean pushed = Files.exists(run.resolve(DIRECTORY).resolve("config"));
-    DirectoryCopy.delete(run.resolve(DIRECTORY));
+    boolean pushed = Files.exists(run.resolve(WrapperScripts.DIRECTORY).resolve("config"));
+    DirectoryCopy.delete(run.resolve(WrapperScripts.DIRECTORY));
     return pushed;
   }
 }

@@ -6,9 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The paths in a command and its scripts, for the uses that no placeholder can notice. */
 final class NamedPaths {
@@ -21,25 +23,39 @@ final class NamedPaths {
   /** Those that lead to originals, which need not exist. */
   final Set<Path> absolute = new TreeSet<>();
 
-  NamedPaths(List<String> command, Path directory) {
+  private final Map<String, String> variables;
+  private final Path directory;
+
+  NamedPaths(List<String> command, Map<String, String> variables, Path directory) {
+    this.variables = variables;
+    this.directory = directory;
     for (String argument : command) {
       // A path may contain a separator.
       add(directory, argument.substring(argument.indexOf('=') + 1));
-      SEPARATORS.splitAsStream(argument).forEach(word -> add(directory, word));
+      addWords(directory, argument);
     }
-    var files = new TreeSet<>(relative);
-    files.addAll(absolute);
-    for (Path script : files) {
-      for (String word : SEPARATORS.splitAsStream(textOf(script)).distinct().toList()) {
+    for (Path script : Stream.concat(relative.stream(), absolute.stream()).toList()) {
+      // What lies beside a script such as /opt/tool/bin/run is not reached through the copy.
+      Path base =
+          relative.contains(script) || script.startsWith(directory)
+              ? script.getParent()
+              : directory;
+      addWords(base, textOf(script).replaceAll("(?m)(^|\\s)(#|//).*", ""));
+    }
+  }
+
+  private void addWords(Path base, String text) {
+    SEPARATORS
+        .splitAsStream(text)
+        .distinct()
+        // As in $HERE/../base or $(dirname "$0")/../base.
+        .map(word -> word.replaceFirst("^(\\$\\w+)?/(?=\\.\\./)", ""))
         // Absolute directories in a script are mostly the system's, such as /usr/bin.
-        if (word.contains("../") || !new File(word).isDirectory()) {
-          // As in $HERE/../base or $(dirname "$0")/../base.
-          String path = word.replaceFirst("^(\\$\\w+)?/(?=\\.\\./)", "");
-          add(directory, path);
-          add(relative.contains(script) ? script.getParent() : directory, path);
-        }
-      }
-    }
+        .filter(word -> !word.startsWith("/") || !new File(word).isDirectory())
+        .forEach(word -> add(new File(base.toFile(), word).exists() ? base : directory, word));
+    Stream.of(text.split("\\W+", -1))
+        .filter(variables::containsKey)
+        .forEach(name -> add(directory, variables.get(name)));
   }
 
   private static String textOf(Path file) {
@@ -55,7 +71,7 @@ final class NamedPaths {
   private void add(Path base, String word) {
     try {
       Path path = base.resolve(word).normalize();
-      if (!base.startsWith(path) && !WorkingDirectory.isGeneral(path)) {
+      if (!directory.startsWith(path) && !WorkingDirectory.isGeneral(path)) {
         (Path.of(word).isAbsolute() ? absolute : relative).add(path);
       }
     } catch (InvalidPathException noPath) {

@@ -10,7 +10,7 @@ import java.nio.file.attribute.FileTime;
  * What a copy has in place of the project's neighbours. The access time of a placeholder shows
  * whether the program has tried to use it.
  *
- * <p>A broken link notices every path that leads through it, but {@code find} does not follow a
+ * <p>A broken link notices every path that leads through it, but a walk of a tree does not follow a
  * link. So one run without faults gets empty files and directories instead.
  */
 final class Placeholders {
@@ -26,6 +26,10 @@ final class Placeholders {
     } else {
       Files.createFile(copy);
     }
+    markUnused(copy);
+  }
+
+  static void markUnused(Path copy) throws IOException {
     Files.setAttribute(copy, "lastAccessTime", UNUSED, LinkOption.NOFOLLOW_LINKS);
   }
 

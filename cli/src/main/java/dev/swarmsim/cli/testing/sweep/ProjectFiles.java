@@ -13,10 +13,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -43,10 +43,10 @@ final class ProjectFiles {
   final NavigableMap<Path, Form> entries = new TreeMap<>();
 
   /** What is copied whole. */
-  final SortedSet<Path> roots = new TreeSet<>();
+  final NavigableSet<Path> roots = new TreeSet<>();
 
   /** The originals to which links inside the roots lead. */
-  final SortedSet<Path> shared = new TreeSet<>();
+  final NavigableSet<Path> shared = new TreeSet<>();
 
   /** If not, the neighbours are links to their originals. */
   final boolean hasPlaceholders;
@@ -65,7 +65,6 @@ final class ProjectFiles {
   ProjectFiles(Set<Path> named, boolean hasPlaceholders) {
     this.named = named;
     this.hasPlaceholders = hasPlaceholders;
-    shared.addAll(named.stream().filter(path -> !GitFiles.isRepository(path)).toList());
   }
 
   /**
@@ -78,6 +77,7 @@ final class ProjectFiles {
     paths.forEach(path -> entries.remove(path, Form.PLACEHOLDER));
     paths.forEach(this::addRoot);
     shared.removeIf(this::isCopied);
+    named.stream().filter(path -> !GitFiles.isRepository(path)).forEach(shared::add);
     entries.replaceAll(
         (path, form) -> hasPlaceholders && isNeighbour(path) ? Form.PLACEHOLDER : form);
   }
@@ -101,6 +101,7 @@ final class ProjectFiles {
     // Many tools look for a directory such as .config in all parents, up to the home directory.
     boolean isHidden = path.getFileName().toString().startsWith(".") && Files.isDirectory(path);
     return roots.stream().noneMatch(path::startsWith)
+        && named.stream().noneMatch(path::startsWith)
         && formOf(path) != Form.LINK
         && !path.toString().matches("/(dev|etc|proc|run|sys|usr|var)")
         && !WorkingDirectory.isGeneral(isHidden ? path.getParent() : path);
@@ -137,9 +138,9 @@ final class ProjectFiles {
     Path top = path.getRoot().resolve(path.subpath(0, Math.min(topDepth, path.getNameCount())));
     weights.merge(top, 1.0 / MAX_ENTRIES + (double) size / MAX_BYTES, Double::sum);
     if (entries.size() > MAX_ENTRIES) {
-      throw refusal("it has more than " + Prose.count(MAX_ENTRIES, "file"));
+      throw refusal("that is more than " + Prose.count(MAX_ENTRIES, "file"));
     } else if (bytes > MAX_BYTES) {
-      throw refusal("it has more than " + (MAX_BYTES >> 30) + " GiB");
+      throw refusal("that is more than " + (MAX_BYTES >> 30) + " GiB");
     }
     // Even a shared worktree gets its own .git.
     GitFiles.target(path)
@@ -201,10 +202,15 @@ final class ProjectFiles {
     Path largest = Collections.max(weights.keySet(), Comparator.comparing(weights::get));
     return new SweepException(
         """
-        cannot copy the project %s: %s
+        cannot copy %s%s: %s
         Name what the program only reads, as in --share %s, or a smaller directory with --project\
         """
             .formatted(
-                WorkingDirectory.list(roots), reason, ShellQuoting.quote(largest.toString())));
+                roots.size() == 1
+                    ? "the project "
+                    : "the project and what the program uses beside it, ",
+                WorkingDirectory.list(roots),
+                reason,
+                ShellQuoting.quote(largest.toString())));
   }
 }

@@ -41,7 +41,7 @@ final class WorkingDirectory implements AutoCloseable {
     private static final long serialVersionUID = 1;
 
     private IncompleteCopyException(Set<Path> missed) {
-      super("starting again, with a copy of what the program also uses: " + list(missed));
+      super("starting again, with a copy of what the program also uses or lists: " + list(missed));
     }
   }
 
@@ -50,6 +50,7 @@ final class WorkingDirectory implements AutoCloseable {
   private final FileSnapshot snapshot = new FileSnapshot();
   private final Set<Path> missed = new ConcurrentSkipListSet<>();
   private final AtomicInteger runs = new AtomicInteger();
+  private volatile boolean listedAllParents;
 
   /** The copied directories by each of their spellings, the longest first. */
   private final Map<String, Path> spellings = new TreeMap<>(Comparator.reverseOrder());
@@ -124,6 +125,9 @@ final class WorkingDirectory implements AutoCloseable {
       inUse.get(run).moveTo(run.resolveSibling(run.getFileName() + "-copy"));
       DirectoryCopy copy = inUse.remove(run);
       missed.addAll(copy.usedPlaceholders());
+      if (copy.listedAllParents()) {
+        listedAllParents = true;
+      }
       if (!idle.offer(copy)) {
         deletions.execute(copy::delete);
       }
@@ -169,18 +173,21 @@ final class WorkingDirectory implements AutoCloseable {
     notes.add(
         files.roots.isEmpty()
             ? "Not copied, so the trials shared them: all files"
-            : "Not copied, so the trials shared them: %sall files outside %s"
-                .formatted(
-                    files.shared.isEmpty() ? "" : list(files.shared) + ", and ",
-                    list(files.roots)));
+            : "Copied for each trial: " + list(files.roots));
+    if (!files.shared.isEmpty()) {
+      notes.add(
+          "Not copied, so the trials shared them through links, which a search for files may skip: "
+              + list(files.shared));
+    }
     if (!files.roots.isEmpty() && !files.hasPlaceholders) {
       notes.add(
           "The file system of --out does not record access. If your program uses other files beside"
               + " the project, it may have changed or skipped them; give a --project that has"
               + " them");
-    } else if (files.hasPlaceholders && runs.get() < RUN_WITH_EMPTY_PLACEHOLDERS) {
+    } else if (listedAllParents
+        || (files.hasPlaceholders && runs.get() < RUN_WITH_EMPTY_PLACEHOLDERS)) {
       notes.add(
-          "If your program has missed files beside the project, give a --project that has them");
+          "If your program needs other files beside the project, give a --project that has them");
     }
     SortedSet<Path> changed = snapshot.changed();
     changed.remove(FileSnapshot.realPath(Path.of("/dev/stdout")));

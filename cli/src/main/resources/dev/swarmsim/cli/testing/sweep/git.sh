@@ -1,7 +1,7 @@
 #!/bin/sh
 # Git in a trial. A push can use only git-remote-swarmsim, and later fetches read its stand-ins.
 home=${0%/*}
-read -r git <"$home/program"
+read -r git <"$0.program"
 word='' previous=''
 for word; do
   case $previous in

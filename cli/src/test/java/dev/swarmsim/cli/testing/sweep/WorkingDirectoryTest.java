@@ -277,7 +277,8 @@ class WorkingDirectoryTest {
     assumeTrue(Placeholders.workIn(out), "the file system records no access");
     asUser("mkdir ops; echo found | tee hook >ops/hook");
     open("shop");
-    String search = "find " + start + " -type f -name hook -exec cat {} +";
+    // This bypasses the wrapper, as the walk of a library does.
+    String search = "command -p find " + start + " -type f -name hook -exec cat {} +";
 
     trial(search);
     trial(search);
@@ -285,16 +286,50 @@ class WorkingDirectoryTest {
     assertEquals(asUser("cd shop; " + search), trial(search));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"../ops", "src", "link"})
+  void findEntersTheSameStartingPointsAsInTheOriginal(String start) throws Exception {
+    asUser("mkdir ops; touch ops/a; ln -s src shop/link");
+    open("shop", "--share", "src");
+    String search = "find " + start + " -type f";
+    assertEquals(asUser("cd shop; " + search), trial(search));
+  }
+
+  @Test
+  void listingShowsNeighboursWithTheirTrueType() throws Exception {
+    assumeTrue(Placeholders.workIn(out), "the file system records no access");
+    open("shop");
+    assertEquals("../remote.git", trial("find .. -maxdepth 1 -type d -name 'remote*'"));
+  }
+
+  @Test
+  void searchInAllParentsCopiesNothingAndGetsANote() throws Exception {
+    open("shop");
+    String search = "cd ..; ls; ".repeat(home.getNameCount() + 1);
+
+    assertHarmless(search);
+    assertHarmless(search);
+
+    assertEquals("Copied for each trial: " + home + "/shop", notes.getFirst());
+    assertNote("give a --project");
+  }
+
+  @Test
+  void sharedParentLinksTheNeighboursButNotTheProject() throws Exception {
+    open("shop", "--share", "..");
+    assertHarmless("ls ..; test -L ../remote.git -a -f ../remote.git/HEAD; rm ../shop/version");
+  }
+
   @Test
   void unusedNeighbourIsNotCopied() throws Exception {
-    asUser("mkdir ops; ln -s ../ops shop/link");
+    asUser("mkdir ops src; ln -s ../ops shop/link; echo 'ls ../src # not ../../ops' >shop/src/a");
+    command = List.of("src/a");
     open("shop");
 
-    assertHarmless("git status; ls ..");
+    assertHarmless("git status");
     assertHarmless("find .");
 
-    assertTrue(
-        notes.stream().anyMatch(note -> note.endsWith("outside " + home + "/shop")), "" + notes);
+    assertEquals(List.of("Copied for each trial: " + home + "/shop"), notes.subList(0, 1));
   }
 
   @ParameterizedTest
@@ -305,18 +340,19 @@ class WorkingDirectoryTest {
     command = List.of("sh", "src/deploy");
     open("shop");
 
-    assertEquals("../ops/hook", trial("find ../ops -type f"));
+    assertEquals("../ops/hook", trial("command -p find ../ops -type f"));
   }
 
   @Test
   void changedFileOutsideTheCopyIsNamed() throws Exception {
-    asUser("mkdir ops; echo touch $HOME/done >shop/deploy");
+    asUser("mkdir ops var; echo touch $HOME/done '$MARKS/a' >shop/deploy");
+    variables.put("MARKS", home + "/var");
     command = List.of("./deploy", "--state=" + home + "/state");
     open("shop", "--share", "../ops");
 
     trial("sh deploy; touch $HOME/state ../ops/new");
 
-    assertNote("failure: %1$s/done, %1$s/ops/new, %1$s/state".formatted(home));
+    assertNote("failure: %1$s/done, %1$s/ops/new, %1$s/state, %1$s/var/a".formatted(home));
   }
 
   @Test
@@ -334,7 +370,7 @@ class WorkingDirectoryTest {
 
     trial("echo changed >link; mv src/a src/b");
 
-    assertNote("%1$s/shop/src, %1$s/state, and all files outside %1$s/shop".formatted(home));
+    assertNote("%1$s/shop/src, %1$s/state,".formatted(home));
     assertNote("failure: %1$s/shop/src/a, %1$s/shop/src/b, %1$s/state".formatted(home));
   }
 
