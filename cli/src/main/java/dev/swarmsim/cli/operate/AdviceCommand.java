@@ -44,8 +44,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -62,9 +61,6 @@ abstract class AdviceCommand extends CliCommand {
       "An imported swarm or cluster, or a scenario whose steps build one.";
 
   private static final long MAX_DOWN_NANOS = TimeUnit.HOURS.toNanos(1);
-
-  /** Each thread holds a copy of the cluster. */
-  private static final int MAX_THREADS = 4;
 
   /** An imported file of about 300 pods. */
   private static final int LARGE_CHARACTERS = 4 << 20;
@@ -96,12 +92,13 @@ abstract class AdviceCommand extends CliCommand {
 
   private final Simulator simulator;
   private final CliContext context;
+  private final RunThreads threads = new RunThreads();
   private final Set<String> notes = new LinkedHashSet<>();
 
   /** The file that was examined, with the first of its notes, which has the date of the import. */
   private String origin = "";
 
-  /** Cancels a run that was opened ahead and is not needed. */
+  /** Cancels the runs on other threads that are no longer needed. */
   private volatile boolean ended;
 
   AdviceCommand(Simulator simulator, CliContext context) {
@@ -139,7 +136,7 @@ abstract class AdviceCommand extends CliCommand {
         "--show-run prints text; for a page of the run, use --save-run and the command report");
     output.requireWritable(hasFindings());
     saveRun.ifPresent(ReportSink::requireWritable);
-    try {
+    try (threads) {
       return advise();
     } catch (RehearsalException impossible) {
       throw new UserErrorException(ExitCode.USAGE, impossible.getMessage());
@@ -158,9 +155,8 @@ abstract class AdviceCommand extends CliCommand {
   }
 
   /** Returns threads for runs that do not depend on each other. */
-  static ExecutorService threads() {
-    return Executors.newFixedThreadPool(
-        Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors()));
+  final Executor threads() {
+    return threads;
   }
 
   /** Validates the duration of a reboot. */
@@ -197,9 +193,10 @@ abstract class AdviceCommand extends CliCommand {
     return scenario.but().seed(seed.orElse(scenario.seed())).build();
   }
 
-  /** Returns what is true once Ctrl-C was pressed. */
+  /** Returns what is true once Ctrl-C was pressed, or the command has ended. */
   final BooleanSupplier cancelled() {
-    return context.interrupted();
+    BooleanSupplier interrupted = context.interrupted();
+    return () -> ended || interrupted.getAsBoolean();
   }
 
   /** Adds a sentence to the footer. */
@@ -234,16 +231,17 @@ abstract class AdviceCommand extends CliCommand {
     ScenarioSpec scenario =
         advisor.prepare(
             cluster, assumptions, new CopyNeeds(writesPage() || saveRun.isPresent(), onlyNode()));
+    threads.measureShared();
     if (!needsSecondRun() || Runtime.getRuntime().availableProcessors() == 1 || !isLarge(cluster)) {
-      return advisor.open(scenario, assumptions, cancelled());
+      return advisor.open(scenario, assumptions, cancelled()).repeatedOn(threads);
     }
     CompletableFuture<R> spare =
         CompletableFuture.supplyAsync(
-            () -> advisor.open(scenario, assumptions, () -> ended || cancelled().getAsBoolean()),
+            () -> advisor.open(scenario, assumptions, cancelled()),
             task -> Thread.ofPlatform().name("spare-copy").daemon().start(task));
     R rehearsal = advisor.open(scenario, assumptions, cancelled());
     rehearsal.offerFresh(spare);
-    return rehearsal;
+    return rehearsal.repeatedOn(threads);
   }
 
   static boolean isLarge(ScenarioSpec cluster) {

@@ -35,7 +35,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -147,28 +146,26 @@ public final class CheckCommand extends AssumingCommand {
     if (!manifests.isEmpty()) {
       scenario.ifPresent(own -> own.orchestrator().require(Capability.KUBERNETES_API, "check -f"));
     }
-    try (ExecutorService threads = threads()) {
-      Advisor<?, ?> advisor =
-          scenario.isPresent()
-              ? Advisors.of(scenario.get().orchestrator())
-              : new OfManifests().advisor;
-      AssumptionFile lines = lines(advisor, scenario);
-      var auditor =
-          new Auditor(
-              new Auditor.Request(
-                  only.stream().map(text -> new FindingPattern(text, advisor.rules())).toList(),
-                  lines.waivers(),
-                  all),
-              threads);
-      texts = ManifestInput.read(manifests, recursive, context, this::protect);
-      return decide(
-          lines,
-          scenario.filter(AdviceCommand::isLarge).isPresent(),
-          assumptions ->
-              manifests.isEmpty()
-                  ? check(advisor, scenario.orElseThrow(), assumptions, auditor)
-                  : new OfManifests().check(scenario, assumptions, auditor));
-    }
+    Advisor<?, ?> advisor =
+        scenario.isPresent()
+            ? Advisors.of(scenario.get().orchestrator())
+            : new OfManifests().advisor;
+    AssumptionFile lines = lines(advisor, scenario);
+    var auditor =
+        new Auditor(
+            new Auditor.Request(
+                only.stream().map(text -> new FindingPattern(text, advisor.rules())).toList(),
+                lines.waivers(),
+                all),
+            threads());
+    texts = ManifestInput.read(manifests, recursive, context, this::protect);
+    return decide(
+        lines,
+        scenario.filter(AdviceCommand::isLarge).isPresent(),
+        assumptions ->
+            manifests.isEmpty()
+                ? check(advisor, scenario.orElseThrow(), assumptions, auditor)
+                : new OfManifests().check(scenario, assumptions, auditor));
   }
 
   @Override

@@ -125,7 +125,7 @@ final class LocalWorkspace implements Workspace {
   }
 
   @Override
-  public Optional<String> read(String path) {
+  public synchronized Optional<String> read(String path) {
     return texts.computeIfAbsent(path, this::load);
   }
 

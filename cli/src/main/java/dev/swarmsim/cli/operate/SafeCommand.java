@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -74,16 +73,14 @@ public final class SafeCommand extends AssumingCommand {
 
   private <R extends SteppedRun<R>, N> Advice ask(
       Advisor<R, N> advisor, ScenarioSpec cluster, UserAssumptions assumptions) {
-    try (ExecutorService threads = threads()) {
-      return NodeSafety.of(
-          advisor.upkeep(),
-          open(advisor, cluster, assumptions, swarm),
-          node,
-          operations,
-          downNanos,
-          runs.count(),
-          threads);
-    }
+    return NodeSafety.of(
+        advisor.upkeep(),
+        open(advisor, cluster, assumptions, swarm),
+        node,
+        operations,
+        downNanos,
+        runs.count(),
+        threads());
   }
 
   @Override

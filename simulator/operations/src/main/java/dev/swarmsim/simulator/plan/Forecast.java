@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -68,22 +69,22 @@ public final class Forecast {
   public static <R extends SteppedRun<R>> Forecast of(
       R opened, Function<R, Plan> planner, OptionalInt count) {
     Plan first = planner.apply(opened);
+    List<String> images =
+        first.changes().stream()
+            .filter(change -> change.operation() == ObjectChange.Operation.CHANGE)
+            .flatMap(change -> change.untried().stream())
+            .toList();
+    List<CompletableFuture<Plan>> withoutImages =
+        images.isEmpty()
+            ? List.of()
+            : List.of(opened.beside(() -> planner.apply(opened.freshWithout(images))));
     Runs<Plan> runs =
         Runs.after(
             first,
             opened,
             first.isInert() ? 1 : count.orElseGet(() -> Runs.usualCount(opened.state(), 1)),
             planner);
-    List<String> images =
-        first.changes().stream()
-            .filter(change -> change.operation() == ObjectChange.Operation.CHANGE)
-            .flatMap(change -> change.untried().stream())
-            .toList();
-    return new Forecast(
-        runs,
-        images.isEmpty()
-            ? Optional.empty()
-            : Optional.of(planner.apply(opened.freshWithout(images))));
+    return new Forecast(runs, Runs.join(withoutImages).stream().findFirst());
   }
 
   Runs<Plan> runs() {

@@ -41,7 +41,8 @@ public record Runs<T>(List<T> results, int total) {
   }
 
   /**
-   * Asks a question of a rehearsal, and then of shuffled copies of it as it was opened.
+   * Asks a question of a rehearsal, and then of shuffled copies of it as it was opened. Those may
+   * run concurrently; the results keep their order.
    *
    * @param count the number of runs
    */
@@ -55,11 +56,12 @@ public record Runs<T>(List<T> results, int total) {
    */
   public static <R extends SteppedRun<R>, T> Runs<T> after(
       T first, R opened, int count, Function<R, T> question) {
-    var results = new ArrayList<>(List.of(first));
+    var started = new ArrayList<>(List.of(CompletableFuture.completedFuture(first)));
     for (int run = 1; run < count; run++) {
-      results.add(question.apply(opened.fresh().shuffle(run)));
+      int number = run;
+      started.add(opened.beside(() -> question.apply(opened.fresh().shuffle(number))));
     }
-    return of(results);
+    return of(join(started));
   }
 
   /** Waits for runs on other threads. If one fails, it cancels those that have not begun. */
@@ -68,6 +70,9 @@ public record Runs<T>(List<T> results, int total) {
       return started.stream().map(CompletableFuture::join).toList();
     } catch (CompletionException failed) {
       started.forEach(run -> run.cancel(false));
+      if (failed.getCause() instanceof Error fatal) {
+        throw fatal;
+      }
       throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
     }
   }

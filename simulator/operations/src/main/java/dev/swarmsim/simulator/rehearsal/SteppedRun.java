@@ -33,10 +33,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -78,6 +80,7 @@ public abstract class SteppedRun<R extends SteppedRun<R>> {
   private long nowNanos;
   private boolean timedOut;
   private int number;
+  private Executor executor = Runnable::run;
 
   /**
    * Boots a scenario's cluster. Its random faults, clients and expectations are ignored.
@@ -147,7 +150,19 @@ public abstract class SteppedRun<R extends SteppedRun<R>> {
   /** Opens another run of the same cluster, without the steps added to this one. */
   public final R fresh() {
     CompletableFuture<R> opening = spare.getAndSet(null);
-    return opening == null ? reopen(base) : Runs.join(List.of(opening)).getFirst();
+    R run = opening == null ? reopen(base) : Runs.join(List.of(opening)).getFirst();
+    return run.repeatedOn(executor);
+  }
+
+  /** Sets the threads for further runs of this cluster. By default the caller performs them. */
+  public final R repeatedOn(Executor threads) {
+    executor = threads;
+    return self();
+  }
+
+  /** Starts work that opens a run of its own, and shares no mutable state with other such work. */
+  public final <T> CompletableFuture<T> beside(Supplier<T> work) {
+    return CompletableFuture.supplyAsync(work, executor);
   }
 
   /**

@@ -20,7 +20,7 @@ public interface LossStudy<N> {
   /** Computes the outcomes of a failure without a run: the worst, and last the best. */
   List<LossOutcome> outcomes(Loss<N> loss);
 
-  /** Plays a failure on a fresh copy. */
+  /** Plays a failure on a fresh copy. Several threads may call it concurrently. */
   LossRun run(Loss<N> loss);
 
   /** Names the settings that confine a service to the lost nodes, if its shortage does not. */

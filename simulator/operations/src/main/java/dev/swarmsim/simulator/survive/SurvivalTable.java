@@ -2,13 +2,16 @@ package dev.swarmsim.simulator.survive;
 
 import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.rehearsal.NodeInventory;
+import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
@@ -69,11 +72,18 @@ public record SurvivalTable<N>(LossStudy<N> study, List<Case<N>> cases) {
               Optional.empty()));
     }
     cases.sort(WORST_FIRST);
-    for (int index :
-        toVerify(cases, Math.min(runs, cases.size()), study.opened().scenario().seed())) {
+    List<Integer> chosen =
+        List.copyOf(
+            toVerify(cases, Math.min(runs, cases.size()), study.opened().scenario().seed()));
+    var started = new ArrayList<CompletableFuture<LossRun>>();
+    for (int index : chosen) {
+      Loss<N> loss = cases.get(index).loss();
+      started.add(study.opened().beside(() -> study.run(loss)));
+    }
+    Iterator<LossRun> results = Runs.join(started).iterator();
+    for (int index : chosen) {
       Case<N> computed = cases.get(index);
-      cases.set(
-          index, computed.with(study.run(computed.loss()).under(assumptions, computed.loss())));
+      cases.set(index, computed.with(results.next().under(assumptions, computed.loss())));
     }
     cases.sort(WORST_FIRST);
     return new SurvivalTable<>(study, List.copyOf(cases));

@@ -405,12 +405,15 @@ public final class KubeLosses implements LossStudy<Tree> {
     ScenarioSpec scenario = run.scenario();
     List<Harm> harms =
         new KubeObservations(run, watch).withoutZones(zones(loss.parts())).finalHarms();
-    return new LossRun(
-        outcome(harms, after.objects(), names(loss), doubts),
-        outcomes(loss).getFirst(),
-        List.of(),
-        List.of(Pictures.chart(watch.impacts()), before.picture(after)),
-        scenario);
+    // All runs share the model, which is not thread-safe.
+    synchronized (this) {
+      return new LossRun(
+          outcome(harms, after.objects(), names(loss), doubts),
+          outcomes(loss).getFirst(),
+          List.of(),
+          List.of(Pictures.chart(watch.impacts()), before.picture(after)),
+          scenario);
+    }
   }
 
   private LossOutcome outcome(

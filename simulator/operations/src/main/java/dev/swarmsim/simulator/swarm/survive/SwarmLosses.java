@@ -62,18 +62,21 @@ public final class SwarmLosses implements LossStudy<Node> {
     Map<String, Long> down = watch.markedDown();
     var detectedNanos = new TreeMap<String, Long>();
     lost.forEach(id -> detectedNanos.put(id, down.getOrDefault(id, 0L)));
-    return new LossRun(
-        model.outcomeOf(
-            harms,
-            after.store().all(ObjectKind.NODE).stream().filter(after::isUp).map(after::usage)),
-        new LossModel(before).outcome(detectedNanos),
-        down.keySet().stream()
-            .filter(id -> !lost.contains(id))
-            .map(before::name)
-            .sorted(NaturalOrder.INSTANCE)
-            .toList(),
-        List.of(Pictures.chart(watch.impacts()), SwarmState.picture(before, after)),
-        rehearsal.scenario());
+    // All runs share the model, which is not thread-safe.
+    synchronized (this) {
+      return new LossRun(
+          model.outcomeOf(
+              harms,
+              after.store().all(ObjectKind.NODE).stream().filter(after::isUp).map(after::usage)),
+          new LossModel(before).outcome(detectedNanos),
+          down.keySet().stream()
+              .filter(id -> !lost.contains(id))
+              .map(before::name)
+              .sorted(NaturalOrder.INSTANCE)
+              .toList(),
+          List.of(Pictures.chart(watch.impacts()), SwarmState.picture(before, after)),
+          rehearsal.scenario());
+    }
   }
 
   @Override

@@ -22,6 +22,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -334,5 +338,27 @@ class ForecastTest {
 
     assertEquals(third.traceHash(), repeated.traceHash());
     assertNotEquals(third.traceHash(), updated.apply(2).traceHash());
+  }
+
+  @Test
+  void runsOnSeveralThreadsGiveTheSamePlan() {
+    String cluster = "managers: 1, workers: 3";
+    String stack = "services: {web: {image: nginx, deploy: {replicas: 4}}}";
+    String update = "service update --image nginx:2 s_web";
+    Advice inTurn = plan(deployed(cluster, stack), update);
+    var started = new AtomicInteger();
+
+    try (ExecutorService threads = Executors.newFixedThreadPool(4)) {
+      Executor counting =
+          run -> {
+            started.incrementAndGet();
+            threads.execute(run);
+          };
+      Advice together = plan(deployed(cluster, stack).repeatedOn(counting), update);
+
+      assertEquals(inTurn.blocks(), together.blocks());
+      assertEquals(inTurn.data(), together.data());
+      assertEquals(10, started.get(), "nine repetitions, and the run without the new image");
+    }
   }
 }
