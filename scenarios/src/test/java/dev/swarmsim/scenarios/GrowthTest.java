@@ -3,20 +3,56 @@ package dev.swarmsim.scenarios;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
+import dev.swarmsim.cli.Swarmsim;
+import dev.swarmsim.cli.command.CliContext;
+import dev.swarmsim.cli.command.WorldSimulator;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Reader;
+import java.io.StringWriter;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Large worlds. Cost is measured in allocated bytes, which do not depend on the machine's speed.
+ * Large worlds and long runs. Cost is measured in allocated bytes, which do not depend on the
+ * machine's speed.
  */
 @Tag("slow")
 class GrowthTest {
+
+  @SuppressWarnings("InlineFormatString") // It stands beside its steps.
+  private static final String QUIET =
+      """
+      scenario: 1
+      name: quiet
+      cluster: {orchestrator: %s, managers: 3, workers: 3}
+      ends: %dm
+      expect:
+        always: [{from: 1m, that: writable and running(web) == replicas(web) and answers(30080) == 6}]
+      steps:
+      """;
+
+  private static final String SWARM_SITE =
+      "- {at: 10s, docker: service create --name web --replicas 6 -p 30080:80 nginx}";
+
+  private static final String KUBERNETES_SITE =
+      """
+      - {at: 10s, kubectl: create deployment web --image nginx --replicas 6}
+      - {at: 10s, kubectl: create service nodeport web --tcp 80:80 --node-port 30080}
+      """;
+
   /** The hashes also cover work that takes many transactions, which no shipped scenario has. */
   @ParameterizedTest
   @CsvSource({
@@ -65,5 +101,54 @@ network: {wire: direct}
     WorldStage stage = WorldStage.open(scenario, 1);
 
     assertEquals(3003, stage.objects("m1").orElseThrow().all(ObjectKind.NODE).size());
+  }
+
+  /**
+   * The limits are a quarter above what the commands allocate without an optimising compiler, which
+   * can only lower that. An observer that works at each heartbeat exceeds them.
+   */
+  @ParameterizedTest
+  @CsvSource({
+    "kubernetes, run, 450",
+    "kubernetes, report, 910",
+    "swarm, run, 44",
+    "swarm, report, 101"
+  })
+  void quietHourWithConditionsAllocatesLittle(
+      String orchestrator, String command, int maxMiB, @TempDir Path directory) throws IOException {
+    // The first run loads the classes. The next has all the work except for the hour.
+    allocatedBytes(orchestrator, command, 2, directory);
+    long startBytes = allocatedBytes(orchestrator, command, 2, directory);
+    long hourMiB = (allocatedBytes(orchestrator, command, 62, directory) - startBytes) >> 20;
+
+    assertTrue(hourMiB > 0 && hourMiB <= maxMiB, hourMiB + " MiB");
+  }
+
+  /** Runs a command as the launcher does, and so with its own observers. */
+  private static long allocatedBytes(
+      String orchestrator, String command, int minutes, Path directory) throws IOException {
+    String steps = orchestrator.equals("swarm") ? SWARM_SITE : KUBERNETES_SITE;
+    Path file =
+        Files.writeString(
+            directory.resolve("quiet.yaml"), QUIET.formatted(orchestrator, minutes) + steps);
+    var context =
+        new CliContext(
+            new TreeMap<>(), false, false, false, Reader.nullReader(), () -> false, "swarmsim");
+    var text = new StringWriter();
+    var output = new PrintWriter(text);
+    var thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+
+    long before = thread.getCurrentThreadAllocatedBytes();
+    int exitCode =
+        new Swarmsim(new WorldSimulator(), context)
+            .execute(
+                output,
+                output,
+                command,
+                file.toString(),
+                "-o",
+                directory.resolve(command.equals("run") ? "log.txt" : "page.html").toString());
+    assertEquals(0, exitCode, text::toString);
+    return thread.getCurrentThreadAllocatedBytes() - before;
   }
 }

@@ -120,11 +120,14 @@ public record ApiRequest(
   /** Returns an option that is a number; 0 if it is missing. */
   public long numberOption(String option) {
     String text = option(option);
-    if (!text.matches("[0-9]{0,18}")) {
+    if (text.isEmpty()) {
+      return 0;
+    }
+    if (!text.matches("[0-9]{1,18}")) {
       throw ApiError.badRequest(
           "%s: Invalid value: \"%s\": must be a number of 0 or more".formatted(option, text));
     }
-    return text.isEmpty() ? 0 : Long.parseLong(text);
+    return Long.parseLong(text);
   }
 
   /** Returns the key of the object that is named. */

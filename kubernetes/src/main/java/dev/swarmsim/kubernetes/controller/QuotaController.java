@@ -47,7 +47,8 @@ final class QuotaController implements Controller {
   public void changed(CacheChange change, Consumer<String> enqueue) {
     if (change.kind() == ApiKind.DEFINITION) {
       change.objects().all(ApiKind.QUOTA).forEach(quota -> enqueue.accept(quota.key()));
-    } else if (!change.object().namespace().isEmpty()
+    } else if (!change.objects().unsorted(ApiKind.QUOTA).isEmpty()
+        && !change.object().namespace().isEmpty()
         && change.affects(
             "status.phase",
             "spec.hard",

@@ -12,9 +12,20 @@ public final class DatabaseFile {
 
   private static final int PAGE_BYTES = 4096;
 
+  private final Runnable onFullOrFree;
   private long quotaBytes = DEFAULT_QUOTA_BYTES;
   private long sizeBytes;
   private long index;
+
+  /** Creates an empty file. The callback follows each change of {@link #isFull}. */
+  public DatabaseFile(Runnable onFullOrFree) {
+    this.onFullOrFree = onFullOrFree;
+  }
+
+  /** Returns whether it has reached its quota. */
+  public boolean isFull() {
+    return sizeBytes >= quotaBytes;
+  }
 
   public long sizeBytes() {
     return sizeBytes;
@@ -25,7 +36,7 @@ public final class DatabaseFile {
   }
 
   public void setQuotaBytes(long bytes) {
-    quotaBytes = bytes;
+    resize(sizeBytes, bytes);
   }
 
   public boolean hasRoomFor(StoreTransaction transaction) {
@@ -42,21 +53,30 @@ public final class DatabaseFile {
   public void write(long entryIndex, RevisionStore store) {
     if (!contains(entryIndex)) {
       index = entryIndex;
-      sizeBytes = Math.max(sizeBytes, inPages(store));
+      resize(Math.max(sizeBytes, inPages(store)), quotaBytes);
     }
   }
 
   /** Forgets its size and its entries, because the member has another data directory. */
   public void clear() {
-    sizeBytes = 0;
+    resize(0, quotaBytes);
     index = 0;
   }
 
   public void defragment(RevisionStore store) {
-    sizeBytes = inPages(store);
+    resize(inPages(store), quotaBytes);
   }
 
   private static long inPages(RevisionStore store) {
     return Math.ceilDiv(store.usedBytes(), PAGE_BYTES) * PAGE_BYTES;
+  }
+
+  private void resize(long newSizeBytes, long newQuotaBytes) {
+    boolean wasFull = isFull();
+    sizeBytes = newSizeBytes;
+    quotaBytes = newQuotaBytes;
+    if (isFull() != wasFull) {
+      onFullOrFree.run();
+    }
   }
 }

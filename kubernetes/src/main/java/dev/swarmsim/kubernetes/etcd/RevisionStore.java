@@ -2,11 +2,11 @@ package dev.swarmsim.kubernetes.etcd;
 
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.object.TreeSizes;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * A map in which every change has a revision, with the changes since the last compaction.
@@ -125,11 +125,13 @@ public final class RevisionStore {
    * future.
    */
   public Optional<List<StoreChange>> since(long after) {
-    return after < compacted() || after > revision
-        ? Optional.empty()
-        : Optional.of(
-            IntStream.range((int) (after - compacted()), history.size())
-                .mapToObj(history::get)
-                .toList());
+    if (after < compacted() || after > revision) {
+      return Optional.empty();
+    }
+    var changes = new ArrayList<StoreChange>((int) (revision - after));
+    for (int i = (int) (after - compacted()); i < history.size(); i++) {
+      changes.add(history.get(i));
+    }
+    return Optional.of(changes);
   }
 }

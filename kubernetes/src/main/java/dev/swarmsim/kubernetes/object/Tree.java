@@ -135,6 +135,14 @@ public final class Tree {
     return Collections.unmodifiableList(Arrays.asList(keys));
   }
 
+  String keyAt(int index) {
+    return keys[index];
+  }
+
+  Object valueAt(int index) {
+    return values[index];
+  }
+
   /** Returns the value of one key; null if there is none. */
   public Object get(String key) {
     int index = Arrays.binarySearch(keys, key);

@@ -62,8 +62,14 @@ public final class TreeSizes {
       return of(value);
     }
     long bytes = OVERHEAD_BYTES;
-    for (String key : tree.keys()) {
-      bytes += OVERHEAD_BYTES + key.length() + notSharedWith(tree.get(key), version.get(key));
+    for (int i = 0; i < tree.size(); i++) {
+      String key = tree.keyAt(i);
+      // Two versions mostly have the same keys, which saves the search.
+      Object own =
+          i < version.size() && version.keyAt(i).equals(key)
+              ? version.valueAt(i)
+              : version.get(key);
+      bytes += OVERHEAD_BYTES + key.length() + notSharedWith(tree.valueAt(i), own);
     }
     return bytes;
   }

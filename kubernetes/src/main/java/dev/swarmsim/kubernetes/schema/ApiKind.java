@@ -2,6 +2,7 @@ package dev.swarmsim.kubernetes.schema;
 
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Tree;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,8 +99,13 @@ public enum ApiKind {
   /** Never iterated. */
   private static final Map<String, ApiKind> BY_KIND = new LinkedHashMap<>();
 
+  private static final Map<String, ApiKind> BY_PLURAL = new HashMap<>();
+
   static {
     BUILT_IN.forEach(kind -> BY_KIND.put(kind.kind(), kind));
+    for (ApiKind kind : values()) {
+      BY_PLURAL.put(kind.plural(), kind);
+    }
   }
 
   @SuppressWarnings("ImmutableEnumChecker") // The record has only strings and unmodifiable lists.
@@ -199,5 +205,10 @@ public enum ApiKind {
   public static Optional<ApiKind> of(Tree object) {
     return Optional.ofNullable(BY_KIND.get(object.value("kind")))
         .filter(one -> one.resource.apiVersion().equals(object.value("apiVersion")));
+  }
+
+  /** Returns the kind with this plural, which is the first part of its keys in etcd. */
+  public static Optional<ApiKind> withPlural(String plural) {
+    return Optional.ofNullable(BY_PLURAL.get(plural));
   }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class StoreQuotaTest {
   private static final Tree LARGE = Tree.of("data", List.of("x".repeat(10_000)));
 
-  private final DatabaseFile file = new DatabaseFile();
+  private final DatabaseFile file = new DatabaseFile(() -> {});
   private RevisionStore store = new RevisionStore();
   private long index;
 

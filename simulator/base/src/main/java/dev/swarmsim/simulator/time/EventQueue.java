@@ -35,6 +35,13 @@ public final class EventQueue {
   private long inserted;
   private long executed;
 
+  private final ChangeCounter changes = new ChangeCounter(this);
+
+  /** Returns the changes of the world that these events make. */
+  public ChangeCounter changes() {
+    return changes;
+  }
+
   /** Returns the current virtual time. */
   public long nowNanos() {
     return nowNanos;

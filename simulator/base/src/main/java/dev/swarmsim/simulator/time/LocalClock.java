@@ -53,6 +53,16 @@ public final class LocalClock {
     return nowNanos() + jumpedNanos;
   }
 
+  /** Returns whether the wall clock has reached a time; see {@link ChangeCounter#hasCome}. */
+  public boolean hasWallTimeCome(long wallNanos) {
+    return hasCome(wallNanos - jumpedNanos);
+  }
+
+  /** Returns whether the monotonic clock has reached a time; see {@link ChangeCounter#hasCome}. */
+  public boolean hasCome(long localNanos) {
+    return nowNanos() >= localNanos || queue.changes().hasCome(virtualAt(localNanos));
+  }
+
   /** Returns wall-clock time minus virtual time, in nanoseconds. */
   public long offsetNanos() {
     return wallNanos() - queue.nowNanos();
@@ -81,11 +91,13 @@ public final class LocalClock {
     }
     rebase();
     ppm = millionths;
+    queue.changes().report(WorldPart.MACHINES);
   }
 
   /** Steps the wall clock forward, or back for a negative value. */
   public void jump(long byNanos) {
     jumpedNanos += byNanos;
+    queue.changes().report(WorldPart.MACHINES);
   }
 
   /** Returns the earliest virtual time at which the monotonic clock shows at least this time. */

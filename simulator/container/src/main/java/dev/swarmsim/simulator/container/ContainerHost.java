@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.engine.VolumeInfo;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.scenario.CpuPlatform;
 import dev.swarmsim.simulator.scenario.NodePlan;
+import dev.swarmsim.simulator.time.ChangeCounter;
 import dev.swarmsim.simulator.time.EventQueue;
 import java.util.List;
 import java.util.Map;
@@ -109,5 +110,10 @@ public interface ContainerHost {
   /** Returns what the machines of the world share about registries. */
   default RegistryDirectory registries() {
     return new RegistryDirectory();
+  }
+
+  /** Returns the changes of its world. By default nothing observes them. */
+  default ChangeCounter changes() {
+    return new EventQueue().changes();
   }
 }

@@ -16,6 +16,7 @@ import dev.swarmsim.simulator.engine.LogLine;
 import dev.swarmsim.simulator.engine.PodLabels;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.scenario.Behaviour;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -48,7 +49,7 @@ public final class ContainerLifecycle {
   private final OneShotTimer timer;
 
   private final ContainerStartup startup;
-  private final ContainerStatus status = new ContainerStatus();
+  private final ContainerStatus status;
   private final Processes processes;
   private final ContainerHealth health;
   private final ContainerExit exit;
@@ -78,6 +79,7 @@ public final class ContainerLifecycle {
       Behaviour given,
       String... streamNames) {
     this.host = host;
+    this.status = new ContainerStatus(host.changes());
     this.task = standalone.isPresent() ? task : Templates.filled(task, host.plan());
     this.foreign =
         !host.plan()
@@ -478,6 +480,7 @@ public final class ContainerLifecycle {
   /** Cancels the pending transition and health probes. */
   public void cancel() {
     exit.cancel();
+    host.changes().report(WorldPart.CONTAINERS);
   }
 
   /** Returns the lines of {@link #logEntries}. */

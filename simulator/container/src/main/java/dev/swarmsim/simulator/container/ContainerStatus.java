@@ -1,14 +1,21 @@
 package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.time.ChangeCounter;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** The current state of one container, shared by the parts of its {@link ContainerLifecycle}. */
 final class ContainerStatus {
+  private final ChangeCounter changes;
   private Optional<Container> container = Optional.empty();
   private boolean starting;
   private Runnable changed = () -> {};
+
+  ContainerStatus(ChangeCounter changes) {
+    this.changes = changes;
+  }
 
   /** Returns the container; empty until it is created. */
   Optional<Container> container() {
@@ -22,6 +29,7 @@ final class ContainerStatus {
 
   void created(Container now) {
     container = Optional.of(now);
+    changes.report(WorldPart.CONTAINERS);
   }
 
   boolean runs() {
@@ -34,6 +42,7 @@ final class ContainerStatus {
 
   void edit(UnaryOperator<Container> change) {
     container = container.map(change);
+    changes.report(WorldPart.CONTAINERS);
     changed.run();
   }
 

@@ -17,6 +17,7 @@ import dev.swarmsim.simulator.engine.ExecReader;
 import dev.swarmsim.simulator.engine.ImageDefaults;
 import dev.swarmsim.simulator.engine.PodLabels;
 import dev.swarmsim.simulator.scenario.Behaviour;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -212,6 +213,7 @@ final class Processes {
   /** Sends SIGTERM to the main process. */
   void sendSigterm() {
     sigtermNanos = ageNanos();
+    host.changes().report(WorldPart.CONTAINERS);
     stepped.ifPresent(SteppedProcess::reevaluate);
   }
 
@@ -254,9 +256,15 @@ final class Processes {
   }
 
   boolean runsServer() {
-    return stepped
-        .map(SteppedProcess::unknown)
-        .orElseGet(() -> evaluate().map(Shell::unknown).orElse(true));
+    if (stepped.isPresent()) {
+      return stepped.get().unknown();
+    }
+    Optional<Shell> shell = evaluate();
+    if (shell.isPresent() && shell.get().wakesNanos() != Long.MAX_VALUE) {
+      // No event marks the end of its sleep.
+      host.changes().expireAt(host.nowNanos() + shell.get().wakesNanos() - ageNanos());
+    }
+    return shell.map(Shell::unknown).orElse(true);
   }
 
   /** Returns the command lines of the main process and of the child that it waits for. */
@@ -301,6 +309,7 @@ final class Processes {
 
   private void deliver(FileChange change, List<ExecProcess> readers) {
     foreignChanges.add(stepped.isPresent() ? stepped.get().deliver(change) : change);
+    host.changes().report(WorldPart.CONTAINERS);
     readers.forEach(process -> process.fileChanged(change));
   }
 
@@ -361,6 +370,7 @@ final class Processes {
     boolean over = !sent.isEmpty() && sent.getLast() instanceof StandardInput.End;
     if (!over) {
       sent.addAll(pieces);
+      host.changes().report(WorldPart.CONTAINERS);
       stepped.ifPresent(SteppedProcess::reevaluate);
       List.copyOf(attached).forEach(Attachment::step);
       onInputChanged.run();

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.container;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.MountTable;
 import dev.swarmsim.simulator.container.shell.Shell;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -48,6 +49,7 @@ final class SteppedProcess {
       main = processes.evaluateFromStart();
     }
     stepping = false;
+    host.changes().report(WorldPart.CONTAINERS);
     timer.cancel();
     main.ifPresent(this::stepped);
   }

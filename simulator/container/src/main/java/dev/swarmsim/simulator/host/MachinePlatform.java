@@ -15,6 +15,7 @@ import dev.swarmsim.simulator.engine.VolumeInfo;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.scenario.CpuPlatform;
 import dev.swarmsim.simulator.scenario.NodePlan;
+import dev.swarmsim.simulator.time.ChangeCounter;
 import dev.swarmsim.simulator.time.EventQueue;
 import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.List;
@@ -238,6 +239,11 @@ public final class MachinePlatform implements ContainerPlatform {
     @Override
     public Optional<VolumeInfo> volume(String name) {
       return volumes.of(name);
+    }
+
+    @Override
+    public ChangeCounter changes() {
+      return queue.changes();
     }
 
     @Override

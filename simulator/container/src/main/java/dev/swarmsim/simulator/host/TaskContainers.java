@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.container.ContainerHost;
 import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.EngineException;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -176,6 +177,7 @@ public final class TaskContainers {
     ContainerLifecycle lifecycle = byTask.remove(taskId);
     if (lifecycle != null) {
       lifecycle.container().map(Container::id).ifPresent(byContainerId::remove);
+      host.changes().report(WorldPart.CONTAINERS);
       lifecycle.end(ContainerLifecycle.KILLED, false);
     }
   }

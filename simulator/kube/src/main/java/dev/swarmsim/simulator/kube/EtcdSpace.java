@@ -34,9 +34,7 @@ public record EtcdSpace(KubeSoftware cluster) {
 
   /** Returns whether the alarm is raised, or the next write raises it on whichever member. */
   boolean rejectsWrites() {
-    return isAlarmed()
-        || cluster.liveMembers().stream()
-            .allMatch(name -> file(name).sizeBytes() >= file(name).quotaBytes());
+    return isAlarmed() || cluster.liveMembers().stream().allMatch(name -> file(name).isFull());
   }
 
   public DatabaseFile file(String controlPlane) {

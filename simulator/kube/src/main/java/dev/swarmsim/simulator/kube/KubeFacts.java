@@ -8,13 +8,13 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.scheduler.model.NodeSpec.Role;
+import dev.swarmsim.simulator.cluster.KeptFacts;
 import dev.swarmsim.simulator.container.Route;
 import dev.swarmsim.simulator.kube.etcd.EtcdGroups;
 import dev.swarmsim.simulator.kube.etcd.EtcdMember;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.scenario.ClusterFacts;
-import dev.swarmsim.simulator.scenario.expression.Facts;
 import dev.swarmsim.simulator.scenario.expression.WorkloadName;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,17 @@ import java.util.stream.Stream;
  * What a scenario's conditions and targets mean in Kubernetes. The leader is etcd's, and a service
  * is a workload.
  */
-record KubeFacts(KubeSoftware cluster, Infrastructure infrastructure) implements Facts {
+final class KubeFacts extends KeptFacts {
+
+  private final KubeSoftware cluster;
+  private final Infrastructure infrastructure;
+
+  KubeFacts(KubeSoftware cluster, Infrastructure infrastructure) {
+    super(infrastructure.changes());
+    this.cluster = cluster;
+    this.infrastructure = infrastructure;
+  }
+
   /** Returns the targets, with the leader of one program. */
   ClusterFacts targets(String program) {
     return new ClusterFacts() {

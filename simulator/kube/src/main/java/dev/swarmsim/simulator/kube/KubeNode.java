@@ -24,6 +24,7 @@ import dev.swarmsim.simulator.machine.NodeSoftware;
 import dev.swarmsim.simulator.machine.NodeSoftware.Start;
 import dev.swarmsim.simulator.machine.SimProcess;
 import dev.swarmsim.simulator.scenario.NodePlan;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -128,6 +129,7 @@ public final class KubeNode implements NodeSoftware {
   void role(Role next) {
     role = next;
     replaced = false;
+    infrastructure.changes().report(WorldPart.MACHINES);
   }
 
   /** Returns whether it stands for a provider's control plane, which is no node. */
@@ -288,6 +290,7 @@ public final class KubeNode implements NodeSoftware {
                       role == Role.CONTROL_PLANE,
                       this::engine));
     }
+    infrastructure.changes().report(WorldPart.MACHINES);
   }
 
   /** Returns the API servers behind the cluster's load balancer. Each node begins with another. */
@@ -326,6 +329,7 @@ public final class KubeNode implements NodeSoftware {
       case API_SERVER -> {
         Optional<ApiServerProcess> ended = apiServer;
         apiServer = Optional.empty();
+        infrastructure.changes().report(WorldPart.MACHINES);
         ended.ifPresent(ApiServerProcess::exited);
       }
       case KUBELET -> kubelet = Optional.empty();

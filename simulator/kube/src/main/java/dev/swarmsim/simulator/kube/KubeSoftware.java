@@ -11,7 +11,9 @@ import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.cluster.reason.Writability;
 import dev.swarmsim.simulator.host.TaskBehaviours;
 import dev.swarmsim.simulator.kube.check.KubeRule;
+import dev.swarmsim.simulator.kube.etcd.EtcdGroup;
 import dev.swarmsim.simulator.kube.etcd.EtcdGroups;
+import dev.swarmsim.simulator.kube.etcd.EtcdMember;
 import dev.swarmsim.simulator.kube.etcd.EtcdPod;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kube.node.MemoryLoads;
@@ -47,6 +49,7 @@ import dev.swarmsim.simulator.scenario.Settings;
 import dev.swarmsim.simulator.scenario.SiteFault;
 import dev.swarmsim.simulator.scenario.StoreFault;
 import dev.swarmsim.simulator.scenario.expression.Facts;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -57,6 +60,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -79,6 +83,8 @@ public final class KubeSoftware implements MachineSoftware {
   private final PodNetwork network;
   private final KubeQuietTime quietTime;
   private final PlaneNetworkFaults networkFaults;
+  private final KubeFacts facts;
+  private final Supplier<Optional<FactReason>> writeObstacle;
   private final Map<String, KubeNode> nodes = new LinkedHashMap<>();
   private List<String> controlPlanes;
 
@@ -105,6 +111,8 @@ public final class KubeSoftware implements MachineSoftware {
   /** Creates the software for machines whose messages travel as objects. */
   public KubeSoftware(Infrastructure infrastructure, Setup setup) {
     this.infrastructure = infrastructure;
+    this.facts = new KubeFacts(this, infrastructure);
+    this.writeObstacle = Writability.watch(new KubeWritePath(this));
     this.checks = setup.checks();
     this.imported = setup.imported();
     this.network = new PodNetwork(infrastructure);
@@ -207,6 +215,7 @@ public final class KubeSoftware implements MachineSoftware {
   private void findRoles() {
     controlPlanes = withRole(KubeNode.Role.CONTROL_PLANE);
     etcdMachines = nodes.keySet().stream().filter(name -> node(name).hasEtcd()).toList();
+    infrastructure.changes().report(WorldPart.MACHINES);
   }
 
   /** Returns the machines that have a role, in the order of the plan. */
@@ -216,7 +225,11 @@ public final class KubeSoftware implements MachineSoftware {
 
   /** Returns the transaction in a recent entry of etcd's log; empty for an old one. */
   public Optional<StoreTransaction> transaction(String node, ByteString command) {
-    return etcd.find(node).flatMap(EtcdPod::group).flatMap(group -> group.recent(command));
+    Optional<EtcdPod> pod = etcd.find(node);
+    // A member is not registered during its first step, so its data directory names the group then.
+    Optional<EtcdGroup> group =
+        pod.flatMap(EtcdPod::started).map(EtcdMember::group).or(() -> pod.flatMap(EtcdPod::group));
+    return group.flatMap(found -> found.recent(command));
   }
 
   public Infrastructure infrastructure() {
@@ -385,7 +398,7 @@ public final class KubeSoftware implements MachineSoftware {
 
   /** Returns what stops a client's write; empty if nothing does. */
   public Optional<FactReason> writeObstacle() {
-    return Writability.obstacle(new KubeWritePath(this));
+    return writeObstacle.get();
   }
 
   /** Returns whether etcd commits the writes that reach it. */
@@ -395,17 +408,17 @@ public final class KubeSoftware implements MachineSoftware {
 
   /** Returns what conditions read. */
   public Facts facts() {
-    return new KubeFacts(this, infrastructure);
+    return facts;
   }
 
   @Override
   public ClusterFacts targets() {
-    return new KubeFacts(this, infrastructure).targets(KubeNode.ETCD);
+    return facts.targets(KubeNode.ETCD);
   }
 
   @Override
   public ClusterFacts targetsOf(String program) {
-    return new KubeFacts(this, infrastructure).targets(program);
+    return facts.targets(program);
   }
 
   /** Returns the names of the checks that report. */

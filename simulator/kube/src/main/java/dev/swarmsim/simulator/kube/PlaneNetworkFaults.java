@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.net.PacketFilters;
 import dev.swarmsim.simulator.net.PacketRule;
 import dev.swarmsim.simulator.net.SimAddress;
 import dev.swarmsim.simulator.scenario.SiteFault;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -84,6 +85,7 @@ final class PlaneNetworkFaults implements ConnectionFilter {
     } else {
       moved.add(name);
     }
+    infrastructure.changes().report(WorldPart.MACHINES);
     var effect = new FaultEffect.Readdressed(name, ip);
     injection.add(effect);
     injection.log(effect.describe());

@@ -27,8 +27,14 @@ public final class DiskFaultState {
   private long failed;
   private long waited;
   private String misdirected = "";
+  private Runnable changed = () -> {};
 
   DiskFaultState() {}
+
+  /** Sets the callback that follows the start and the end of each fault that hinders writes. */
+  public void onChange(Runnable callback) {
+    changed = callback;
+  }
 
   /** Sets the slowdown factor of the whole machine; 1 is normal. */
   void machineSlowness(double factor) {
@@ -36,12 +42,14 @@ public final class DiskFaultState {
       throw new IllegalArgumentException("the slowdown factor must be 0 or more, not " + factor);
     }
     machineSlowness = factor;
+    changed.run();
     notifyIfRecovered();
   }
 
   /** Sets the slowdown factor of the disk alone; 1 is normal. */
   public void slowness(double factor) {
     ownSlowness = factor;
+    changed.run();
     notifyIfRecovered();
   }
 
@@ -95,16 +103,19 @@ public final class DiskFaultState {
   /** Makes the next {@code times} writes fail without writing anything. */
   public void failWrites(int times) {
     failingWrites = times;
+    changed.run();
   }
 
   /** Makes the next {@code times} syncs fail. */
   public void failSyncs(int times) {
     failingSyncs = times;
+    changed.run();
   }
 
   /** Makes the next {@code times} writes or syncs fail. */
   public void failCalls(int times) {
     failingCalls = times;
+    changed.run();
   }
 
   /** Cancels pending write and sync failures. */
@@ -112,16 +123,19 @@ public final class DiskFaultState {
     failingWrites = 0;
     failingSyncs = 0;
     failingCalls = 0;
+    changed.run();
   }
 
   /** Limits the total size of all files. */
   public void capacity(long bytes) {
     capacityBytes = bytes;
+    changed.run();
   }
 
   /** Removes the capacity limit. */
   public void removeCapacityLimit() {
     capacityBytes = UNLIMITED;
+    changed.run();
   }
 
   /** Misdirects the next write to a random offset in its file. */
@@ -132,11 +146,13 @@ public final class DiskFaultState {
   /** Stalls the disk: no sync completes until {@link #release}. */
   public void stall() {
     stalled = true;
+    changed.run();
   }
 
   /** Ends a stall and runs the waiting callbacks. */
   public void release() {
     stalled = false;
+    changed.run();
     List<Runnable> resumed = List.copyOf(waiting);
     waiting.clear();
     resumed.forEach(Runnable::run);
@@ -186,6 +202,7 @@ public final class DiskFaultState {
   boolean failsWrite() {
     if (failingWrites > 0) {
       failingWrites--;
+      changed.run();
       failed++;
       return true;
     }
@@ -195,6 +212,7 @@ public final class DiskFaultState {
   boolean failsSync() {
     if (failingSyncs > 0) {
       failingSyncs--;
+      changed.run();
       failed++;
       return true;
     }
@@ -204,6 +222,7 @@ public final class DiskFaultState {
   private boolean failsCall() {
     if (failingCalls > 0) {
       failingCalls--;
+      changed.run();
       failed++;
       return true;
     }

@@ -5,10 +5,12 @@ import dev.swarmsim.simulator.machine.check.CheckFailure;
 import dev.swarmsim.simulator.net.ProcessWires;
 import dev.swarmsim.simulator.net.SimNetwork;
 import dev.swarmsim.simulator.scenario.NodePlan;
+import dev.swarmsim.simulator.time.ChangeCounter;
 import dev.swarmsim.simulator.time.EventQueue;
 import dev.swarmsim.simulator.time.LocalClock;
 import dev.swarmsim.simulator.time.RandomStreams;
 import dev.swarmsim.simulator.time.VirtualClock;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,7 +51,8 @@ public final class Infrastructure implements VirtualClock {
     this.names = plan.nodes().stream().map(NodePlan::name).toList();
     for (NodePlan node : plan.nodes()) {
       var disk = new SimDisk(plan.sync()::draw, streams.stream("disk", node.name()));
-      machines.put(node.name(), new SimMachine(node, disk));
+      machines.put(
+          node.name(), new SimMachine(node, disk, () -> changes().report(WorldPart.MACHINES)));
       network.clock(node.name()).drift(plan.clocks().drift(streams.stream("clock", node.name())));
     }
   }
@@ -93,6 +96,11 @@ public final class Infrastructure implements VirtualClock {
 
   public EventQueue queue() {
     return queue;
+  }
+
+  /** Returns the counter of changes, with which observers keep values. */
+  public ChangeCounter changes() {
+    return queue.changes();
   }
 
   public RandomStreams streams() {
@@ -221,6 +229,7 @@ public final class Infrastructure implements VirtualClock {
 
   /** Notifies the software that machines, processes or links have changed. */
   public void changed() {
+    changes().report(WorldPart.MACHINES);
     installed().changed();
   }
 

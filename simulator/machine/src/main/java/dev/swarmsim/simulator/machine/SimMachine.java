@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.machine;
 
 import dev.swarmsim.simulator.disk.SimDisk;
 import dev.swarmsim.simulator.scenario.NodePlan;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.Optional;
 public final class SimMachine {
   private final NodePlan firstPlan;
   private final SimDisk disk;
+  private final Runnable report;
   private final CrashTrigger crashTrigger = new CrashTrigger();
   private final List<SimProcess> processes = new ArrayList<>();
   private NodePlan plan;
@@ -18,9 +20,15 @@ public final class SimMachine {
 
   /** Creates a machine that is off. */
   public SimMachine(NodePlan plan, SimDisk disk) {
+    this(plan, disk, () -> {});
+  }
+
+  SimMachine(NodePlan plan, SimDisk disk, Runnable report) {
     this.firstPlan = plan;
     this.plan = plan;
     this.disk = disk;
+    this.report = report;
+    disk.faults().onChange(report);
   }
 
   public String name() {
@@ -56,7 +64,7 @@ public final class SimMachine {
 
   public void powered(boolean now) {
     powered = now;
-    stateChanged.run();
+    publishState();
   }
 
   /** Returns a copy of the list of processes, paused ones included, oldest first. */
@@ -66,7 +74,12 @@ public final class SimMachine {
 
   /** Returns the process of this name, also while it is paused. */
   public Optional<SimProcess> process(String name) {
-    return processes.stream().filter(process -> process.name().equals(name)).findFirst();
+    for (SimProcess process : processes) {
+      if (process.name().equals(name)) {
+        return Optional.of(process);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns whether any process exists, even a paused one. */
@@ -87,18 +100,28 @@ public final class SimMachine {
   /** Registers a process; see {@link Infrastructure#start}. */
   public void add(SimProcess process) {
     processes.add(process);
-    process.onPause(stateChanged, stateChanged);
-    stateChanged.run();
+    process.onPause(this::publishState, this::publishState);
+    publishState();
   }
 
   /** Unregisters a process; see {@link Infrastructure#kill}. */
   public void remove(SimProcess process) {
     processes.remove(process);
-    stateChanged.run();
+    publishState();
   }
 
   /** Sets the callback that follows every change of power or processes, before the first. */
   public void onStateChange(Runnable callback) {
     stateChanged = callback;
+  }
+
+  /** Reports a change of {@link WorldPart#MACHINES} by the software on this machine. */
+  public void reportChange() {
+    report.run();
+  }
+
+  private void publishState() {
+    report.run();
+    stateChanged.run();
   }
 }

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.machine;
 
 import dev.swarmsim.simulator.net.NodeGate;
+import dev.swarmsim.simulator.time.ChangeCounter;
 import dev.swarmsim.simulator.time.EventQueue;
 import dev.swarmsim.simulator.time.LocalClock;
 import dev.swarmsim.simulator.time.VirtualClock;
@@ -52,6 +53,16 @@ public final class SimProcess implements VirtualClock {
   /** Returns the monotonic time without the quiet time that was skipped. */
   public long routineNanos() {
     return clock.routineNanos();
+  }
+
+  /** See {@link LocalClock#hasCome}. */
+  public boolean hasCome(long timeNanos) {
+    return clock.hasCome(timeNanos);
+  }
+
+  /** Returns the changes of its world. */
+  public ChangeCounter changes() {
+    return queue.changes();
   }
 
   /** Returns how far the wall clock is ahead of the monotonic one. */

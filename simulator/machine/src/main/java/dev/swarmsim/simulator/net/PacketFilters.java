@@ -30,22 +30,27 @@ public final class PacketFilters {
   private final List<PacketRule> firewalls = new ArrayList<>();
   private final List<PacketRule> mtus = new ArrayList<>();
   private final Runnable opened;
+  private final Runnable onChange;
 
   /** Creates filters without rules; {@code opened} runs after a port has been opened. */
-  PacketFilters(Runnable opened) {
+  PacketFilters(Runnable onChange, Runnable opened) {
+    this.onChange = onChange;
     this.opened = opened;
   }
 
   public void addFirewall(PacketRule rule) {
     firewalls.add(rule);
+    onChange.run();
   }
 
   public void addMtu(PacketRule rule) {
     mtus.add(rule);
+    onChange.run();
   }
 
   public void remove(PacketRule rule) {
     mtus.remove(rule);
+    onChange.run();
     if (firewalls.remove(rule)) {
       opened.run();
     }
@@ -58,6 +63,7 @@ public final class PacketFilters {
     for (PacketRule rule : firewalls) {
       changed |= rule.spare(machine);
     }
+    onChange.run();
     if (changed) {
       opened.run();
     }

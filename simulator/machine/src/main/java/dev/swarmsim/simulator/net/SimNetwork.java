@@ -1,8 +1,10 @@
 package dev.swarmsim.simulator.net;
 
+import dev.swarmsim.simulator.time.ChangeCounter;
 import dev.swarmsim.simulator.time.EventQueue;
 import dev.swarmsim.simulator.time.LocalClock;
 import dev.swarmsim.simulator.time.RandomStreams;
+import dev.swarmsim.simulator.time.WorldPart;
 import io.netty.buffer.ByteBuf;
 import java.util.Collections;
 import java.util.HashMap;
@@ -33,7 +35,7 @@ public final class SimNetwork {
   private final Map<Long, SimConnection> connections = new LinkedHashMap<>();
   private DeliveryListener deliveries = (timeNanos, from, to, bytes) -> {};
   private BiConsumer<String, String> newLinks = (from, to) -> {};
-  private final PacketFilters filters = new PacketFilters(this::portOpened);
+  private final PacketFilters filters = new PacketFilters(this::reportChange, this::portOpened);
   private Optional<ConnectionFilter> connectionFilter = Optional.empty();
   private long connectionIds;
   private long channelIds;
@@ -96,6 +98,7 @@ public final class SimNetwork {
     link(from, to).blocked = true;
     link(from, to).cut = true;
     link(from, to).changedAtNanos = sinceNanos;
+    reportChange();
   }
 
   /** Heals one direction and retransmits stalled bytes. */
@@ -103,6 +106,7 @@ public final class SimNetwork {
     link(from, to).cut = false;
     link(from, to).blocked = link(from, to).filtered;
     link(from, to).changedAtNanos = queue.nowNanos();
+    reportChange();
     release(from, to);
   }
 
@@ -119,6 +123,7 @@ public final class SimNetwork {
     Link link = link(from, to);
     link.filtered = filtered;
     link.blocked = filtered || link.cut;
+    reportChange();
     if (!link.blocked) {
       release(from, to);
     }
@@ -145,6 +150,15 @@ public final class SimNetwork {
     }
   }
 
+  private void reportChange() {
+    queue.changes().report(WorldPart.MACHINES);
+  }
+
+  /** Returns the changes of its world. */
+  public ChangeCounter changes() {
+    return queue.changes();
+  }
+
   /** Returns whether a direction is blocked for all ports. */
   public boolean isCut(String from, String to) {
     return link(from, to).cut;
@@ -163,6 +177,7 @@ public final class SimNetwork {
   /** Sets the delay of later flushes in one direction. */
   public void delay(String from, String to, LinkDelay delay) {
     link(from, to).delay(delay);
+    reportChange();
   }
 
   /**
@@ -181,11 +196,13 @@ public final class SimNetwork {
   /** Sets an additional delay for later flushes in one direction. */
   public void extraDelay(String from, String to, LinkDelay extra) {
     link(from, to).extraDelay(Optional.of(extra));
+    reportChange();
   }
 
   /** Removes the additional delay of one direction. */
   public void endExtraDelay(String from, String to) {
     link(from, to).extraDelay(Optional.empty());
+    reportChange();
   }
 
   /**
@@ -199,6 +216,7 @@ public final class SimNetwork {
           "the slowdown factor must be greater than 0, not " + factor);
     }
     link(from, to).slowness(factor);
+    reportChange();
   }
 
   /**

@@ -10,11 +10,10 @@ import dev.swarmsim.simulator.cluster.diagram.EntryName;
 import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
 import dev.swarmsim.simulator.scenario.ClusterWords;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.LongStream;
 
 /** Writes the rows about Raft logs: their ends, their terms, and the name of each entry. */
 final class DiagramLogs {
@@ -33,9 +32,13 @@ final class DiagramLogs {
   /** The highest index that has a name, by group and term; looked up only. */
   private final Map<List<Long>, Long> named = new HashMap<>();
 
-  private final Map<String, Written> written = new TreeMap<>();
+  private final Map<String, Written> written = new HashMap<>();
 
-  private record Written(long group, LogPosition last, long commit) {}
+  private record Written(long group, LogPosition last, long commit) {
+    boolean describes(long itsGroup, LogView log) {
+      return group == itsGroup && commit == log.commitIndex() && last.compareTo(log.last()) == 0;
+    }
+  }
 
   DiagramLogs(DiagramRows rows, ObjectDrawing store, ClusterWords words) {
     this.words = words;
@@ -44,11 +47,12 @@ final class DiagramLogs {
   }
 
   void update(String node, long group, LogView log) {
-    var now = new Written(group, log.last(), log.commitIndex());
-    Written before = written.put(node, now);
-    if (now.equals(before)) {
+    Written before = written.get(node);
+    if (before != null && before.describes(group, log)) {
       return;
     }
+    var now = new Written(group, log.last(), log.commitIndex());
+    written.put(node, now);
     boolean sameLog =
         before != null
             && before.group() == group
@@ -61,11 +65,11 @@ final class DiagramLogs {
     if (!sameLog || before.last().term() != now.last().term()) {
       rows.set("terms", node, termStarts(log));
     }
-    List<Long> tail =
-        LongStream.rangeClosed(
-                Math.max(log.firstIndex(), log.lastIndex() - LOG_TAIL + 1), log.lastIndex())
-            .mapToObj(log::termAt)
-            .toList();
+    var tail = new ArrayList<Long>(LOG_TAIL);
+    long first = Math.max(log.firstIndex(), log.lastIndex() - LOG_TAIL + 1);
+    for (long index = first; index <= log.lastIndex(); index++) {
+      tail.add(log.termAt(index));
+    }
     rows.set("log", node, List.of(log.commitIndex(), log.lastIndex(), tail));
   }
 

@@ -8,7 +8,9 @@ import dev.swarmsim.simulator.disk.DiskFaultState;
 import dev.swarmsim.simulator.net.LinkId;
 import dev.swarmsim.simulator.net.LinkSet;
 import dev.swarmsim.simulator.run.WorldChange;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +41,7 @@ final class DiagramMachines {
   private final DiagramRows rows;
   private final ClusterView look;
   private final DiagramWorkloads workloads;
+  private final Runnable readAllContainers;
   private final Map<String, List<String>> containers = new HashMap<>();
   private LinkSet slow;
   private WorldChange last = WorldChange.NONE;
@@ -53,6 +56,13 @@ final class DiagramMachines {
     this.workloads = workloads;
     this.rows = rows;
     this.look = look;
+    this.readAllContainers =
+        look.faults()
+            .infrastructure()
+            .changes()
+            .ifChanged(
+                EnumSet.of(WorldPart.MACHINES, WorldPart.CONTAINERS),
+                () -> look.names().forEach(this::readContainers));
     this.slow = slowLinks().none();
     rows.set("names", "", look.names());
   }
@@ -210,11 +220,8 @@ final class DiagramMachines {
 
   /** Reads all containers, because without a quorum no commit reports their changes. */
   void poll() {
-    long size = 0;
-    for (String name : look.names()) {
-      readContainers(name);
-      size += 1 + containers.get(name).size();
-    }
+    readAllContainers.run();
+    long size = containers.size() + (long) containerCount;
     nextPollNanos = look.nowNanos() + POLL_NANOS * (1 + size / POLLED_PER_SECOND);
   }
 

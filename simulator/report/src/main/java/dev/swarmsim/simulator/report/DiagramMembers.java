@@ -26,11 +26,33 @@ final class DiagramMembers {
 
   private record Status(
       String group,
+      long groupNumber,
       Effect.Role role,
       long term,
       Optional<MemberId> vote,
       Optional<MemberId> leader,
-      Configuration configuration) {}
+      Configuration configuration) {
+
+    static Status of(String group, RaftNode raft) {
+      return new Status(
+          group,
+          group.isEmpty() ? 0 : QuorumTracker.number(group),
+          raft.role(),
+          raft.term(),
+          raft.votedFor(),
+          raft.leader(),
+          raft.configuration());
+    }
+
+    boolean describes(String itsGroup, RaftNode raft) {
+      return role == raft.role()
+          && term == raft.term()
+          && group.equals(itsGroup)
+          && vote.equals(raft.votedFor())
+          && leader.equals(raft.leader())
+          && configuration.equals(raft.configuration());
+    }
+  }
 
   private record Written(Status status, long commit, long deadlineNanos) {}
 
@@ -47,19 +69,15 @@ final class DiagramMembers {
 
   /** Writes what has changed in a member. Most steps change little, so it compares first. */
   void update(long timeNanos, String node, String group, RaftNode raft) {
+    Written before = written.get(node);
+    boolean same = before != null && before.status().describes(group, raft);
     var now =
         new Written(
-            new Status(
-                group,
-                raft.role(),
-                raft.term(),
-                raft.votedFor(),
-                raft.leader(),
-                raft.configuration()),
+            same ? before.status() : Status.of(group, raft),
             raft.commitIndex(),
             raft.deadlineNanos());
-    Written before = written.put(node, now);
-    if (before == null || !before.status().equals(now.status())) {
+    written.put(node, now);
+    if (!same) {
       writeStatus(node, raft);
     }
 
@@ -105,8 +123,8 @@ final class DiagramMembers {
 
   /** Returns the number of a member's Raft group; a forced new cluster has a higher one. */
   long group(String node) {
-    String name = written.containsKey(node) ? written.get(node).status().group() : "";
-    return name.isEmpty() ? 0 : QuorumTracker.number(name);
+    Written member = written.get(node);
+    return member == null ? 0 : member.status().groupNumber();
   }
 
   /** Returns the running member with the newest state. */

@@ -5,6 +5,7 @@ import dev.swarmsim.raft.Message;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -45,6 +46,10 @@ final class MessageMatcher<T> {
   /** Returns the tag of the message; empty if its sending is unknown. */
   Optional<T> arrived(MemberId from, MemberId to, Message message) {
     InFlight<T> link = link(from, to);
+    // Nearly every message is the oldest on its link.
+    if (!link.fresh().isEmpty() && Objects.equals(link.fresh().element().message(), message)) {
+      return Optional.of(link.fresh().remove().tag());
+    }
     if (link.fresh().stream().noneMatch(sent -> sent.message().equals(message))) {
       Optional<Sent<T>> late =
           link.overtaken().stream().filter(sent -> sent.message().equals(message)).findFirst();

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.record;
 
-import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.CommandEnd;
@@ -40,11 +39,7 @@ final class EventCounter implements ClusterObserver {
   @Override
   public void stepped(String group, RaftStep step) {
     steps++;
-    for (Effect effect : step.effects()) {
-      if (effect instanceof Effect.RoleChanged changed && changed.role() == Effect.Role.LEADER) {
-        leaders++;
-      }
-    }
+    leaders += step.electsLeader() ? 1 : 0;
   }
 
   @Override

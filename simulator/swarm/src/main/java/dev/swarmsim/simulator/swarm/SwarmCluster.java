@@ -21,7 +21,6 @@ import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
 import dev.swarmsim.simulator.cluster.metrics.Exposition;
 import dev.swarmsim.simulator.cluster.reason.Diagnosis;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
-import dev.swarmsim.simulator.cluster.reason.Writability;
 import dev.swarmsim.simulator.host.RunningTasks;
 import dev.swarmsim.simulator.host.ScenarioBehaviours;
 import dev.swarmsim.simulator.imported.SwarmFile;
@@ -42,7 +41,6 @@ import dev.swarmsim.simulator.world.QuietTime;
 import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.SwarmDiagnosis;
 import dev.swarmsim.simulator.world.SwarmView;
-import dev.swarmsim.simulator.world.SwarmWritePath;
 import dev.swarmsim.simulator.world.Troubles;
 import dev.swarmsim.simulator.world.WorldFacts;
 import dev.swarmsim.simulator.world.WorldPlan;
@@ -177,7 +175,7 @@ public final class SwarmCluster implements SimCluster {
 
   @Override
   public Optional<FactReason> writeObstacle() {
-    return Writability.obstacle(new SwarmWritePath(world));
+    return world.writeObstacle();
   }
 
   @Override

@@ -9,6 +9,8 @@ import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.check.Connectivity;
 import dev.swarmsim.simulator.cluster.EngineClient;
+import dev.swarmsim.simulator.cluster.reason.FactReason;
+import dev.swarmsim.simulator.cluster.reason.Writability;
 import dev.swarmsim.simulator.docker.DockerCli;
 import dev.swarmsim.simulator.docker.Workspace;
 import dev.swarmsim.simulator.engine.Container;
@@ -24,6 +26,7 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Settings;
 import dev.swarmsim.simulator.time.EventQueue;
 import dev.swarmsim.simulator.time.RandomStreams;
+import dev.swarmsim.simulator.time.WorldPart;
 import dev.swarmsim.simulator.world.daemon.Daemon;
 import dev.swarmsim.simulator.world.daemon.Daemons;
 import dev.swarmsim.simulator.world.manager.Manager;
@@ -43,6 +46,7 @@ import dev.swarmsim.simulator.world.traffic.MachineTraffic;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -71,6 +75,7 @@ public class SimWorld implements Connectivity, Environment {
   private final Mesh mesh;
   private final SiteInjector site;
   private final Backups backups;
+  private final Supplier<Optional<FactReason>> writeObstacle;
 
   private ControlQuota quota = ControlQuota.NONE;
   private TieBreak tieBreak = TieBreak.BY_ID;
@@ -81,6 +86,7 @@ public class SimWorld implements Connectivity, Environment {
   SimWorld(WorldPlan plan, Checks checks) {
     this.infrastructure = new Infrastructure(plan.infrastructure());
     this.injectors = new Injectors(infrastructure);
+    this.writeObstacle = Writability.watch(new SwarmWritePath(this));
     this.groups = new RaftGroups(streams().stream("member-ids"));
     this.settings = plan.settings();
     this.members = plan.members();
@@ -333,6 +339,7 @@ public class SimWorld implements Connectivity, Environment {
   public void changed() {
     site.refresh();
     gossip.refresh();
+    infrastructure.changes().report(WorldPart.MACHINES);
     events.changed(this);
   }
 
@@ -437,6 +444,11 @@ public class SimWorld implements Connectivity, Environment {
   /** Returns the leader of the highest term, whether or not it still reaches a quorum. */
   public Optional<String> leader() {
     return daemons.leader();
+  }
+
+  /** Returns what stops a client's write; empty if nothing does. */
+  public Optional<FactReason> writeObstacle() {
+    return writeObstacle.get();
   }
 
   @Override

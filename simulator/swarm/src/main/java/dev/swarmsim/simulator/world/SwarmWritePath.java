@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The way of a write in a swarm. Every manager forwards it to the leader. */
-public record SwarmWritePath(SimWorld world) implements WritePath {
+record SwarmWritePath(SimWorld world) implements WritePath {
   @Override
   public Infrastructure infrastructure() {
     return world.injectors().infrastructure();

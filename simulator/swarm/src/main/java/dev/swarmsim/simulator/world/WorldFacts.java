@@ -9,8 +9,7 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.Store;
-import dev.swarmsim.simulator.cluster.reason.Writability;
-import dev.swarmsim.simulator.scenario.expression.Facts;
+import dev.swarmsim.simulator.cluster.KeptFacts;
 import dev.swarmsim.simulator.world.daemon.Daemon;
 import dev.swarmsim.simulator.world.manager.Manager;
 import java.util.ArrayList;
@@ -25,7 +24,7 @@ import java.util.Optional;
  * <p>Running containers are counted on the machines, so that {@code running(web)} also works
  * without a quorum. Swarm objects are read from the most up-to-date manager.
  */
-public final class WorldFacts implements Facts {
+public final class WorldFacts extends KeptFacts {
   private final SimWorld world;
   private final WorldTargets targets;
 
@@ -50,6 +49,7 @@ public final class WorldFacts implements Facts {
   }
 
   public WorldFacts(SimWorld world) {
+    super(world.queue().changes());
     this.world = world;
     this.targets = new WorldTargets(world);
   }
@@ -129,7 +129,7 @@ public final class WorldFacts implements Facts {
 
   @Override
   public boolean writable() {
-    return Writability.obstacle(new SwarmWritePath(world)).isEmpty();
+    return world.writeObstacle().isEmpty();
   }
 
   @Override

@@ -26,6 +26,7 @@ public final class DiagramRows {
   public static final int MAX_LINE_LENGTH = 500;
 
   private static final int ROW_OVERHEAD_BYTES = 80;
+  private static final int DETAIL_BYTES = 120;
 
   /** Additional budget for each key, so that a large swarm has a history too. */
   private static final int BYTES_PER_KEY = 1024;
@@ -44,15 +45,22 @@ public final class DiagramRows {
     }
   }
 
+  /** Most details are dropped unread, so their JSON is written only for a reader. */
+  private record Detail(long number, long micros, String kind, Object key, Object value) {
+    Row row() {
+      return new Row(number, micros, "", false, json(micros, kind, key, Json.escaped(value)));
+    }
+  }
+
   private final long beganNanos;
   private final long maxBytes;
   private final Map<String, Map<String, String>> current = new HashMap<>();
   private final Map<String, Row> base = new HashMap<>();
   private final ArrayDeque<Row> history = new ArrayDeque<>();
-  private final ArrayDeque<Row> details = new ArrayDeque<>();
+  private final ArrayDeque<Detail> details = new ArrayDeque<>();
   private final Map<String, StateListener> listeners = new HashMap<>();
   private long historyBytes;
-  private long detailBytes;
+
   private long keys;
   private long count;
   private long lastDropped;
@@ -84,7 +92,7 @@ public final class DiagramRows {
     String before = values(kind).put(key, json);
     if (!json.equals(before)) {
       keys += before == null ? 1 : 0;
-      keep(new Row(++count, nowMicros, kind + " " + key, false, json(kind, key, json)));
+      keep(new Row(++count, nowMicros, kind + " " + key, false, json(nowMicros, kind, key, json)));
       publish(kind, key, json);
     }
   }
@@ -111,7 +119,7 @@ public final class DiagramRows {
   public void remove(String kind, String key) {
     if (values(kind).remove(key) != null) {
       keys--;
-      keep(new Row(++count, nowMicros, kind + " " + key, true, json(kind, key, "null")));
+      keep(new Row(++count, nowMicros, kind + " " + key, true, json(nowMicros, kind, key, "null")));
       publish(kind, key, "null");
     }
   }
@@ -126,30 +134,23 @@ public final class DiagramRows {
   }
 
   public void event(String kind, Object key, Object value) {
-    keep(eventRow(kind, key, value));
+    keep(new Row(++count, nowMicros, "", false, json(nowMicros, kind, key, Json.escaped(value))));
   }
 
+  /** Adds a frequent event. Its key and value are immutable, and hold a few numbers and names. */
   public void detail(String kind, Object key, Object value) {
-    Row row = eventRow(kind, key, value);
-    details.add(row);
-    detailBytes += row.bytes();
-    while (detailBytes > maxBytes / 3) {
-      Row oldest = details.remove();
-      detailBytes -= oldest.bytes();
-      detailsFromMicros = oldest.micros();
+    details.add(new Detail(++count, nowMicros, kind, key, value));
+    if (details.size() > maxBytes / 3 / DETAIL_BYTES) {
+      detailsFromMicros = details.remove().micros();
     }
-  }
-
-  private Row eventRow(String kind, Object key, Object value) {
-    return new Row(++count, nowMicros, "", false, json(kind, key, Json.escaped(value)));
   }
 
   private Map<String, String> values(String kind) {
     return current.computeIfAbsent(kind, unused -> new HashMap<>());
   }
 
-  private String json(String kind, Object key, String value) {
-    return "[" + nowMicros + ",\"" + kind + "\"," + Json.escaped(key) + "," + value + "]";
+  private static String json(long micros, String kind, Object key, String value) {
+    return "[" + micros + ",\"" + kind + "\"," + Json.escaped(key) + "," + value + "]";
   }
 
   private void keep(Row row) {
@@ -185,13 +186,18 @@ public final class DiagramRows {
   public JsonObject after(long number) {
     boolean whole = number <= 0 || number < lastDropped || number > count;
     var rows = new ArrayList<Row>(whole ? base.values() : List.of());
-    for (ArrayDeque<Row> queue : List.of(history, details)) {
-      for (Row row : queue.reversed()) {
-        if (!whole && row.number() <= number) {
-          break;
-        }
-        rows.add(row);
+    long known = whole ? 0 : number;
+    for (Row row : history.reversed()) {
+      if (row.number() <= known) {
+        break;
       }
+      rows.add(row);
+    }
+    for (Detail detail : details.reversed()) {
+      if (detail.number() <= known) {
+        break;
+      }
+      rows.add(detail.row());
     }
     rows.sort(Comparator.comparingLong(Row::number));
     return new JsonObject()

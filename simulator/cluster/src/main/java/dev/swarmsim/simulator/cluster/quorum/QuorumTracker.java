@@ -10,8 +10,10 @@ import dev.swarmsim.simulator.cluster.ClusterView;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.text.NaturalOrder;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -26,7 +28,7 @@ public final class QuorumTracker {
   private static final long JOIN_NANOS = 5_000_000_000L;
 
   private final ClusterView look;
-  private final Map<String, Seen> seen = new TreeMap<>();
+  private final Map<String, Seen> seen = new LinkedHashMap<>();
   private final Map<MemberId, String> hosts = new TreeMap<>();
 
   /** Machines whose member has started, but has not taken its first step. */
@@ -49,7 +51,7 @@ public final class QuorumTracker {
       return term == raft.term()
           && leads == (raft.role() == Effect.Role.LEADER)
           && group.equals(itsGroup)
-          && configuration.equals(raft.configuration());
+          && Objects.equals(configuration, raft.configuration());
     }
   }
 
@@ -76,7 +78,9 @@ public final class QuorumTracker {
   public boolean stepped(String group, RaftStep step) {
     Seen before = seen.get(step.node());
     boolean changed =
-        starting.remove(step.node()) || before == null || !before.describes(group, step.raft());
+        (!starting.isEmpty() && starting.remove(step.node()))
+            || before == null
+            || !before.describes(group, step.raft());
     if (changed) {
       remember(step.node(), group, step.raft());
       if (before != null && before.leads() && before.group().equals(group)) {

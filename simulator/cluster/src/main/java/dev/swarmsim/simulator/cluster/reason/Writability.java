@@ -5,11 +5,14 @@ import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.cluster.reason.FactReason.Kind;
 import dev.swarmsim.simulator.disk.SimDisk;
 import dev.swarmsim.simulator.net.SimNetwork;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Decides the fact {@code writable}: whether a write that a client sends now, to the best of the
@@ -36,8 +39,14 @@ public final class Writability {
         raft.config().quorumRule().quorum(Math.max(1, raft.configuration().voters().size()));
   }
 
-  /** Returns what stops a write; empty if the cluster is writable. */
-  public static Optional<FactReason> obstacle(WritePath path) {
+  /** Returns what stops a write at the time of each call; empty if the cluster is writable. */
+  public static Supplier<Optional<FactReason>> watch(WritePath path) {
+    return path.infrastructure()
+        .changes()
+        .keep(EnumSet.of(WorldPart.MACHINES), () -> obstacle(path));
+  }
+
+  private static Optional<FactReason> obstacle(WritePath path) {
     List<String> live = path.liveMembers();
     var obstacles = new ArrayList<FactReason>();
     for (String node : live) {

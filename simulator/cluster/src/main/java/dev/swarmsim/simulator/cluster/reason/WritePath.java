@@ -2,10 +2,14 @@ package dev.swarmsim.simulator.cluster.reason;
 
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.machine.Infrastructure;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.List;
 import java.util.Optional;
 
-/** What {@link Writability} needs to know of an orchestrator. Reading it changes nothing. */
+/**
+ * What {@link Writability} needs to know of an orchestrator. Reading it changes nothing, and each
+ * of its changes is reported as one of {@link WorldPart#MACHINES}.
+ */
 public interface WritePath {
   /** Returns the machines, with their disks and links. */
   Infrastructure infrastructure();

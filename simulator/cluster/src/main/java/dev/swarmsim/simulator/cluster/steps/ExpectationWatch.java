@@ -9,6 +9,7 @@ import dev.swarmsim.simulator.time.EventQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -27,7 +28,7 @@ public final class ExpectationWatch {
   private boolean waitsForSteps;
 
   /** An active {@code always} or {@code never} condition. */
-  private record Span(int number, Condition that, boolean required) {}
+  private record Span(int number, Condition that, BooleanSupplier holds, boolean required) {}
 
   public ExpectationWatch(EventQueue queue, Facts facts, Ledger ledger, long endNanos) {
     this.queue = queue;
@@ -74,7 +75,7 @@ public final class ExpectationWatch {
 
   private void watch(Expectations.During span, boolean required, String word) {
     int number = ledger.enter(word + ": " + span.that().text(), span.line(), span.that());
-    var watched = new Span(number, span.that(), required);
+    var watched = new Span(number, span.that(), facts.watch(span.that()), required);
     lastAt(span.fromNanos(), () -> open.add(watched));
     lastAt(
         Math.min(span.toNanos(), endNanos),
@@ -90,7 +91,7 @@ public final class ExpectationWatch {
       due.removeFirst().run();
     }
     for (Span span : open) {
-      if (ledger.open(span.number()) && span.that().holds(facts) != span.required()) {
+      if (ledger.open(span.number()) && span.holds().getAsBoolean() != span.required()) {
         decide(span.number(), span.that(), span.required());
       }
     }

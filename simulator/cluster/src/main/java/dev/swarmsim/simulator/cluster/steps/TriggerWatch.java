@@ -4,6 +4,7 @@ import dev.swarmsim.simulator.scenario.Trigger;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import dev.swarmsim.simulator.time.EventQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Polls a step's {@code when:} condition every 10 ms of virtual time. Runs the step each time the
@@ -13,7 +14,7 @@ final class TriggerWatch {
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final EventQueue queue;
-  private final Facts facts;
+  private final BooleanSupplier condition;
   private final Trigger trigger;
   private final Runnable step;
 
@@ -25,7 +26,7 @@ final class TriggerWatch {
 
   TriggerWatch(EventQueue queue, Facts facts, Trigger trigger, Runnable step) {
     this.queue = queue;
-    this.facts = facts;
+    this.condition = facts.watch(trigger.that());
     this.trigger = trigger;
     this.step = step;
     this.mayReadTime = trigger.that().text().contains("time");
@@ -38,7 +39,7 @@ final class TriggerWatch {
 
   /** Evaluates the condition, and keeps polling until the trigger's limit is reached. */
   void poll() {
-    boolean holds = trigger.that().holds(facts);
+    boolean holds = condition.getAsBoolean();
     if (holds && !held) {
       fired++;
       queue.after(trigger.afterNanos(), step);

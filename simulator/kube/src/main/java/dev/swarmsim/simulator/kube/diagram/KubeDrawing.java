@@ -31,8 +31,11 @@ import dev.swarmsim.simulator.kube.wire.ProcessTimers;
 import dev.swarmsim.simulator.machine.SimProcess;
 import dev.swarmsim.simulator.text.NaturalOrder;
 import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.time.ChangeCounter;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -42,6 +45,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -60,6 +64,8 @@ public final class KubeDrawing implements ObjectDrawing {
   private final KubeSoftware cluster;
   private final ObjectCache objects;
   private final InferredWorkloads inferred;
+  private final Runnable writeControlPlanes;
+  private final Supplier<Set<String>> lostNow;
 
   /** The latest state of each workload's rollout; looked up only. */
   private final Map<String, String> rollouts = new HashMap<>();
@@ -83,6 +89,14 @@ public final class KubeDrawing implements ObjectDrawing {
     this.cluster = cluster;
     this.objects = cluster.objects();
     this.inferred = new InferredWorkloads(rows, workloads, rollouts::containsKey);
+    ChangeCounter changes = cluster.infrastructure().changes();
+    this.writeControlPlanes =
+        changes.ifChanged(
+            EnumSet.of(WorldPart.MACHINES),
+            () -> writeProcesses(cluster.etcd().pods().stream().map(EtcdPod::machine).toList()));
+    this.lostNow =
+        changes.keep(
+            EnumSet.of(WorldPart.MACHINES, WorldPart.OBJECTS), () -> NodeOutlook.lost(cluster));
 
     Stream.concat(Stream.of(ApiKind.NODE, ApiKind.SERVICE), KubeWorkloads.KINDS.stream())
         .forEach(
@@ -383,12 +397,12 @@ public final class KubeDrawing implements ObjectDrawing {
 
   @Override
   public void poll() {
-    writeProcesses(cluster.etcd().pods().stream().map(EtcdPod::machine).toList());
+    writeControlPlanes.run();
     if (nodesChanged) {
       nodesChanged = false;
       rows.set("spared", "", NodeOutlook.spared(objects));
     }
-    Set<String> lost = NodeOutlook.lost(cluster);
+    Set<String> lost = lostNow.get();
     if (placementChanged || !lost.equals(lostNodes)) {
       placementChanged = false;
       lostNodes = lost;

@@ -14,7 +14,6 @@ import dev.swarmsim.simulator.kube.etcd.EtcdUrls;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Names the entries of etcd's log; see {@link EntryName}. */
 final class KubeEntryNames {
@@ -35,16 +34,15 @@ final class KubeEntryNames {
       };
     }
     StoreTransaction.Put put = transaction.puts().getFirst();
-    String[] key = put.key().split("/", 2);
-    return Stream.of(ApiKind.values())
-        .filter(kind -> kind.plural().equals(key[0]))
-        .findFirst()
+    int slash = put.key().indexOf('/');
+    String key = put.key().substring(slash + 1);
+    return ApiKind.withPlural(put.key().substring(0, slash))
         .map(
             kind ->
                 of(
                     kind,
-                    key[1].substring(key[1].indexOf('/') + 1),
-                    objects.find(kind, key[1]).orElse(Tree.EMPTY),
+                    key.substring(key.indexOf('/') + 1),
+                    objects.find(kind, key).orElse(Tree.EMPTY),
                     Objects.requireNonNullElse(put.value(), Tree.EMPTY)))
         .orElseGet(() -> new EntryName("allocate an address", false));
   }

@@ -440,9 +440,11 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
   }
 
   private void finishReads() {
-    reads.stream()
-        .filter(read -> read.index() <= appliedIndex)
-        .forEach(read -> reply(read.id(), EtcdClient.Ending.DONE));
+    for (Read read : reads) {
+      if (read.index() <= appliedIndex) {
+        reply(read.id(), EtcdClient.Ending.DONE);
+      }
+    }
     reads.removeIf(read -> read.index() <= appliedIndex);
   }
 
@@ -510,6 +512,7 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
         }
         snapshotIndex = snapshot.last().index();
         appliedIndex = snapshotIndex;
+        pod.reportChange();
         file.write(appliedIndex, store);
         if (subscribed) {
           port.send(server, contents(0));
@@ -578,9 +581,8 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
     if (overflows) {
       propose(StoreTransaction.Purpose.RAISE_ALARM);
     }
-    if (isNew && wasAlarmed != store.isAlarmed() && raft().role() == Effect.Role.LEADER) {
-      infrastructure.log(
-          wasAlarmed ? "etcd's alarm NOSPACE is disarmed" : "etcd raises the alarm NOSPACE");
+    if (wasAlarmed != store.isAlarmed()) {
+      pod.alarmChanged(store.isAlarmed(), isNew && raft().role() == Effect.Role.LEADER);
     }
     if (forbidden || overflows || transaction.purpose() == StoreTransaction.Purpose.RAISE_ALARM) {
       return EtcdClient.Ending.NO_SPACE;

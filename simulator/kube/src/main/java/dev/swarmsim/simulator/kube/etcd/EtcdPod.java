@@ -11,6 +11,7 @@ import dev.swarmsim.simulator.kube.plane.PlaneCertificates;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.NodeSoftware;
 import dev.swarmsim.simulator.machine.SimProcess;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +31,7 @@ public final class EtcdPod {
   private final Infrastructure infrastructure;
   private final String machine;
   private final PlaneCertificates certificates;
-  private final DatabaseFile file = new DatabaseFile();
+  private final DatabaseFile file;
 
   /** By their paths. */
   private final Map<String, DataDirectory> directories = new TreeMap<>();
@@ -47,7 +48,9 @@ public final class EtcdPod {
     this.world = world;
     this.infrastructure = world.infrastructure();
     this.machine = machine;
-    this.certificates = new PlaneCertificates(infrastructure.network().clock(machine));
+    this.file = new DatabaseFile(this::reportChange);
+    this.certificates =
+        new PlaneCertificates(infrastructure.network().clock(machine), this::reportChange);
   }
 
   public String machine() {
@@ -78,18 +81,21 @@ public final class EtcdPod {
   /** Writes the manifest. It counts from the next start. */
   public void install(EtcdFlags written) {
     flags = Optional.of(written);
+    reportChange();
   }
 
   /** Deletes the manifest and its data directory, as {@code kubeadm reset} does. */
   public void uninstall() {
     delete(flags.map(one -> one.text(EtcdFlags.DATA_DIR)).orElse(EtcdFlags.DEFAULT_DATA_DIR));
     flags = Optional.empty();
+    reportChange();
   }
 
   /** Forgets everything, because the disk is replaced. */
   public void wipe() {
     directories.clear();
     flags = Optional.empty();
+    reportChange();
   }
 
   public boolean hasData(String path) {
@@ -266,5 +272,19 @@ public final class EtcdPod {
     member = Optional.empty();
     exit = Optional.empty();
     diskFailed = false;
+    reportChange();
+  }
+
+  /** Reports that its member has raised or ended the alarm NOSPACE. Only one member logs that. */
+  void alarmChanged(boolean raised, boolean logs) {
+    reportChange();
+    if (logs) {
+      infrastructure.log(
+          raised ? "etcd raises the alarm NOSPACE" : "etcd's alarm NOSPACE is disarmed");
+    }
+  }
+
+  void reportChange() {
+    infrastructure.changes().report(WorldPart.MACHINES);
   }
 }

@@ -12,6 +12,7 @@ import dev.swarmsim.raft.MembershipChange;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.explain.Quantities;
 import dev.swarmsim.simulator.machine.SimProcess;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.Optional;
 
 /**
@@ -60,6 +61,7 @@ final class MemberUpkeep {
     }
     process.after(0, () -> dueChange().ifPresent(this::reconfigure));
     tendIfNeeded();
+    process.changes().report(WorldPart.MACHINES);
   }
 
   /** Starts to repeat what a change of members needs, until nothing of that is left. */

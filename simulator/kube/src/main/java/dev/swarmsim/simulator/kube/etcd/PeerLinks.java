@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.kube.etcd;
 import dev.swarmsim.kubernetes.etcd.EtcdPeer;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.simulator.machine.check.GroupLinks;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,7 @@ public final class PeerLinks {
       }
     }
     openNanos = open;
+    world.infrastructure().changes().report(WorldPart.MACHINES);
   }
 
   /** Returns whether messages pass from the etcd of one machine to that of another. */

@@ -393,6 +393,7 @@ final class DockerRuntime implements PodRuntime {
           }
           starting.add(id);
           host.containerIds().computeIfAbsent(uid, unused -> new ArrayList<>()).add(id);
+          host.reportChange();
           call(
               docker -> docker.lifecycle().start(id),
               (started, failure) -> {
@@ -427,6 +428,7 @@ final class DockerRuntime implements PodRuntime {
                     .getOrDefault(
                         PodHost.label(one.container(), PodHost.POD_UID), new ArrayList<>())
                     .remove(id));
+    host.reportChange();
     call(
         docker -> docker.lifecycle().remove(id, true, true),
         (removed, error) -> {

@@ -48,6 +48,7 @@ public final class ImportedNode {
 
   private final long startNanos;
   private long lostPowerNanos;
+  private Runnable deferralEnded = () -> {};
 
   /**
    * Creates the state of a machine.
@@ -93,6 +94,10 @@ public final class ImportedNode {
     return !deferred.isEmpty();
   }
 
+  void onDeferralEnd(Runnable callback) {
+    deferralEnded = callback;
+  }
+
   boolean isDeferred(String uid) {
     return deferred.contains(uid);
   }
@@ -128,6 +133,7 @@ public final class ImportedNode {
     lostPowerNanos = lostPowerNanos == 0 ? dateNanos : lostPowerNanos;
     catchingUp.clear();
     deferred.clear();
+    deferralEnded.run();
   }
 
   /**
@@ -166,6 +172,7 @@ public final class ImportedNode {
   void caughtUp(String uid) {
     catchingUp.remove(uid);
     deferred.remove(uid);
+    deferralEnded.run();
   }
 
   /**

@@ -133,6 +133,10 @@ public final class KubeletProcess implements MessagePort.Receiver {
     } else {
       client.received((KubeMessage.FromServer) message);
     }
+    if (message instanceof KubeMessage.Listed || message instanceof KubeMessage.Changed) {
+      // The kubelet's watches fill the routes.
+      host.reportChange();
+    }
   }
 
   @Override

@@ -17,6 +17,7 @@ import dev.swarmsim.simulator.kube.wire.ProcessTimers;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.SimMachine;
 import dev.swarmsim.simulator.scenario.expression.WorkloadName;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -116,6 +117,7 @@ public final class PodHost {
   /** Makes this the machine of an imported node, before it starts. */
   public void startAs(ImportedNode node) {
     imported = Optional.of(node);
+    node.onDeferralEnd(this::reportChange);
     node.addImages(this, infrastructure.nowNanos());
   }
 
@@ -255,6 +257,7 @@ public final class PodHost {
                       .orElseGet(() -> freeAddress(range)),
               nowNanos);
       sandboxes.put(pod.uid(), sandbox);
+      reportChange();
       network.connected(sandbox);
     }
     return sandboxes.get(pod.uid()).address();
@@ -273,6 +276,7 @@ public final class PodHost {
 
   void disconnect(String uid) {
     Optional.ofNullable(sandboxes.remove(uid)).ifPresent(network::disconnected);
+    reportChange();
   }
 
   /**
@@ -283,6 +287,7 @@ public final class PodHost {
         node -> node.powerOff(ProcessTimers.EPOCH_NANOS + infrastructure.nowNanos()));
     List.copyOf(sandboxes.keySet()).forEach(this::disconnect);
     routes.clear();
+    reportChange();
     return containers.powerOff();
   }
 
@@ -299,9 +304,15 @@ public final class PodHost {
     containers.wipe();
     networks.wipe();
     containerIds.clear();
+    reportChange();
   }
 
   long nowNanos() {
     return infrastructure.nowNanos();
+  }
+
+  /** Reports a change of its pods, their containers or its routes. */
+  void reportChange() {
+    infrastructure.changes().report(WorldPart.CONTAINERS);
   }
 }

@@ -22,6 +22,7 @@ import dev.swarmsim.simulator.kube.wire.StorePosition;
 import dev.swarmsim.simulator.machine.DeadlineTimer;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.SimProcess;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -219,7 +220,10 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
         id,
         new KubeMessage.Commit(id, puts, compactTo),
         (ending, revision) -> {
-          timedOut = ending == Ending.TIMED_OUT;
+          if (timedOut != (ending == Ending.TIMED_OUT)) {
+            timedOut = !timedOut;
+            infrastructure.changes().report(WorldPart.MACHINES);
+          }
           callback.ended(ending, revision);
         });
   }

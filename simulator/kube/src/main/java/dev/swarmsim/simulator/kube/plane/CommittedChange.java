@@ -17,4 +17,12 @@ public record CommittedChange(
   public Tree object() {
     return after.isEmpty() ? before : after;
   }
+
+  /** Returns whether it updates a lease that keeps its holder, as each heartbeat does. */
+  public boolean renewsLease() {
+    return kind == ApiKind.LEASE
+        && !before.isEmpty()
+        && !after.isEmpty()
+        && before.text("spec.holderIdentity").equals(after.text("spec.holderIdentity"));
+  }
 }

@@ -8,14 +8,12 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** The newest committed state and its recent changes, which no process has to know. */
 public final class CommittedObjects {
@@ -26,16 +24,13 @@ public final class CommittedObjects {
   private record Revision(StoreChange stored, Optional<CommittedChange> change) {}
 
   /** By plural; never iterated. */
-  private final Map<String, ApiKind> kinds = new HashMap<>();
-
   private final Map<String, Long> revisions = new LinkedHashMap<>();
+
   private final RecentChanges<Revision> window = new RecentChanges<>();
   private ObjectCache objects = new ObjectCache();
   private long revision = 1;
 
-  CommittedObjects() {
-    Stream.of(ApiKind.values()).forEach(kind -> kinds.put(kind.plural(), kind));
-  }
+  CommittedObjects() {}
 
   public ObjectCache objects() {
     return objects;
@@ -135,7 +130,7 @@ public final class CommittedObjects {
     revisions.compute(
         stored.key(), (key, old) -> stored.value() == null ? null : stored.revision());
     int slash = stored.key().indexOf('/');
-    return Optional.ofNullable(kinds.get(stored.key().substring(0, slash)))
+    return ApiKind.withPlural(stored.key().substring(0, slash))
         .map(kind -> put(timeNanos, kind, stored.key().substring(slash + 1), stored));
   }
 

@@ -11,6 +11,7 @@ import dev.swarmsim.simulator.kube.wire.ProcessTimers;
 import dev.swarmsim.simulator.kube.wire.RemoteApiClient;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.SimProcess;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -80,6 +81,7 @@ public final class ElectedProcess implements MessagePort.Receiver, LeaderElectio
   @Override
   public void elected() {
     leads = true;
+    process.changes().report(WorldPart.MACHINES);
 
     var unused = new ControllerLoop(client, timers, random, kinds, controllers.get());
   }
@@ -87,6 +89,7 @@ public final class ElectedProcess implements MessagePort.Receiver, LeaderElectio
   @Override
   public void deposed() {
     leads = false;
+    process.changes().report(WorldPart.MACHINES);
     events.publish(listener -> listener.leaseLost(node, process.name()));
 
     timers.stop();

@@ -19,6 +19,7 @@ public final class PlaneCertificates {
   public static final long VALIDITY_NANOS = 365 * 24 * 60 * Times.MINUTE;
 
   private final LocalClock clock;
+  private final Runnable onChange;
 
   /** The end of the certificate that each running client has read, by its address. */
   private final Map<String, Long> loaded = new HashMap<>();
@@ -26,13 +27,15 @@ public final class PlaneCertificates {
   private long notAfterNanos = Long.MAX_VALUE;
 
   /** Creates certificates that never expire, like those that a provider renews. */
-  public PlaneCertificates(LocalClock clock) {
+  public PlaneCertificates(LocalClock clock, Runnable onChange) {
+    this.onChange = onChange;
     this.clock = clock;
   }
 
   /** Replaces them with ones that are valid for a year from now. */
   public void renew() {
     notAfterNanos = dateNanos() + VALIDITY_NANOS;
+    onChange.run();
   }
 
   /** Returns the machine's date, in nanoseconds since 1970. */
@@ -46,7 +49,7 @@ public final class PlaneCertificates {
   }
 
   public boolean areValid() {
-    return dateNanos() <= notAfterNanos;
+    return !isAfter(notAfterNanos);
   }
 
   /** Returns Go's error for a handshake; empty while they are valid. */
@@ -60,6 +63,7 @@ public final class PlaneCertificates {
 
   void load(String client) {
     loaded.put(client, notAfterNanos);
+    onChange.run();
   }
 
   /**
@@ -67,6 +71,11 @@ public final class PlaneCertificates {
    * expired.
    */
   public boolean isOutdatedIn(String client) {
-    return dateNanos() > loaded.getOrDefault(client, Long.MAX_VALUE);
+    return isAfter(loaded.getOrDefault(client, Long.MAX_VALUE));
+  }
+
+  private boolean isAfter(long dateNanos) {
+    return dateNanos != Long.MAX_VALUE
+        && clock.hasWallTimeCome(dateNanos + 1 - ProcessTimers.EPOCH_NANOS);
   }
 }

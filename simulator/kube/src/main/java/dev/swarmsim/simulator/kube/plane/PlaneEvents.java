@@ -6,6 +6,7 @@ import dev.swarmsim.kubernetes.control.SyncPlan;
 import dev.swarmsim.kubernetes.etcd.RevisionStore;
 import dev.swarmsim.kubernetes.etcd.StoreChange;
 import dev.swarmsim.simulator.machine.Infrastructure;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -73,6 +74,7 @@ public final class PlaneEvents {
     List<CommittedChange> changes =
         next.committed().takeOver(infrastructure.nowNanos(), committed());
     shown = next;
+    infrastructure.changes().report(WorldPart.MACHINES);
     var writes = AbandonedWrites.of(next.origin(), fromRevision, committed().revision(), changes);
     abandoned = Optional.of(writes);
     if (writes.named().isEmpty()) {
@@ -82,6 +84,7 @@ public final class PlaneEvents {
     }
     for (CommittedChange change : changes) {
       committed().show(change);
+      infrastructure.changes().report(WorldPart.OBJECTS);
       publish(listener -> listener.committed(change));
     }
   }
@@ -117,6 +120,9 @@ public final class PlaneEvents {
   public void applied(StoreHistory history, String node, StoreChange stored) {
     Optional<CommittedChange> change = history.committed().apply(infrastructure.nowNanos(), stored);
     if (change.isPresent()) {
+      if (!change.get().renewsLease()) {
+        infrastructure.changes().report(WorldPart.OBJECTS);
+      }
       history.check(check -> check.committed(change.get()));
       if (history.number() == shown.number()) {
         publish(listener -> listener.committed(change.get()));

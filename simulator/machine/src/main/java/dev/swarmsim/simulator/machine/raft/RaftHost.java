@@ -15,6 +15,7 @@ import dev.swarmsim.simulator.machine.DeadlineTimer;
 import dev.swarmsim.simulator.machine.SimMachine;
 import dev.swarmsim.simulator.machine.SimProcess;
 import dev.swarmsim.simulator.scenario.NodeFault;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.List;
 
 /**
@@ -93,6 +94,7 @@ public final class RaftHost implements EffectPump.Handler {
   /** Stops the member permanently and ignores the results of writes in progress. */
   public void stop() {
     stopped = true;
+    process.changes().report(WorldPart.MACHINES);
     pump.stop();
   }
 
@@ -103,6 +105,12 @@ public final class RaftHost implements EffectPump.Handler {
 
   @Override
   public void stepped(Input input, List<Effect> effects) {
+    for (int i = 0; i < effects.size(); i++) {
+      Effect effect = effects.get(i);
+      if (effect instanceof Effect.RoleChanged || effect instanceof Effect.MembershipChanged) {
+        process.changes().report(WorldPart.MACHINES);
+      }
+    }
     application.stepped(input, effects);
   }
 

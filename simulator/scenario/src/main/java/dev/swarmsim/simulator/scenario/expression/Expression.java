@@ -36,7 +36,7 @@ public sealed interface Expression {
 
     @Override
     public Value value(Facts facts) {
-      return fact.read(facts);
+      return facts.value(fact);
     }
 
     @Override

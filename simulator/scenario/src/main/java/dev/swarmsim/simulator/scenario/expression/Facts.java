@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.scenario.expression;
 
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** The state that conditions can read. It is a global view of all machines, which no node has. */
 public interface Facts {
@@ -79,6 +80,16 @@ public interface Facts {
 
   /** Returns a node's role in the newest committed store. */
   Role role(String node);
+
+  /** Returns the present value of a fact. It may be kept until something that it reads changes. */
+  default Value value(Fact fact) {
+    return fact.read(this);
+  }
+
+  /** Returns a test for repeated use, which may do its work only after one of its facts changes. */
+  default BooleanSupplier watch(Condition condition) {
+    return () -> condition.holds(this);
+  }
 
   /** Node states, as in {@code docker node ls}. */
   enum NodeState {

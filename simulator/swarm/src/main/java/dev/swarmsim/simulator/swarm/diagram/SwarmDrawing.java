@@ -31,8 +31,10 @@ import dev.swarmsim.simulator.swarm.explain.SwarmReasons;
 import dev.swarmsim.simulator.swarm.explain.TaskObstacles;
 import dev.swarmsim.simulator.text.NaturalOrder;
 import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.time.WorldPart;
 import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.Troubles;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -44,6 +46,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,6 +59,7 @@ public final class SwarmDrawing implements ObjectDrawing, SwarmObserver {
   private final DiagramWorkloads workloads;
   private final DiagramCanvas canvas;
   private final SimWorld world;
+  private final Supplier<Set<String>> silentNow;
   private final SwarmReasons reasons;
   private final Map<String, Service> services = new TreeMap<>();
 
@@ -76,6 +80,11 @@ public final class SwarmDrawing implements ObjectDrawing, SwarmObserver {
   public SwarmDrawing(DiagramCanvas canvas, SimWorld world, SwarmReasons reasons) {
     this.canvas = canvas;
     this.world = world;
+    this.silentNow =
+        world
+            .queue()
+            .changes()
+            .keep(EnumSet.of(WorldPart.MACHINES), new Troubles(world)::silentNodes);
     this.reasons = reasons;
     this.workloads = canvas.workloads();
     this.rows = canvas.rows();
@@ -93,7 +102,7 @@ public final class SwarmDrawing implements ObjectDrawing, SwarmObserver {
   }
 
   private void writeObstacles(StoreView store) {
-    Set<String> silent = new Troubles(world).silentNodes();
+    Set<String> silent = silentNow.get();
     if (placementChanged || !silent.equals(silentNodes)) {
       placementChanged = false;
       silentNodes = silent;

@@ -19,6 +19,7 @@ import dev.swarmsim.simulator.local.NodeOverlays;
 import dev.swarmsim.simulator.local.TaskStops;
 import dev.swarmsim.simulator.machine.DeadlineTimer;
 import dev.swarmsim.simulator.scenario.NodePlan;
+import dev.swarmsim.simulator.time.WorldPart;
 import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.NodeContext;
 import dev.swarmsim.simulator.world.node.NodeMessage;
@@ -178,10 +179,15 @@ public final class AgentHost {
     }
     stepping = true;
     while (!inputs.isEmpty() && !stopped) {
-      for (AgentEffect effect : agent.step(daemon.nowNanos() - skippedNanos, inputs.poll())) {
+      AgentInput next = inputs.poll();
+      for (AgentEffect effect : agent.step(daemon.nowNanos() - skippedNanos, next)) {
         perform(effect);
       }
       daemon.machine().agentState(agent::saved);
+      if (!wasInSession || !isHeartbeat(next)) {
+        // Routes follow the agent's tasks.
+        daemon.process().changes().report(WorldPart.CONTAINERS);
+      }
       wasInSession |= agent.isInSession();
     }
     stepping = false;
@@ -220,5 +226,10 @@ public final class AgentHost {
       case AgentEffect.RoleChanged(var role) -> roleChanged.accept(role);
       case AgentEffect.ManagersChanged(var managers) -> daemon.machine().saveManagers(managers);
     }
+  }
+
+  private static boolean isHeartbeat(AgentInput input) {
+    return input instanceof AgentInput.Woken
+        || (input instanceof AgentInput.FromManager from && from.message().hasHeartbeatReply());
   }
 }

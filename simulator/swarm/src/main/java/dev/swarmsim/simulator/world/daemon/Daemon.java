@@ -95,6 +95,7 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
     engine.gone();
     manager.ifPresent(Manager::drop);
     manager = Optional.empty();
+    machine.host().reportChange();
     agent = Optional.empty();
     machine.containers().daemonGone();
   }
@@ -151,6 +152,7 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
   @Override
   public void setManager(Optional<Manager> now) {
     manager = now;
+    machine.host().reportChange();
   }
 
   public Optional<AgentHost> agent() {

@@ -43,6 +43,7 @@ public final class Daemons {
     machine.onSaved(() -> noteManager(machine));
     noteManager(machine);
 
+    machine.host().reportChange();
     daemon.start(lostContainers);
   }
 

@@ -131,14 +131,17 @@ public final class Leadership {
     }
     long token = ++lastToken;
     controlReplies.put(token, new Caller(daemon.nowNanos(), reply));
+    daemon.machine().host().reportChange();
     perform(leader.request(daemon.nowNanos(), token, request));
   }
 
   /** Returns whether a control request has waited for so long that its client has timed out. */
   public boolean hasOverdueRequest() {
     return !controlReplies.isEmpty()
-        && daemon.nowNanos() - controlReplies.firstEntry().getValue().sinceNanos()
-            >= ControlGateway.TIMEOUT_NANOS;
+        && daemon
+            .process()
+            .hasCome(
+                controlReplies.firstEntry().getValue().sinceNanos() + ControlGateway.TIMEOUT_NANOS);
   }
 
   public void join(SwarmMessage.JoinRequest request, Consumer<SwarmMessage> reply) {
@@ -310,9 +313,11 @@ public final class Leadership {
         var input = new Input.Propose(++lastToken, actions.toByteString());
         submit(new RaftRequest.Proposal(number, actions, input));
       }
-      case LeaderEffect.Reply(var token, var reply) ->
-          Optional.ofNullable(controlReplies.remove(token))
-              .ifPresent(caller -> caller.reply().accept(reply));
+      case LeaderEffect.Reply(var token, var reply) -> {
+        Optional<Caller> waiting = Optional.ofNullable(controlReplies.remove(token));
+        daemon.machine().host().reportChange();
+        waiting.ifPresent(caller -> caller.reply().accept(reply));
+      }
       case LeaderEffect.AnswerJoin(var token, var reply) ->
           replyToJoin(token, SwarmMessage.newBuilder().setJoinReply(reply).build());
       case LeaderEffect.AnswerRaftJoin(var token, var reply) ->

@@ -18,6 +18,7 @@ import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.machine.raft.RaftHost;
+import dev.swarmsim.simulator.time.WorldPart;
 import dev.swarmsim.simulator.world.node.Environment;
 import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.NodeMessage;
@@ -287,6 +288,7 @@ public final class Manager implements RaftHost.Application, MemberList {
       }
       case Effect.Restore(var snapshot) -> {
         replica.restore(snapshot);
+        world.queue().changes().report(WorldPart.OBJECTS);
         membershipCommitted(snapshot.configuration());
       }
       case Effect.Accepted accepted -> leadership.ifPresent(held -> held.accepted(accepted));
@@ -343,6 +345,7 @@ public final class Manager implements RaftHost.Application, MemberList {
     switch (entry.payload()) {
       case Entry.Command(var data) -> {
         List<StoreEvent<?>> events = replica.apply(entry.index(), data);
+        world.queue().changes().report(WorldPart.OBJECTS);
         publishCommit(entry, events);
         if (leadership.isPresent()) {
           leadership.get().applied(entry, events);
@@ -354,6 +357,8 @@ public final class Manager implements RaftHost.Application, MemberList {
       }
       case Entry.Noop() -> {
         // A no-op only establishes the new leader's commit index.
+        // That may make this manager the most up-to-date one.
+        world.queue().changes().report(WorldPart.OBJECTS);
       }
     }
   }
@@ -383,6 +388,7 @@ public final class Manager implements RaftHost.Application, MemberList {
     if (ready) {
       var taken = new Leadership(daemon, this);
       leadership = Optional.of(taken);
+      world.queue().changes().report(WorldPart.MACHINES);
       taken.start();
       world.listener().leaderChanged(machine.hostname(), leaderAddress());
     }
@@ -391,6 +397,7 @@ public final class Manager implements RaftHost.Application, MemberList {
   private void stopLeadership() {
     Optional<Leadership> left = leadership;
     leadership = Optional.empty();
+    world.queue().changes().report(WorldPart.MACHINES);
     left.ifPresent(Leadership::stop);
   }
 }

@@ -77,6 +77,7 @@ final class JoinClient {
     Optional<Join> abandoned = unfinished;
     unfinished = Optional.empty();
     error = Optional.empty();
+    daemon.machine().host().reportChange();
     abandoned.ifPresent(join -> join.result().completeExceptionally(EngineErrors.notPartOfSwarm()));
   }
 
@@ -163,6 +164,7 @@ final class JoinClient {
     }
     if (join.result().isDone()) {
       error = Optional.of(failure.getMessage());
+      daemon.machine().host().reportChange();
     } else {
       unfinished = Optional.empty();
       join.result().completeExceptionally(failure);

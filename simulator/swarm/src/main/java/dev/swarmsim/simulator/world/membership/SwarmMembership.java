@@ -70,6 +70,7 @@ public final class SwarmMembership {
               lostContainers = lost;
               resumed = true;
               locked = saved.manager() && !saved.lock().key().isEmpty();
+              daemon.machine().host().reportChange();
               if (!locked) {
                 startComponents(saved);
               }
@@ -166,6 +167,7 @@ public final class SwarmMembership {
       return CompletableFuture.failedFuture(EngineErrors.wrongUnlockKey());
     }
     locked = false;
+    daemon.machine().host().reportChange();
     startComponents(saved.get());
     daemon.world().changed();
     if (error().isPresent()) {
@@ -259,6 +261,7 @@ public final class SwarmMembership {
   void leaveSwarm() {
     boolean wasManager = daemon.isManager();
     locked = false;
+    daemon.machine().host().reportChange();
     resumed = false;
     supervisor.reset();
     raftJoin.stop();

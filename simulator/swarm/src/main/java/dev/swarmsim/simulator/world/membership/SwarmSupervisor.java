@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.world.membership;
 
 import dev.swarmsim.simulator.machine.SimProcess;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -34,7 +35,7 @@ final class SwarmSupervisor {
 
   /** Records a failure and schedules the restart. */
   void failed(String reason, boolean ready) {
-    error = Optional.of(reason);
+    setError(Optional.of(reason));
     wasReady |= ready;
     int failure = ++failures;
     if (wasReady) {
@@ -52,15 +53,20 @@ final class SwarmSupervisor {
   /** Restarts the component now, if it has failed. */
   void restart() {
     if (error.isPresent()) {
-      error = Optional.empty();
+      setError(Optional.empty());
       start.run();
     }
   }
 
   /** Clears the error and the backoff when the node leaves its swarm. */
   void reset() {
-    error = Optional.empty();
+    setError(Optional.empty());
     delayNanos = FIRST_DELAY_NANOS;
     wasReady = false;
+  }
+
+  private void setError(Optional<String> now) {
+    error = now;
+    process.changes().report(WorldPart.MACHINES);
   }
 }

@@ -112,12 +112,10 @@ public final class Gossip {
   private List<Task> remoteTasks(Machine viewer, Machine owner) {
     OptionalLong cut = cut(viewer, owner);
     if (cut.isEmpty()) {
-      return serving(owner).stream()
-          .filter(task -> startedBy(owner, task, clock.nowNanos() - SPREAD_NANOS))
-          .toList();
+      return serving(owner).stream().filter(task -> hasSpread(owner, task)).toList();
     }
     boolean frozen = !viewer.up();
-    return frozen || clock.nowNanos() - cut.getAsLong() < SUSPICION_NANOS
+    return frozen || !network.changes().hasCome(cut.getAsLong() + SUSPICION_NANOS)
         ? asOf(owner, cut.getAsLong())
         : List.of();
   }
@@ -125,7 +123,9 @@ public final class Gossip {
   /** Returns whether a machine counts another as a live member. */
   public boolean sees(Machine viewer, Machine other) {
     OptionalLong cut = viewer == other ? OptionalLong.empty() : cut(viewer, other);
-    return cut.isEmpty() || !viewer.up() || clock.nowNanos() - cut.getAsLong() < SUSPICION_NANOS;
+    return cut.isEmpty()
+        || !viewer.up()
+        || !network.changes().hasCome(cut.getAsLong() + SUSPICION_NANOS);
   }
 
   /** Returns the time at which two machines lost contact; empty if they have it. */
@@ -169,12 +169,12 @@ public final class Gossip {
     return Math.min(cutNanos, underlay.gossipClosedSince(one, other));
   }
 
-  private static boolean startedBy(Machine owner, Task task, long nanos) {
+  private boolean hasSpread(Machine owner, Task task) {
     return owner
         .containers()
         .tasks()
         .of(task.getId())
-        .filter(container -> container.startedAtNanos() <= nanos)
+        .filter(container -> network.changes().hasCome(container.startedAtNanos() + SPREAD_NANOS))
         .isPresent();
   }
 

@@ -54,7 +54,7 @@ public final class Machine {
     this.host = host;
     this.containers = containers;
     this.networks = networks;
-    this.ip = new MachineAddress(host.name(), host.plan().ip());
+    this.ip = new MachineAddress(host.name(), host.plan().ip(), host::reportChange);
     listensOn(SWARM_PORT);
   }
 
@@ -206,6 +206,7 @@ public final class Machine {
   public void saved(Optional<SavedNode> now) {
     saved = now;
     savedChanged.run();
+    host.reportChange();
     if (now.isEmpty()) {
       agentState = Optional.empty();
       certificate = Optional.empty();
@@ -218,6 +219,7 @@ public final class Machine {
   public void updateSaved(UnaryOperator<SavedNode> change) {
     saved = saved.map(change);
     savedChanged.run();
+    host.reportChange();
   }
 
   /** Sets the callback that follows every change of the saved node. */

@@ -15,6 +15,7 @@ public final class MachineAddress {
   private static final Pattern IPV4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
 
   private final String hostname;
+  private final Runnable changed;
   private String ip;
   private Optional<String> secondary = Optional.empty();
   private boolean advertises;
@@ -25,7 +26,8 @@ public final class MachineAddress {
   /** The registered address, if the machine still had it when it advertised another one. */
   private Optional<String> earlier = Optional.empty();
 
-  MachineAddress(String hostname, String ip) {
+  MachineAddress(String hostname, String ip, Runnable changed) {
+    this.changed = changed;
     this.hostname = hostname;
     this.ip = ip;
     this.registered = ip;
@@ -86,6 +88,7 @@ public final class MachineAddress {
       register();
     }
     announced = current();
+    changed.run();
   }
 
   /** Accepts no value, the only interface, or any specific IPv4 address without a port. */
@@ -96,6 +99,7 @@ public final class MachineAddress {
   /** Applies {@code --data-path-addr}; empty for the advertised address. */
   public void dataPath(String address) {
     dataPath = Optional.of(address).filter(given -> isSpecific(given) && !ip.equals(given));
+    changed.run();
   }
 
   /** Returns the data path address if it is not one that the machine uses for other traffic. */
@@ -108,12 +112,14 @@ public final class MachineAddress {
     registered = inLog;
     announced = inLog;
     earlier = Optional.empty();
+    changed.run();
   }
 
   /** Records the current address as the one with which the node enters a Raft group. */
   public void register() {
     registered = current();
     announced = registered;
+    changed.run();
   }
 
   /** Replaces all addresses of the machine. */
@@ -121,6 +127,7 @@ public final class MachineAddress {
     ip = address;
     secondary = Optional.empty();
     earlier = Optional.empty();
+    changed.run();
   }
 
   private static boolean isSpecific(String host) {

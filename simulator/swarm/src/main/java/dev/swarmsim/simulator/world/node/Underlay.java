@@ -5,6 +5,7 @@ import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.simulator.net.PacketFilters;
 import dev.swarmsim.simulator.net.PacketRule;
 import dev.swarmsim.simulator.net.SimNetwork;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,7 @@ public final class Underlay {
   public void dataPathPort(String clusterId, int port) {
     if (port != 0) {
       dataPathPorts.put(clusterId, port);
+      network.changes().report(WorldPart.MACHINES);
     }
   }
 

@@ -1,0 +1,113 @@
+package dev.swarmsim.simulator.time;
+
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Counts the changes of a world, so that an observer computes a value again only after one.
+ *
+ * <p>A stale value would be a false pass, so all state that such a value reads follows two rules:
+ *
+ * <ul>
+ *   <li>The class that owns the state calls {@link #report} when it has changed it.
+ *   <li>Code whose result changes with time alone calls {@link #hasCome} or {@link #expireAt}.
+ * </ul>
+ *
+ * <p>A needless report only costs time. Nothing here schedules an event, so it changes no trace.
+ */
+@SuppressWarnings("EnumOrdinal") // The counts are never stored.
+public final class ChangeCounter {
+
+  private final EventQueue queue;
+  private final long[] counts = new long[WorldPart.values().length];
+
+  /** When the value that is being computed expires. It has no meaning between computations. */
+  private long expiryNanos;
+
+  ChangeCounter(EventQueue queue) {
+    this.queue = queue;
+  }
+
+  /** Reports that a part may have changed. */
+  public void report(WorldPart part) {
+    counts[part.ordinal()]++;
+  }
+
+  /** Lets the value that is being computed, if there is one, expire at a virtual time. */
+  public void expireAt(long timeNanos) {
+    expiryNanos = Math.min(expiryNanos, timeNanos);
+  }
+
+  /** Returns whether a virtual time has come. If not, the value that asks expires then. */
+  public boolean hasCome(long timeNanos) {
+    if (queue.nowNanos() >= timeNanos) {
+      return true;
+    }
+    expireAt(timeNanos);
+    return false;
+  }
+
+  /**
+   * Returns a value that is computed on its first use, and again after a change or its expiry.
+   *
+   * @param parts all that it reads, also through other kept values
+   */
+  public <T> Supplier<T> keep(Set<WorldPart> parts, Supplier<T> computation) {
+    return new Kept<>(parts, computation);
+  }
+
+  /** Like {@link #keep}, for an action that has no effect if it is repeated without a change. */
+  public Runnable ifChanged(Set<WorldPart> parts, Runnable action) {
+    Supplier<Boolean> done =
+        keep(
+            parts,
+            () -> {
+              action.run();
+              return true;
+            });
+    return () -> {
+      var unused = done.get();
+    };
+  }
+
+  private final class Kept<T> implements Supplier<T> {
+
+    private final WorldPart[] parts;
+    private final Supplier<T> computation;
+
+    private T value;
+    private long countAtComputation = -1;
+    private long ownExpiryNanos;
+
+    Kept(Set<WorldPart> parts, Supplier<T> computation) {
+      this.parts = parts.toArray(new WorldPart[0]);
+      this.computation = computation;
+    }
+
+    @Override
+    public T get() {
+      long count = 0;
+      for (WorldPart part : parts) {
+        count += counts[part.ordinal()];
+      }
+      if (count != countAtComputation || queue.nowNanos() >= ownExpiryNanos) {
+        compute();
+        countAtComputation = count;
+      }
+      // A value that is computed from this one expires with it.
+      expireAt(ownExpiryNanos);
+      return value;
+    }
+
+    private void compute() {
+      long outerExpiryNanos = expiryNanos;
+      expiryNanos = Long.MAX_VALUE;
+      try {
+        value = computation.get();
+        ownExpiryNanos = expiryNanos;
+      } finally {
+        expireAt(outerExpiryNanos);
+      }
+    }
+  }
+}
