@@ -37,6 +37,9 @@ public final class JvmArithmetic {
   @JSBody(params = "x", script = "return x.toExponential();")
   static native String toExponential(double x);
 
+  @JSBody(params = "x", script = "return x.toString();")
+  static native String toPlain(double x);
+
   @JSBody(params = "text", script = "return parseFloat(text);")
   static native double parseFloat(String text);
 

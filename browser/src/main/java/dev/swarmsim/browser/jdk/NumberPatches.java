@@ -192,4 +192,18 @@ final class NumberPatches {
       return originalToFormatter(locale.equals(Locale.ROOT) ? Locale.US : locale);
     }
   }
+
+  /** TeaVM divides a BigInt for each digit. A double holds 53 bits exactly, and prints faster. */
+  @Patch("java.lang.AbstractStringBuilder")
+  static class LongDigits {
+    native LongDigits insert(int index, String text);
+
+    native LongDigits originalInsert(int index, long value);
+
+    protected LongDigits insert(int index, long value) {
+      return value > -(1L << 53) && value < 1L << 53
+          ? insert(index, JvmArithmetic.toPlain((double) value))
+          : originalInsert(index, value);
+    }
+  }
 }

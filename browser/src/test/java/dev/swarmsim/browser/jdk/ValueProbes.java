@@ -63,6 +63,7 @@ final class ValueProbes {
         () -> List.of(Long.highestOneBit(a), Long.numberOfTrailingZeros(a)),
         () -> List.of(Long.toHexString(a), Long.toUnsignedString(a), Long.toString(a, 36)),
         () -> Long.toUnsignedString(a, 36),
+        () -> List.of("" + (a >> j), "" + ((1L << 53) + j % 3), "" + (j % 3 - (1L << 53))),
         () -> TimeUnit.SECONDS.toNanos(a),
         () -> TimeUnit.NANOSECONDS.toDays(a),
         () -> a / b);

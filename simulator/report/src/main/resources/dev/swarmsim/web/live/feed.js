@@ -4,6 +4,7 @@ import {host} from "./host.js";
 
 const MIN_POLL_MILLIS = 80;
 const HIDDEN_MILLIS = 500;
+const SELDOM_MILLIS = 3000;
 /** A server that is this late counts as busy. Only a connection that fails counts as lost. */
 const BUSY_MILLIS = 4000;
 /** A broken network gives no error, only silence, so a request is repeated after this time, and then after twice as long. */
@@ -40,6 +41,8 @@ export class Feed {
   busy = false;
   /** Whether the branch no longer exists. */
   gone = false;
+  /** Whether it asks only every few seconds. It then misses the heartbeats that the server has dropped meanwhile. */
+  seldom = false;
   #poll = new AbortController();
   #refreshes = [];
   #closed = false;
@@ -93,6 +96,8 @@ export class Feed {
       onUpdate(this, this.#accept(reply));
       for (const resolve of refreshed) resolve();
       await (this.problem ? delay(RETRY_MILLIS) : earliest);
+      const due = performance.now() + SELDOM_MILLIS;
+      while (this.seldom && performance.now() < due && !this.#closed && !this.#refreshes.length) await delay(MIN_POLL_MILLIS);
       // A hidden tab must not hold one of the six connections that a browser opens to a server.
       while (document.hidden && !this.#closed && !this.#refreshes.length) await delay(HIDDEN_MILLIS);
     }

@@ -8,6 +8,8 @@ import {SECOND, clockText} from "../ui/format.js";
 /** The real time that a piece should take. */
 const PIECE_MILLIS = 250;
 const PIECE = {min: SECOND / 10, first: 5 * SECOND, max: 120 * SECOND};
+/** Further from the goal, the page does not fetch every heartbeat, which would cost nearly as much as simulating it. */
+const NEAR = 300 * SECOND;
 /** Without a time, a scenario starts this long before its first step. */
 const LEAD = 2 * SECOND;
 
@@ -76,15 +78,18 @@ export class Playback {
    * @param {{stopped: boolean}} run
    */
   async #advance(branch, goal, run) {
+    const feed = /** @type {any} */ (this.#page.player.feed);
     let time = 0, piece = PIECE.first;
     do {
       this.#banner.show(`Running to ${clockText(goal)}…`, {Stop: () => { run.stopped = true; }});
       time = Math.min(goal, Math.round(time + piece));
+      feed.seldom = goal - time > NEAR;
       const started = performance.now(), {ok} = await request("POST", `skip?until=${time}us`, branch);
+      feed.seldom = false;
       if (!ok) return false;
       piece = Math.max(PIECE.min, Math.min(PIECE.max, piece * Math.min(2, PIECE_MILLIS / (performance.now() - started))));
     } while (time < goal && !run.stopped);
-    await /** @type {any} */ (this.#page.player.feed).refresh();
+    await feed.refresh();
     return time === goal && this.#page.branch === branch;
   }
 }
