@@ -20,11 +20,13 @@ search="$search $huge_pages"
 # Less inlining saves a twentieth of one run, but delays a directory of them by a quarter.
 # Tried without gain: a cache at a fixed address, Netty without JFR or pools, eager compilation.
 # Pattern switches and record methods without invokedynamic save a fourteenth, too little to rewrite class files.
+short='-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=2'
 case ${1:-help} in
   fuzz | cause) tuning="$search -XX:CICompilerCount=6" ;;
   shrink | survive | sweep) tuning=$search ;;
   quorum | serve) tuning= ;;
-  *) tuning="-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=2 $huge_pages" ;;
+  run | report) tuning="$short $huge_pages" ;;
+  *) tuning=$short ;;
 esac
 
 # The copy of a large cluster stays in memory. These options avoid the full collections that each take seconds then.

@@ -66,6 +66,7 @@ class KeptValuesTest {
         - {at: 8s, docker: service create -d --name s0 --replicas 3 -p 30080:80 nginx}
         - {at: 30s, docker: service update -d --force s0, may-fail: true}
         - {at: 45s, docker: node promote w1, may-fail: true}
+        - {at: 80s, docker: service scale -d s0=0, may-fail: true}
       """;
 
   /** The server begins to listen at a time that no event marks. */
@@ -74,6 +75,7 @@ class KeptValuesTest {
         - {at: 8s, kubectl: "create deployment s0 --replicas 3 --image nginx -- sh -c 'sleep 3; nginx'"}
         - {at: 8s, kubectl: create service nodeport s0 --tcp 80:80 --node-port 30080}
         - {at: 30s, kubectl: rollout restart deployment s0, may-fail: true}
+        - {at: 80s, kubectl: scale deployment s0 --replicas 0, may-fail: true}
       """;
 
   /** Values beyond those of campaigns, which seldom stop a write. */
@@ -136,6 +138,17 @@ class KeptValuesTest {
   @MethodSource("dev.swarmsim.scenarios.ShippedScenarios#files")
   void nothingIsStaleInAShippedScenario(Path file) throws IOException {
     assertNothingIsStale(ScenarioTests.readSpec(file), Files.readString(file), RunSettings.DEFAULT);
+  }
+
+  /** Near the timeout, it counts whether the latest real write has timed out. */
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource({"kubernetes, 400ms, 1", "swarm, 2s, 1"})
+  void nothingIsStaleWhileWritesTimeOut(String orchestrator, String sync, int seed)
+      throws ScenarioException {
+    String stalled = scenario(orchestrator, 1, List.of("{stall: managers, for: 25s}"));
+    String slow = "steps:\n  - {at: 7s, slow-disk: managers, sync: " + sync + "}";
+    assertNothingIsStale(stalled.replace("steps:", slow), seed);
   }
 
   @Test

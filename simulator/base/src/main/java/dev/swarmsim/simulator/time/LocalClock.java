@@ -60,7 +60,14 @@ public final class LocalClock {
 
   /** Returns whether the monotonic clock has reached a time; see {@link ChangeCounter#hasCome}. */
   public boolean hasCome(long localNanos) {
-    return nowNanos() >= localNanos || queue.changes().hasCome(virtualAt(localNanos));
+    long remainingNanos = localNanos - nowNanos();
+    if (remainingNanos <= 0) {
+      return true;
+    }
+    // An early expiry does no harm. The exact time would overflow for a clock that nearly stands.
+    long maxSpeed = ppm == 0 ? 1 : 2 + ppm / MILLION;
+    queue.changes().expireAt(queue.nowNanos() + remainingNanos / maxSpeed);
+    return false;
   }
 
   /** Returns wall-clock time minus virtual time, in nanoseconds. */

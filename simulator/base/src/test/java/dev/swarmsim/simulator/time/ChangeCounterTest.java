@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -76,5 +77,13 @@ class ChangeCounterTest {
 
     clock.jump(-1);
     assertFalse(kept.get());
+  }
+
+  @Test
+  void clockThatNearlyStandsHasNotReachedNextYear() {
+    var clock = new LocalClock(queue);
+    clock.drift(-999_999);
+
+    assertFalse(clock.hasCome(TimeUnit.DAYS.toNanos(365)));
   }
 }

@@ -4,7 +4,7 @@ import {host} from "./host.js";
 
 const MIN_POLL_MILLIS = 80;
 const HIDDEN_MILLIS = 500;
-const SELDOM_MILLIS = 3000;
+const SELDOM_MILLIS = 2000;
 /** A server that is this late counts as busy. Only a connection that fails counts as lost. */
 const BUSY_MILLIS = 4000;
 /** A broken network gives no error, only silence, so a request is repeated after this time, and then after twice as long. */

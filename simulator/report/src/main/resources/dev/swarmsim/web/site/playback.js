@@ -8,8 +8,8 @@ import {SECOND, clockText} from "../ui/format.js";
 /** The real time that a piece should take. */
 const PIECE_MILLIS = 250;
 const PIECE = {min: SECOND / 10, first: 5 * SECOND, max: 120 * SECOND};
-/** Further from the goal, the page does not fetch every heartbeat, which would cost nearly as much as simulating it. */
-const NEAR = 300 * SECOND;
+/** Further from the start and the goal, the page does not fetch every heartbeat, which would cost nearly as much as simulating it. */
+const NEAR = 180 * SECOND;
 /** Without a time, a scenario starts this long before its first step. */
 const LEAD = 2 * SECOND;
 
@@ -83,7 +83,7 @@ export class Playback {
     do {
       this.#banner.show(`Running to ${clockText(goal)}…`, {Stop: () => { run.stopped = true; }});
       time = Math.min(goal, Math.round(time + piece));
-      feed.seldom = goal - time > NEAR;
+      feed.seldom = Math.min(time, goal - time) > NEAR;
       const started = performance.now(), {ok} = await request("POST", `skip?until=${time}us`, branch);
       feed.seldom = false;
       if (!ok) return false;

@@ -23,9 +23,7 @@ public final class CommittedObjects {
   /** One revision; {@code change} is empty for a key that is no object. */
   private record Revision(StoreChange stored, Optional<CommittedChange> change) {}
 
-  /** By plural; never iterated. */
   private final Map<String, Long> revisions = new LinkedHashMap<>();
-
   private final RecentChanges<Revision> window = new RecentChanges<>();
   private ObjectCache objects = new ObjectCache();
   private long revision = 1;
