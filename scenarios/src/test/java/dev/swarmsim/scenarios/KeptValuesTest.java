@@ -146,9 +146,24 @@ class KeptValuesTest {
   @CsvSource({"kubernetes, 400ms, 1", "swarm, 2s, 1"})
   void nothingIsStaleWhileWritesTimeOut(String orchestrator, String sync, int seed)
       throws ScenarioException {
-    String stalled = scenario(orchestrator, 1, List.of("{stall: managers, for: 25s}"));
-    String slow = "steps:\n  - {at: 7s, slow-disk: managers, sync: " + sync + "}";
-    assertNothingIsStale(stalled.replace("steps:", slow), seed);
+    String text =
+        """
+        scenario: 1
+        name: kept
+        cluster: {orchestrator: %s, managers: 3}
+        ends: 90s
+        steps:
+          - {at: 10s, slow-disk: managers, sync: %s}
+          - {at: 15s, stall: managers, for: 25s}
+          - {at: 16s, %s, may-fail: true}
+        """
+            .formatted(
+                orchestrator,
+                sync,
+                orchestrator.equals("swarm")
+                    ? "docker: node update --label-add a=b m1"
+                    : "kubectl: create configmap a");
+    assertNothingIsStale(text, seed);
   }
 
   @Test
