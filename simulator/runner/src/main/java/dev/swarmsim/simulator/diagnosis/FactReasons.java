@@ -215,12 +215,12 @@ final class FactReasons {
     // Without a running manager, a swarm reports no replicas at all.
     boolean known = desired > 0 || facts.writable();
     int surplus = known ? facts.running(Optional.of(workload), Optional.empty()) - desired : 0;
-    List<FactReason> missing = FactReason.merged(cluster.diagnosis().ofMissingUnits(workload));
+    List<FactReason> missing = cluster.diagnosis().ofMissingUnits(workload);
     var reasons = new ArrayList<>(ofLastingObstacle());
     if (surplus > 0) {
       reasons.add(ofSurplus(workload));
     } else if (!missing.isEmpty()) {
-      reasons.add(missing.getFirst());
+      return FactReason.decisive(missing, reasons);
     } else if (surplus < 0) {
       reasons.add(Kind.NOT_CREATED.of(workload));
     } else if (known) {

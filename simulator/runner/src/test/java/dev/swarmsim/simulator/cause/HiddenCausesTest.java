@@ -83,7 +83,7 @@ class HiddenCausesTest {
           k8s-node-deleted          | crash      | 30  | always | 50  | running(web) >= 6    | node-lost
           k8s-partition             | isolate    | 30  | at     | 120 | running(web) <= 1    | stray
           k8s-quorum-loss           | crash      | 30  | at     | 40  | writable             | members-down
-          k8s-scheduler-down        | kill       | 20  | at     | 45  | pending(web) == 0    | unscheduled
+          k8s-scheduler-down        | kill       | 20  | at     | 45  | pending(web) == 0    | no-scheduler
           k8s-story-one-node        | crash      | 20  | at     | 60  | running(site) >= 1   | node-lost
           k8s-too-many-lost         | crash      | 30  | at     | 120 | running(web) >= 3    | node-lost
           k8s-worker-lost           | crash      | 30  | at     | 90  | node(w1) == ready    | machine-off
@@ -199,7 +199,7 @@ class HiddenCausesTest {
     return hidden;
   }
 
-  private static ScenarioSpec shrunk(ScenarioSpec scenario) {
+  static ScenarioSpec shrunk(ScenarioSpec scenario) {
     try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
       return new Shrinker(
               new WorldTrial(ScenarioRun::run, RunSettings.DEFAULT),

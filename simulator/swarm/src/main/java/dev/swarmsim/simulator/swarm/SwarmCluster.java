@@ -35,11 +35,11 @@ import dev.swarmsim.simulator.scenario.expression.Facts;
 import dev.swarmsim.simulator.swarm.clients.Clients;
 import dev.swarmsim.simulator.swarm.clients.SwarmClients;
 import dev.swarmsim.simulator.swarm.diagram.SwarmDrawing;
+import dev.swarmsim.simulator.swarm.explain.SwarmDiagnosis;
 import dev.swarmsim.simulator.swarm.explain.SwarmReasons;
 import dev.swarmsim.simulator.world.Obstacles;
 import dev.swarmsim.simulator.world.QuietTime;
 import dev.swarmsim.simulator.world.SimWorld;
-import dev.swarmsim.simulator.world.SwarmDiagnosis;
 import dev.swarmsim.simulator.world.SwarmView;
 import dev.swarmsim.simulator.world.Troubles;
 import dev.swarmsim.simulator.world.WorldFacts;
@@ -180,7 +180,7 @@ public final class SwarmCluster implements SimCluster {
 
   @Override
   public Diagnosis diagnosis() {
-    return new SwarmDiagnosis(world);
+    return new SwarmDiagnosis(world, this::store);
   }
 
   @Override

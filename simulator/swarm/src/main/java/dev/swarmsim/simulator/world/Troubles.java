@@ -4,6 +4,8 @@ import dev.swarmsim.scheduler.Networks;
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkAttachment;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.cluster.reason.FactReason;
+import dev.swarmsim.simulator.cluster.reason.FactReason.Kind;
 import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.container.SharedMemory;
 import dev.swarmsim.simulator.engine.Container;
@@ -11,6 +13,7 @@ import dev.swarmsim.simulator.engine.VolumeInfo;
 import dev.swarmsim.simulator.host.NfsExport;
 import dev.swarmsim.simulator.scenario.CpuPlatform;
 import dev.swarmsim.simulator.text.ByteSizes;
+import dev.swarmsim.simulator.world.daemon.Daemon;
 import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.SavedNode;
 import java.util.ArrayList;
@@ -78,6 +81,30 @@ public final class Troubles {
       }
     }
     return ids;
+  }
+
+  /** Returns why a node takes no part in the swarm although its daemon runs. */
+  public Optional<FactReason> ofNode(String node) {
+    return world.daemon(node).flatMap(Troubles::ofDaemon);
+  }
+
+  private static Optional<FactReason> ofDaemon(Daemon daemon) {
+    long wallNanos = daemon.process().wallNanos();
+    if (daemon.machine().certificate().filter(own -> !own.isValidAt(wallNanos)).isPresent()) {
+      return Optional.of(Kind.CERTIFICATE_INVALID.of(daemon.hostname()));
+    } else if (daemon.membership().isLocked()) {
+      return Optional.of(Kind.LOCKED.of(daemon.hostname()));
+    }
+    return daemon.membership().error().map(Kind.NODE_FAILED.of(daemon.hostname())::quoting);
+  }
+
+  /** Returns whether the container of a task runs on a machine, whatever the managers know. */
+  public boolean runs(String node, Task task) {
+    if (!world.names().contains(node) || !world.machine(node).powered()) {
+      return false;
+    }
+    Optional<Container> container = world.machine(node).containers().tasks().of(task.getId());
+    return container.isPresent() && container.get().state().alive();
   }
 
   private boolean reachesMajority(String manager) {

@@ -8,13 +8,25 @@ public interface Diagnosis {
   /** For software without workloads. */
   Diagnosis NONE = new Diagnosis() {};
 
+  /** What the units of a workload should be. Each goal includes those before it. */
+  enum Goal {
+    RUNNING,
+    READY,
+    UPDATED
+  }
+
   /** Returns why a node takes no part although all its processes run. */
   default Optional<FactReason> ofNode(String node) {
     return Optional.empty();
   }
 
-  /** Returns a reason for each unit of a workload that should run, and does not. */
+  /** Returns the reasons of each unit of a workload that should run, and does not. */
   default List<FactReason> ofMissingUnits(String workload) {
+    return ofShortfall(workload, Goal.RUNNING);
+  }
+
+  /** Returns the reasons of each unit of a workload that misses a goal. */
+  default List<FactReason> ofShortfall(String workload, Goal goal) {
     return List.of();
   }
 }

@@ -2,20 +2,27 @@ package dev.swarmsim.simulator.cluster.reason;
 
 import dev.swarmsim.simulator.explain.Quantities;
 import dev.swarmsim.simulator.scenario.ClusterWords;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * Why a fact has its present value. Two failures have the same reason if their kinds are equal.
  *
  * @param names the machines or the workload that it is about; may be empty
- * @param quote the orchestrator's own message, which is only shown; may be empty
+ * @param quote the orchestrator's own message or the deciding setting, which is only shown; may be
+ *     empty
  */
 public record FactReason(Kind kind, List<String> names, String quote) {
-  /** The table of reasons. Each clause is in Swarm's words, and has %s for the names. */
+  /**
+   * The table of reasons. Each clause is in Swarm's words, and has %s for the names. Later releases
+   * add cases, so a {@code switch} needs a default.
+   */
   public enum Kind {
     // What stops a write, in the order in which a write meets it.
     MEMBERS_DOWN("the quorum is lost without %s"),
@@ -44,20 +51,43 @@ public record FactReason(Kind kind, List<String> names, String quote) {
     LOCKED("the Raft log of %s is locked"),
     NODE_FAILED("an error has stopped %s"),
     NODE_CUT_OFF("the leader cannot be reached from %s"),
-    UNNOTICED("the swarm has not marked %s as down yet"),
     UNREPORTED("the leader has no recent report from %s"),
     NODE_UP("%s is up"),
 
-    // Why a workload has too few containers, the most lasting first.
-    NO_WORKLOAD("%s does not exist"),
-    UNPLACED("the scheduler finds no node for a task of %s"),
-    UNALLOCATED("a task of %s waits for an address or a port"),
-    CANNOT_START("a container of %s cannot start"),
+    // How a workload has lost a container. decisive() relies on the order of these three groups.
     NODE_LOST("tasks that were lost with %s have no running replacement"),
     EXITED("a container of %s has exited, and has not been restarted"),
     REPLACING("a task of %s was told to stop, and has no running replacement"),
+
+    // What blocks a new one.
+    NO_WORKLOAD("%s does not exist"),
+    RESTART_CONDITION("the restart condition of %s allows no new task"),
+    RESTART_LIMIT("%s has used up its restart attempts"),
+    NO_CONTROLLER("no controller acts on %s"),
+    NO_SCHEDULER("a task of %s is not scheduled"),
+    WEBHOOK_DOWN("a webhook that cannot be called blocks new tasks of %s"),
+    NOT_ADMITTED("new tasks of %s are rejected"),
+    NOT_EVICTED("tasks are not evicted from %s"),
+    NAME_HELD("a stateful set replaces no task until %s confirms that it has stopped"),
+    RECREATING("the rollout of %s removes all old tasks before it creates new ones"),
+    ROLLOUT_PAUSED("the rollout of %s is paused"),
+    UNPLACED("the scheduler finds no node for a task of %s"),
+    CONSTRAINED("the placement rules of %s exclude workers"),
+    NO_ROOM("no suitable node has room for a task of %s"),
+    NO_NODE_LEFT("too few nodes suit the replacements of %s"),
+    UNALLOCATED("a task of %s waits for an address or a port"),
+    DISK_HELD("a task of %s lacks a disk"),
+    CANNOT_START("a container of %s cannot start"),
+
+    // What a new one waits for.
+    UNNOTICED("the swarm has not marked %s as down yet"),
+    EVICTION_PENDING("the eviction of tasks from %s is not due yet"),
+    RESTART_DELAY("a task of %s waits for its restart delay"),
+    STOPPING("an old task of %s is still stopping"),
     NOT_CREATED("a task of %s has not been created"),
     UNSCHEDULED("no scheduler has examined a task of %s yet"),
+    NOT_READY("a container of %s is not ready"),
+    ROLLING_OUT("the rollout of %s has not finished"),
     STARTING("a task of %s has not started yet"),
 
     // Why it has too many, or as many as it has.
@@ -111,6 +141,24 @@ public record FactReason(Kind kind, List<String> names, String quote) {
     var byKind = new EnumMap<Kind, FactReason>(Kind.class);
     reasons.forEach(reason -> byKind.merge(reason.kind, reason, FactReason::plus));
     return List.copyOf(byKind.values());
+  }
+
+  /**
+   * Selects the reasons that decide a workload's shortfall: one loss, and all that blocks a new
+   * unit. Only if nothing does, one wait counts.
+   */
+  public static List<FactReason> decisive(List<FactReason> ofUnits, List<FactReason> ofCluster) {
+    var reasons = new ArrayList<>(ofCluster);
+    between(Kind.NO_WORKLOAD, Kind.CANNOT_START, ofUnits).forEach(reasons::add);
+    if (reasons.isEmpty()) {
+      between(Kind.UNNOTICED, Kind.STARTING, ofUnits).findFirst().ifPresent(reasons::add);
+    }
+    between(Kind.NODE_LOST, Kind.REPLACING, ofUnits).findFirst().ifPresent(reasons::add);
+    return reasons;
+  }
+
+  private static Stream<FactReason> between(Kind first, Kind last, List<FactReason> reasons) {
+    return merged(reasons).stream().filter(one -> EnumSet.range(first, last).contains(one.kind));
   }
 
   private FactReason plus(FactReason other) {

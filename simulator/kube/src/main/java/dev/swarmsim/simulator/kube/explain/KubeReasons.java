@@ -8,6 +8,10 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.security.PodSecurity;
 import dev.swarmsim.kubernetes.table.PodSummary;
+import dev.swarmsim.simulator.cluster.reason.Diagnosis;
+import dev.swarmsim.simulator.cluster.reason.FactReason;
+import dev.swarmsim.simulator.cluster.reason.FactReason.Kind;
+import dev.swarmsim.simulator.cluster.reason.UnitCause;
 import dev.swarmsim.simulator.explain.Conclusion;
 import dev.swarmsim.simulator.explain.ExplanationText;
 import dev.swarmsim.simulator.explain.HistoryEvent;
@@ -16,6 +20,7 @@ import dev.swarmsim.simulator.explain.Quantities;
 import dev.swarmsim.simulator.explain.Reasons;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.scenario.expression.WorkloadName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -28,13 +33,15 @@ import java.util.stream.Stream;
 
 /**
  * Explains the pods, workloads and nodes of a Kubernetes cluster, and its control plane. It reads
- * the committed objects, so it works while kubectl does not.
+ * the committed objects, so it works while kubectl does not. Its conclusions are also the reasons
+ * for failed conditions.
  */
-public record KubeReasons(KubeSoftware cluster) implements Reasons {
+public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
 
   private static final List<String> PLANE = List.of("kubectl", "control-plane", "etcd");
 
   private static final int MAX_PODS = 50;
+  private static final String WEBHOOK_FAILED = "failed calling webhook";
 
   /**
    * @param state lines about the present
@@ -59,6 +66,59 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
                         event.why())));
     found.state().forEach(text::now);
     found.conclusions().forEach(text::conclude);
+  }
+
+  @Override
+  public Optional<FactReason> ofNode(String node) {
+    if (cluster.node(node).hasEtcdFailed()) {
+      return Optional.of(Kind.NODE_FAILED.of(node).quoting("etcd cannot use its log on disk"));
+    }
+    Optional<String> exit = cluster.node(node).etcdExit();
+    if (exit.isPresent()) {
+      return Optional.of(Kind.NODE_FAILED.of(node).quoting("etcd exits: " + exit.get()));
+    }
+    boolean cutOff =
+        cluster.controlPlanes().stream()
+            .noneMatch(plane -> plane.equals(node) || cluster.reachesApi(node, plane));
+    return cutOff ? Optional.of(Kind.NODE_CUT_OFF.of(node)) : Optional.empty();
+  }
+
+  @Override
+  public List<FactReason> ofShortfall(String workload, Goal goal) {
+    WorkloadName name = WorkloadName.of(workload);
+    List<Tree> pods = new KubeSubjects(cluster).podsNamed(workload).toList();
+    List<Tree> owners =
+        KubeSubjects.KINDS.stream()
+            .flatMap(kind -> cluster.objects().all(kind).stream())
+            .filter(one -> one.name().equals(name.name()) && name.appliesTo(one.namespace()))
+            .filter(one -> one.has("spec.template") || one.has("spec.jobTemplate"))
+            .toList();
+    if (pods.isEmpty() && owners.isEmpty()) {
+      return List.of(Kind.NO_WORKLOAD.of(workload));
+    }
+    // A pod that has ended counts only while it has no successor.
+    long active = pods.stream().filter(Pods::isActive).count();
+    boolean uncreated = active < cluster.facts().replicas(workload);
+    var diagnosis = new PodDiagnosis(cluster, 0);
+    var reasons = new ArrayList<FactReason>();
+    for (Tree pod : pods) {
+      boolean counts =
+          diagnosis.runs(pod) && (goal == Goal.RUNNING || (Pods.isReady(pod) && !pod.isDeleting()));
+      if (!counts && (Pods.isActive(pod) || uncreated || active == 0)) {
+        reasons.addAll(diagnosis.reasons(pod, workload));
+      }
+    }
+    var causes = new ArrayList<UnitCause>();
+    owners.forEach(owner -> ofController(owner, diagnosis).ifPresent(causes::add));
+    causes.removeIf(
+        cause ->
+            switch (cause.kind()) {
+              case RECREATING -> false;
+              case ROLLOUT_PAUSED, ROLLING_OUT -> goal != Goal.UPDATED;
+              default -> goal != Goal.UPDATED && !uncreated;
+            });
+    reasons.addAll(UnitCause.reasons(causes, workload, ""));
+    return reasons;
   }
 
   private Explanation explanation(String subject, ExplanationText text) {
@@ -124,7 +184,7 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
 
   private Stream<Conclusion> causes(Tree pod, PodDiagnosis diagnosis) {
     return Stream.of(
-            diagnosis.ofPod(pod),
+            diagnosis.ofPod(pod).map(UnitCause::conclusion),
             new TrafficReasons(cluster.objects()).ofNames(pod),
             new DrainReasons(cluster.objects()).ofPod(pod))
         .flatMap(Optional::stream);
@@ -183,6 +243,7 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
         Stream.concat(
             diagnosis
                 .ofNode(NodeOutlook.of(cluster, node), pods)
+                .map(UnitCause::conclusion)
                 .or(() -> MemoryReasons.ofNode(node))
                 .stream(),
             Stream.concat(
@@ -205,7 +266,7 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
           .forEach(
               cause -> causes.computeIfAbsent(cause, first -> new ArrayList<>()).add(pod.name()));
     }
-    Optional<Conclusion> obstacle = new PlaneOutlook(cluster).obstacle(KubeNode.CONTROLLER_MANAGER);
+    Optional<Conclusion> obstacle = ofController(workload, diagnosis).map(UnitCause::conclusion);
     obstacle.ifPresent(causes::remove);
     return explained(
         workload,
@@ -218,10 +279,7 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
             .flatMap(Function.identity())
             .toList(),
         Stream.of(
-                obstacle
-                    .or(() -> podSecurity(workload))
-                    .or(() -> rollout(workload, diagnosis))
-                    .stream(),
+                obstacle.stream(),
                 causes.entrySet().stream().map(cause -> cause.getKey().about(cause.getValue())),
                 diagnosis.ofReplacements(pods),
                 new AutoscalerReasons(cluster.objects())
@@ -230,38 +288,60 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
             .flatMap(Function.identity()));
   }
 
+  private Optional<UnitCause> ofController(Tree workload, PodDiagnosis diagnosis) {
+    return new PlaneOutlook(cluster)
+        .cause(KubeNode.CONTROLLER_MANAGER, Kind.NOT_CREATED)
+        .or(() -> podSecurity(workload))
+        .or(() -> rollout(workload, diagnosis));
+  }
+
   /** Only a replica set has a condition for its rejected pods, and only once it needs a new one. */
-  private Optional<Conclusion> podSecurity(Tree workload) {
+  private Optional<UnitCause> podSecurity(Tree workload) {
     return new PodSecurity(cluster.objects())
         .rejection(workload.namespace(), workload.tree("spec.template"))
         .filter(any -> !workload.has("status.completionTime"))
         .map(
             cause ->
-                new Conclusion(
+                new UnitCause(
+                    Kind.NOT_ADMITTED,
                     "new pods cannot be created; those that run are not affected",
                     "the template " + cause,
                     "correct the template, or lower the label %s of the namespace %s"
                         .formatted(PodSecurity.ENFORCE, workload.namespace())));
   }
 
-  private static Optional<Conclusion> rollout(Tree workload, PodDiagnosis diagnosis) {
+  private Optional<UnitCause> rollout(Tree workload, PodDiagnosis diagnosis) {
     Tree progress = Conditions.find(workload, "Progressing");
     long old = workload.number("status.replicas") - workload.number("status.updatedReplicas");
     if (Conditions.holds(workload, "ReplicaFailure")) {
+      String rejection = Conditions.find(workload, "ReplicaFailure").text("message");
       return Optional.of(
-          new Conclusion(
+          new UnitCause(
+              rejection.contains(WEBHOOK_FAILED) ? Kind.WEBHOOK_DOWN : Kind.NOT_ADMITTED,
               "pods cannot be created",
-              Conditions.find(workload, "ReplicaFailure").text("message"),
-              remedy(Conditions.find(workload, "ReplicaFailure").text("message"))));
+              rejection,
+              remedy(rejection)));
     } else if (workload.flag("spec.paused")) {
       return Optional.of(
-          new Conclusion("changes are not rolled out", "paused: true", "kubectl rollout resume"));
+          new UnitCause(
+              Kind.ROLLOUT_PAUSED,
+              "changes are not rolled out",
+              "paused: true",
+              "kubectl rollout resume"));
+    } else if (isRecreating(workload)) {
+      return Optional.of(
+          new UnitCause(
+              Kind.RECREATING,
+              "the rollout removes all old pods before it creates new ones",
+              "strategy: Recreate",
+              "use RollingUpdate, if old and new pods may run together"));
     } else if (progress.isEmpty() || old <= 0) {
       return Optional.empty();
     }
     Tree limits = workload.tree("spec.strategy.rollingUpdate");
     return Optional.of(
-        new Conclusion(
+        new UnitCause(
+            Kind.ROLLING_OUT,
             "the rollout keeps %s until new ones are available; %s"
                 .formatted(
                     Quantities.count(old, "old pod"),
@@ -279,8 +359,20 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons {
             "fix the new pods, or kubectl rollout undo deployment/" + workload.name()));
   }
 
+  private boolean isRecreating(Tree workload) {
+    if (!workload.text("spec.strategy.type").equals("Recreate")
+        || workload.number("spec.replicas") == 0) {
+      return false;
+    }
+    Collection<Tree> sets = cluster.objects().ownedBy(ApiKind.REPLICA_SET, workload.uid());
+    long emptied = sets.stream().filter(set -> set.number("spec.replicas") == 0).count();
+    // The condition still describes the previous rollout until the new set has replicas.
+    String progress = Conditions.find(workload, "Progressing").text("reason");
+    return emptied > 0 && (emptied == sets.size() || !progress.equals("NewReplicaSetAvailable"));
+  }
+
   private static String remedy(String rejection) {
-    if (rejection.contains("failed calling webhook")) {
+    if (rejection.contains(WEBHOOK_FAILED)) {
       return "bring back the webhook's pods, or delete its configuration; explain kubectl names it";
     }
     return rejection.matches("(?s).*(usage|ratio) per (Container|Pod) is .*")

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 record KubeSubjects(KubeSoftware cluster) {
   /** In order of preference. */
-  private static final List<ApiKind> KINDS =
+  static final List<ApiKind> KINDS =
       List.of(
           ApiKind.DEPLOYMENT,
           ApiKind.STATEFUL_SET,
@@ -180,7 +180,7 @@ record KubeSubjects(KubeSoftware cluster) {
         .toList();
   }
 
-  private Stream<Tree> podsNamed(String workload) {
+  Stream<Tree> podsNamed(String workload) {
     return cluster.objects().all(ApiKind.POD).stream()
         .filter(pod -> PodHost.belongs(pod, workload));
   }

@@ -2,6 +2,8 @@ package dev.swarmsim.simulator.kube.explain;
 
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.cluster.reason.FactReason.Kind;
+import dev.swarmsim.simulator.cluster.reason.UnitCause;
 import dev.swarmsim.simulator.explain.Conclusion;
 import dev.swarmsim.simulator.explain.Quantities;
 import dev.swarmsim.simulator.kube.KubeNode;
@@ -166,13 +168,30 @@ public record PlaneOutlook(KubeSoftware cluster) {
         .filter(conclusion -> workingServers().isEmpty());
   }
 
+  /**
+   * Like {@link #obstacle}, as the cause of a pod's state.
+   *
+   * @param delayed its kind during a change of leader, or an outage that has a reason of its own
+   */
+  Optional<UnitCause> cause(String program, Kind delayed) {
+    Kind down = program.equals(KubeNode.SCHEDULER) ? Kind.NO_SCHEDULER : Kind.NO_CONTROLLER;
+    return obstacle(program)
+        .map(
+            found ->
+                new UnitCause(
+                    outage().isPresent() || hasCandidate(program) ? delayed : down, found));
+  }
+
+  private boolean hasCandidate(String program) {
+    return workingServers().stream().anyMatch(name -> cluster.node(name).isLive(program));
+  }
+
   /** Returns what keeps the scheduler or the controller manager from acting. */
   Optional<Conclusion> obstacle(String program) {
     if (acts(program)) {
       return Optional.empty();
     }
-    boolean candidate =
-        workingServers().stream().anyMatch(name -> cluster.node(name).isLive(program));
+    boolean candidate = hasCandidate(program);
     return outage()
         .or(() -> new DiskReasons(cluster).ofAllWrites().filter(slow -> candidate))
         .or(

@@ -6,6 +6,9 @@ import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.cluster.reason.FactReason;
+import dev.swarmsim.simulator.cluster.reason.FactReason.Kind;
+import dev.swarmsim.simulator.cluster.reason.UnitCause;
 import dev.swarmsim.simulator.explain.Conclusion;
 import dev.swarmsim.simulator.explain.PlacementObstacle;
 import dev.swarmsim.simulator.explain.Quantities;
@@ -30,6 +33,9 @@ record PodDiagnosis(
     KubeSoftware cluster, long originNanos, Map<String, PlacementObstacle> obstacles) {
 
   private static final String BRING_BACK = "bring the node back";
+
+  /** Matches the scheduler's message if a node would fit but for its size or its other pods. */
+  private static final String NO_ROOM = ".*(Insufficient|Too many pods|free ports|anti-affinity).*";
 
   /** What to change for each part of the scheduler's message. */
   private static final List<Map.Entry<String, String>> REMEDIES =
@@ -57,12 +63,12 @@ record PodDiagnosis(
         .replaceFirst("\\.\\d+$", "");
   }
 
-  Optional<Conclusion> ofPod(Tree pod) {
+  Optional<UnitCause> ofPod(Tree pod) {
     if (Pods.isFinished(pod)) {
-      return MemoryReasons.ofPod(pod);
+      return MemoryReasons.ofPod(pod).map(evicted -> new UnitCause(Kind.EXITED, evicted));
     } else if (Pods.node(pod).isEmpty()) {
       return plane()
-          .obstacle(KubeNode.SCHEDULER)
+          .cause(KubeNode.SCHEDULER, Kind.UNSCHEDULED)
           .or(() -> unscheduled(pod).map(cause -> amended(pod, withObstacle(pod, cause))));
     }
     return cluster
@@ -72,6 +78,30 @@ record PodDiagnosis(
         .filter(node -> node.phase() != NodeOutlook.Phase.HEALTHY)
         .flatMap(node -> onLostNode(pod, node))
         .or(() -> pod.isDeleting() ? Optional.of(terminating(pod)) : ofContainers(pod));
+  }
+
+  /** Returns why a pod does not run, or is not ready. */
+  List<FactReason> reasons(Tree pod, String workload) {
+    var causes = new ArrayList<>(ofPod(pod).stream().toList());
+    ofReplacements(List.of(pod)).forEach(one -> causes.add(new UnitCause(Kind.NO_NODE_LEFT, one)));
+    var reasons = new ArrayList<>(UnitCause.reasons(causes, workload, Pods.node(pod)));
+    KubeNode node = cluster.node(Pods.node(pod));
+    if (node == null) {
+      reasons.add(Kind.UNSCHEDULED.of(workload));
+    } else if (!node.host().machine().up()) {
+      reasons.addFirst(Kind.NODE_LOST.of(Pods.node(pod)));
+    } else if (pod.isDeleting()) {
+      reasons.add(Kind.REPLACING.of(workload));
+    } else if (!runs(pod)) {
+      reasons.add((Pods.phase(pod).equals("Pending") ? Kind.STARTING : Kind.EXITED).of(workload));
+    }
+    return reasons;
+  }
+
+  /** Returns whether a container of a pod runs, whatever its status says. */
+  boolean runs(Tree pod) {
+    KubeNode node = cluster.node(Pods.node(pod));
+    return node != null && node.host().sandbox(pod.uid()).filter(PodHost.Sandbox::runs).isPresent();
   }
 
   /** Returns why the replacements for those of these pods that are on lost nodes find no node. */
@@ -86,14 +116,15 @@ record PodDiagnosis(
     return names.entrySet().stream().map(cause -> cause.getKey().about(cause.getValue()));
   }
 
-  private Conclusion withObstacle(Tree pod, Conclusion cause) {
+  private UnitCause withObstacle(Tree pod, UnitCause cause) {
     PlacementObstacle obstacle = obstacles.get(pod.uid());
     return obstacle == null
         ? cause
-        : new Conclusion(
-            cause.effect() + ": " + obstacle.text(),
-            cause.setting(),
-            obstacle.remedy(cause.remedy()));
+        : new UnitCause(
+            cause.kind(),
+            cause.conclusion().effect() + ": " + obstacle.text(),
+            cause.conclusion().setting(),
+            obstacle.remedy(cause.conclusion().remedy()));
   }
 
   private boolean isBlocked(Tree pod) {
@@ -109,15 +140,18 @@ record PodDiagnosis(
         || pods.stream().anyMatch(pod -> PodObstacles.isReplacedInTime(pod) && !isBlocked(pod));
   }
 
-  private Conclusion amended(Tree pod, Conclusion cause) {
-    return new StatefulReasons(cluster.objects()).amend(pod, cause);
+  private UnitCause amended(Tree pod, UnitCause cause) {
+    return new UnitCause(
+        cause.kind(), new StatefulReasons(cluster.objects()).amend(pod, cause.conclusion()));
   }
 
-  private static Optional<Conclusion> unscheduled(Tree pod) {
+  private static Optional<UnitCause> unscheduled(Tree pod) {
     String message = Conditions.find(pod, "PodScheduled").text("message");
     String filters = message.split(" (no new claims|preemption:)", -1)[0];
+    Kind excluded = filters.contains("node affinity/selector") ? Kind.CONSTRAINED : Kind.UNPLACED;
     return Optional.of(
-            new Conclusion(
+            new UnitCause(
+                filters.matches(NO_ROOM) ? Kind.NO_ROOM : excluded,
                 "Pending, because no node fits",
                 filters,
                 REMEDIES.stream()
@@ -128,7 +162,7 @@ record PodDiagnosis(
         .filter(conclusion -> !message.isEmpty());
   }
 
-  private Optional<Conclusion> onLostNode(Tree pod, NodeOutlook node) {
+  private Optional<UnitCause> onLostNode(Tree pod, NodeOutlook node) {
     String owner = Owners.controller(pod).text("kind");
     if (pod.isDeleting()) {
       List<String> disks = new AttachReasons(cluster.objects()).heldFor(pod);
@@ -138,7 +172,8 @@ record PodDiagnosis(
                   + " --grace-period=0"
               : AttachReasons.wayOut(node.name());
       return Optional.of(
-          new Conclusion(
+          new UnitCause(
+              owner.equals("StatefulSet") ? Kind.NAME_HELD : Kind.NODE_LOST,
               "stays Terminating until the kubelet of %s confirms that it has stopped%s%s"
                   .formatted(
                       node.name(),
@@ -157,7 +192,8 @@ record PodDiagnosis(
     OptionalLong eviction = NodeOutlook.evictionNanos(cluster, pod);
     return Optional.of(
         eviction.isEmpty()
-            ? new Conclusion(
+            ? new UnitCause(
+                Kind.NOT_EVICTED,
                 "stays on %s, which is NotReady".formatted(node.name()),
                 "it tolerates the node's taints without tolerationSeconds",
                 isBlocked(pod) ? BRING_BACK : "bring the node back, or delete it")
@@ -168,15 +204,16 @@ record PodDiagnosis(
                 owner.isEmpty() ? "deleted for good" : "evicted"));
   }
 
-  private Conclusion tolerated(NodeOutlook node, Collection<Tree> pods, long nanos, String fate) {
+  private UnitCause tolerated(NodeOutlook node, Collection<Tree> pods, long nanos, String fate) {
     boolean futile = pods.stream().anyMatch(this::isBlocked) && !waitingHelps(node, pods);
     String remedy =
         futile ? BRING_BACK : "give the pods a shorter toleration, or delete them or the node now";
     return plane()
-        .obstacle(KubeNode.CONTROLLER_MANAGER)
+        .cause(KubeNode.CONTROLLER_MANAGER, Kind.EVICTION_PENDING)
         .orElseGet(
             () ->
-                new Conclusion(
+                new UnitCause(
+                    Kind.EVICTION_PENDING,
                     "not replaced yet: %s is NotReady, and may return; %s at about %s"
                         .formatted(node.name(), fate, clock(nanos)),
                     "tolerationSeconds for the node's taint, 300 by default",
@@ -184,32 +221,35 @@ record PodDiagnosis(
   }
 
   /** Returns what happens next to a node, with a remedy that helps these pods of it. */
-  Optional<Conclusion> ofNode(NodeOutlook node, Collection<Tree> pods) {
+  Optional<UnitCause> ofNode(NodeOutlook node, Collection<Tree> pods) {
     String name = node.name();
     return switch (node.phase()) {
       case HEALTHY -> Optional.empty();
       case UNNOTICED ->
           node.nextNanos().isEmpty()
-              ? plane().obstacle(KubeNode.CONTROLLER_MANAGER)
+              ? plane().cause(KubeNode.CONTROLLER_MANAGER, Kind.UNNOTICED)
               : Optional.of(
-                  new Conclusion(
+                  new UnitCause(
+                      Kind.UNNOTICED,
                       "%s still counts as Ready, although %s; it becomes NotReady at about %s"
                           .formatted(name, node.silence(), clock(node.nextNanos().getAsLong())),
                       "--node-monitor-grace-period 50s",
                       waitingHelps(node, pods) ? "wait, or bring the node back" : BRING_BACK));
       case QUEUED ->
           plane()
-              .obstacle(KubeNode.CONTROLLER_MANAGER)
+              .cause(KubeNode.CONTROLLER_MANAGER, Kind.EVICTION_PENDING)
               .or(
                   () ->
                       Optional.of(
-                          new Conclusion(
+                          new UnitCause(
+                              Kind.EVICTION_PENDING,
                               name + " is NotReady, and waits for the taint that evicts its pods",
                               "--node-eviction-rate 0.1: one node of a zone in 10 s",
                               waitingHelps(node, pods) ? "wait" : BRING_BACK)));
       case SPARED ->
           Optional.of(
-              new Conclusion(
+              new UnitCause(
+                  Kind.NOT_EVICTED,
                   name + " is NotReady, but so many nodes are lost that Kubernetes evicts nothing",
                   "--unhealthy-zone-threshold 0.55",
                   "bring nodes back, or delete those that are gone"));
@@ -217,7 +257,8 @@ record PodDiagnosis(
           Optional.of(tolerated(node, pods, node.nextNanos().orElse(0), "its pods are evicted"));
       case EVICTED ->
           Optional.of(
-              new Conclusion(
+              new UnitCause(
+                  Kind.NODE_LOST,
                   "%s is NotReady%s; no pod is left to evict"
                       .formatted(name, node.silence().isEmpty() ? "" : ": " + node.silence()),
                   "a node stays listed until it is deleted",
@@ -225,26 +266,28 @@ record PodDiagnosis(
     };
   }
 
-  private static Conclusion terminating(Tree pod) {
+  private static UnitCause terminating(Tree pod) {
     return pod.has(Owners.FINALIZERS)
-        ? new Conclusion(
+        ? new UnitCause(
+            Kind.STOPPING,
             "stays Terminating",
             "finalizers: " + String.join(", ", pod.texts(Owners.FINALIZERS)),
             "let their controllers finish, or remove them")
-        : new Conclusion(
+        : new UnitCause(
+            Kind.STOPPING,
             "Terminating: its containers are stopping",
             "terminationGracePeriodSeconds: " + pod.number("metadata.deletionGracePeriodSeconds"),
             "let the program exit on SIGTERM, or shorten the period");
   }
 
-  private Optional<Conclusion> ofContainers(Tree pod) {
+  private Optional<UnitCause> ofContainers(Tree pod) {
     return Pods.isReady(pod) ? restarted(pod) : unready(pod).map(cause -> amended(pod, cause));
   }
 
   /**
    * A pod that runs between two restarts looks well. The kubelet forgets an exit after ten minutes.
    */
-  private Optional<Conclusion> restarted(Tree pod) {
+  private Optional<UnitCause> restarted(Tree pod) {
     for (Tree status : pod.trees("status.containerStatuses")) {
       Tree ended = status.tree("lastState.terminated");
       String restarts =
@@ -252,7 +295,8 @@ record PodDiagnosis(
               .formatted(
                   status.text("name"), Quantities.count(status.number("restartCount"), "restart"));
       if (ended.text("reason").equals("OOMKilled")) {
-        return Optional.of(MemoryReasons.ofKill(cluster, pod, status, restarts));
+        return Optional.of(
+            new UnitCause(Kind.EXITED, MemoryReasons.ofKill(cluster, pod, status, restarts)));
       } else if (status.number("restartCount") > 1
           && ended.text("reason").matches("Error|Completed")
           && cluster.nowNanos() - PlaneOutlook.virtualNanos(ended.text("finishedAt"))
@@ -264,17 +308,19 @@ record PodDiagnosis(
     return Optional.empty();
   }
 
-  private static Conclusion exits(String effect) {
-    return new Conclusion(
+  private static UnitCause exits(String effect) {
+    return new UnitCause(
+        Kind.EXITED,
         effect,
         "restartPolicy, and the livenessProbe if it has one",
         "read kubectl logs --previous, and fix the program or its probe");
   }
 
-  private Optional<Conclusion> unready(Tree pod) {
-    Optional<Conclusion> waits =
+  private Optional<UnitCause> unready(Tree pod) {
+    Optional<Conclusion> disk = new AttachReasons(cluster.objects()).ofPod(pod);
+    Optional<UnitCause> waits =
         unmounted(pod)
-            .or(() -> new AttachReasons(cluster.objects()).ofPod(pod))
+            .or(() -> disk.map(held -> new UnitCause(Kind.DISK_HELD, held)))
             .or(() -> initializing(pod));
     if (waits.isPresent()) {
       return waits;
@@ -291,7 +337,7 @@ record PodDiagnosis(
         .filter(event -> event.text("reason").equals(reason));
   }
 
-  private Optional<Conclusion> unmounted(Tree pod) {
+  private Optional<UnitCause> unmounted(Tree pod) {
     return events(pod, "FailedMount")
         .filter(
             event ->
@@ -300,7 +346,8 @@ record PodDiagnosis(
         .max(Comparator.comparingLong(Tree::revision))
         .map(
             event ->
-                new Conclusion(
+                new UnitCause(
+                    Kind.CANNOT_START,
                     "no container starts, because a volume cannot be mounted",
                     event.text("message"),
                     supply(pod)));
@@ -329,7 +376,7 @@ record PodDiagnosis(
                 .formatted(String.join(" or ", assumed)));
   }
 
-  private static Optional<Conclusion> initializing(Tree pod) {
+  private static Optional<UnitCause> initializing(Tree pod) {
     List<Tree> specs = pod.trees("spec.initContainers");
     List<Tree> statuses = pod.trees("status.initContainerStatuses");
     return IntStream.range(0, Math.min(specs.size(), statuses.size()))
@@ -338,20 +385,22 @@ record PodDiagnosis(
         .findFirst()
         .map(
             name ->
-                new Conclusion(
+                new UnitCause(
+                    Kind.CANNOT_START,
                     "its containers wait for the init container " + name + " to end",
                     "initContainers",
                     "read kubectl logs -c " + name + ", and supply what it waits for"));
   }
 
-  private Optional<Conclusion> ofContainer(Tree pod, Tree status) {
+  private Optional<UnitCause> ofContainer(Tree pod, Tree status) {
     String container = "container " + status.text("name");
     String reason = status.text("state.waiting.reason");
     Tree ended =
         status.tree(status.has("state.terminated") ? "state.terminated" : "lastState.terminated");
     if (reason.contains("Image")) {
       return Optional.of(
-          new Conclusion(
+          new UnitCause(
+              Kind.CANNOT_START,
               container + " cannot get its image, and tries again after up to 300 s",
               "image: " + status.text("image"),
               "correct the name, push the image, or restore the registry"));
@@ -361,11 +410,12 @@ record PodDiagnosis(
               .formatted(container, ended.number("exitCode"));
       return Optional.of(
           ended.text("reason").equals("OOMKilled")
-              ? MemoryReasons.ofKill(cluster, pod, status, effect)
+              ? new UnitCause(Kind.EXITED, MemoryReasons.ofKill(cluster, pod, status, effect))
               : exits(effect));
     } else if (reason.contains("Error")) {
       return Optional.of(
-          new Conclusion(
+          new UnitCause(
+              Kind.CANNOT_START,
               container + " cannot be created",
               status.text("state.waiting.message"),
               status.text("state.waiting.message").matches(".*(runAsNonRoot|non-root policy).*")
@@ -376,13 +426,15 @@ record PodDiagnosis(
     Optional<String> port = PodState.unknownProbePort(pod, status);
     if (port.isPresent()) {
       return Optional.of(
-          new Conclusion(
+          new UnitCause(
+              Kind.NOT_READY,
               container + " never becomes ready, because its probe cannot run",
               "it has no port named " + port.get(),
               "correct the probe's port, or give that name to a port of this container"));
     }
     return Optional.of(
-            new Conclusion(
+            new UnitCause(
+                Kind.NOT_READY,
                 container + " runs but is not ready, so the pod gets no traffic",
                 "readinessProbe or startupProbe",
                 "wait for the program, or correct the probe; the pod's events have its result"))

@@ -46,7 +46,7 @@ public final class PodObstacles {
     var scheduled = new ArrayList<Tree>();
     for (Tree pod : objects.all(ApiKind.POD)) {
       String node = Pods.node(pod);
-      boolean stranded = lost.contains(node) && needsReplacement(pod);
+      boolean stranded = lost.contains(node) && needsReplacement(objects, pod);
       if (stranded && bypassesScheduler(objects, pod)) {
         obstacles.put(
             pod.uid(),
@@ -83,9 +83,13 @@ public final class PodObstacles {
         && Nodes.toleratedNanos(pod, taints) < Long.MAX_VALUE;
   }
 
-  /** A terminating pod already has its replacement, except in a stateful set. */
-  private static boolean needsReplacement(Tree pod) {
+  /**
+   * A terminating pod already has its replacement, except in a stateful set or if that was
+   * rejected.
+   */
+  private static boolean needsReplacement(ObjectCache objects, Tree pod) {
     return ownerKind(pod).equals("StatefulSet")
+        || (pod.isDeleting() && Conditions.holds(owner(objects, pod), "ReplicaFailure"))
         || (Pods.isActive(pod) && REPLACING.containsKey(ownerKind(pod)));
   }
 
@@ -97,10 +101,14 @@ public final class PodObstacles {
   }
 
   private static boolean bypassesScheduler(ObjectCache objects, Tree pod) {
+    return owner(objects, pod).text("spec.template.spec.nodeName").equals(Pods.node(pod));
+  }
+
+  private static Tree owner(ObjectCache objects, Tree pod) {
     ApiKind kind = REPLACING.getOrDefault(ownerKind(pod), ApiKind.STATEFUL_SET);
-    Tree owner =
-        objects.find(kind, pod.namespace(), Owners.controller(pod).text("name")).orElse(Tree.EMPTY);
-    return owner.text("spec.template.spec.nodeName").equals(Pods.node(pod));
+    return objects
+        .find(kind, pod.namespace(), Owners.controller(pod).text("name"))
+        .orElse(Tree.EMPTY);
   }
 
   private static String ownerKind(Tree pod) {

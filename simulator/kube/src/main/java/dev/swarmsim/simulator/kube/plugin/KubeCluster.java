@@ -173,7 +173,7 @@ public final class KubeCluster implements SimCluster {
 
   @Override
   public Diagnosis diagnosis() {
-    return new KubeDiagnosis(software);
+    return new KubeReasons(software);
   }
 
   @Override

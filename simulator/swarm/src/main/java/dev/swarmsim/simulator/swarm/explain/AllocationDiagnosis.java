@@ -3,7 +3,8 @@ package dev.swarmsim.simulator.swarm.explain;
 import dev.swarmsim.scheduler.allocator.AllocationReason;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
-import dev.swarmsim.simulator.explain.Conclusion;
+import dev.swarmsim.simulator.cluster.reason.FactReason.Kind;
+import dev.swarmsim.simulator.cluster.reason.UnitCause;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -11,11 +12,11 @@ import java.util.stream.Collectors;
 final class AllocationDiagnosis {
   private AllocationDiagnosis() {}
 
-  static List<Conclusion> of(StoreView store, List<AllocationReason> reasons) {
+  static List<UnitCause> of(StoreView store, List<AllocationReason> reasons) {
     return reasons.stream().flatMap(reason -> of(store, reason).stream()).distinct().toList();
   }
 
-  private static List<Conclusion> of(StoreView store, AllocationReason reason) {
+  private static List<UnitCause> of(StoreView store, AllocationReason reason) {
     return switch (reason) {
       case AllocationReason.NotYet() -> List.of();
       case AllocationReason.ServiceWaits service -> of(store, service.reasons());
@@ -62,8 +63,9 @@ final class AllocationDiagnosis {
     };
   }
 
-  private static List<Conclusion> blocked(AllocationReason reason, String setting, String remedy) {
-    return List.of(new Conclusion("cannot be allocated: " + reason, setting, remedy));
+  private static List<UnitCause> blocked(AllocationReason reason, String setting, String remedy) {
+    return List.of(
+        new UnitCause(Kind.UNALLOCATED, "cannot be allocated: " + reason, setting, remedy));
   }
 
   private static String subnet(StoreView store, String name) {

@@ -3,7 +3,8 @@ package dev.swarmsim.simulator.swarm.explain;
 import dev.swarmsim.scheduler.model.HealthCheck;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
-import dev.swarmsim.simulator.explain.Conclusion;
+import dev.swarmsim.simulator.cluster.reason.FactReason.Kind;
+import dev.swarmsim.simulator.cluster.reason.UnitCause;
 import dev.swarmsim.simulator.text.GoDuration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,25 +15,26 @@ final class HealthDiagnosis {
   private HealthDiagnosis() {}
 
   /** Diagnoses the newest task of a slot. */
-  static Optional<Conclusion> of(Task task, Optional<Task> predecessor) {
+  static Optional<UnitCause> of(Task task, Optional<Task> predecessor) {
     return unhealthy(task, "stopped")
         .or(() -> predecessor.flatMap(old -> unhealthy(old, "the previous task was stopped")))
         .or(() -> starting(task));
   }
 
-  private static Optional<Conclusion> unhealthy(Task task, String effect) {
+  private static Optional<UnitCause> unhealthy(Task task, String effect) {
     if (!task.getStatus().getErr().contains("unhealthy container")) {
       return Optional.empty();
     }
     return Optional.of(
-        new Conclusion(
+        new UnitCause(
+            Kind.EXITED,
             effect + ", because its health check failed too many times in a row",
             setting(task.getSpec().getContainer().getHealthCheck()),
             "fix what the check tests; raise --health-start-period for a slow start,"
                 + " --health-timeout for a slow check, or --health-retries for brief failures"));
   }
 
-  private static Optional<Conclusion> starting(Task task) {
+  private static Optional<UnitCause> starting(Task task) {
     HealthCheck check = task.getSpec().getContainer().getHealthCheck();
     if (task.getStatus().getState() != TaskState.STARTING
         || task.getDesiredState() == TaskState.SHUTDOWN
@@ -45,7 +47,8 @@ final class HealthDiagnosis {
             ? "not healthy yet; a task is only running once its health check has passed"
             : "still starting; if the image has a health check, it is not healthy yet";
     return Optional.of(
-        new Conclusion(
+        new UnitCause(
+            Kind.NOT_READY,
             effect,
             setting(check),
             "shorten --health-interval, or --health-start-interval during a start period, to check"

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.swarm.explain;
 
 import dev.swarmsim.scheduler.model.Node;
+import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.Placement;
 import dev.swarmsim.scheduler.model.Resources;
 import dev.swarmsim.scheduler.model.Service;
@@ -11,6 +12,8 @@ import dev.swarmsim.scheduler.placement.NodeVerdict;
 import dev.swarmsim.scheduler.placement.PlacementExplainer;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
+import dev.swarmsim.simulator.cluster.reason.FactReason.Kind;
+import dev.swarmsim.simulator.cluster.reason.UnitCause;
 import dev.swarmsim.simulator.explain.Conclusion;
 import dev.swarmsim.simulator.explain.Quantities;
 import dev.swarmsim.simulator.text.ByteSizes;
@@ -35,16 +38,17 @@ final class PlacementDiagnosis {
   /**
    * Diagnoses a pending task. Constraints come first, then whatever excludes the remaining nodes.
    */
-  static List<Conclusion> ofPending(StoreView store, Service service, Task task, long nowNanos) {
+  static List<UnitCause> ofPending(StoreView store, Service service, Task task, long nowNanos) {
     List<NodeVerdict> verdicts = PlacementExplainer.explain(store, task, nowNanos).nodes();
-    var conclusions = new ArrayList<Conclusion>();
+    var conclusions = new ArrayList<UnitCause>();
     if (verdicts.stream().noneMatch(NodeVerdict::passes)) {
       byFilter(store, verdicts)
           .forEach((filter, nodes) -> conclusions.add(ofFilter(filter, task, nodes)));
     }
     if (task.getNodeId().isEmpty() && task.getSpecVersion() < service.getSpecVersion()) {
       conclusions.add(
-          new Conclusion(
+          new UnitCause(
+              Kind.UNPLACED,
               "the service changed while the task was pending; the scheduler drops such a task the"
                   + " next time it finds no node for it (moby issue 53722)",
               "spec version "
@@ -91,26 +95,34 @@ final class PlacementDiagnosis {
     return nodes;
   }
 
-  private static Conclusion ofFilter(String filter, Task task, List<Node> nodes) {
+  private static UnitCause ofFilter(String filter, Task task, List<Node> nodes) {
     Placement placement = task.getSpec().getPlacement();
     String names = names(nodes);
     return switch (filter) {
       case CONSTRAINTS ->
-          new Conclusion(
-              "constraints exclude " + names, violated(placement, nodes), remedy(placement, nodes));
+          new UnitCause(
+              nodes.stream().allMatch(node -> node.getRole() == NodeSpec.Role.MANAGER)
+                  ? Kind.UNPLACED
+                  : Kind.CONSTRAINED,
+              "constraints exclude " + names,
+              violated(placement, nodes),
+              remedy(placement, nodes));
       case "ready" ->
-          new Conclusion(
+          new UnitCause(
+              Kind.UNPLACED,
               "no new tasks are accepted by " + names,
               Quantities.names(nodes.stream().map(PlacementDiagnosis::availability).toList()),
               "bring the node back, or run docker node update --availability active");
       case "resources" ->
-          new Conclusion(
+          new UnitCause(
+              Kind.NO_ROOM,
               "the reservations do not fit on " + names,
               reservations(task.getSpec().getReservations()),
               "reserve less for this or other services, or add a node; actual usage does not"
                   + " count");
       case "host ports" ->
-          new Conclusion(
+          new UnitCause(
+              Kind.NO_ROOM,
               "another task uses a host port on " + names,
               options(
                   "--publish mode=host,published=",
@@ -119,13 +131,15 @@ final class PlacementDiagnosis {
               "publish in ingress mode, omit the published port, or add a node; updates need"
                   + " --update-order stop-first");
       case "max replicas" ->
-          new Conclusion(
+          new UnitCause(
+              Kind.NO_ROOM,
               "the replica limit is reached on " + names,
               "--replicas-max-per-node " + placement.getMaxReplicas(),
               "raise the limit, lower --replicas, or add a node; start-first updates need room for"
                   + " an extra task");
       case "platform" ->
-          new Conclusion(
+          new UnitCause(
+              Kind.UNPLACED,
               "the image does not support the platform of " + names,
               "platforms "
                   + options(
@@ -135,7 +149,8 @@ final class PlacementDiagnosis {
               "use an image that is built for these nodes, or add a node with one of its"
                   + " platforms");
       case "plugins" ->
-          new Conclusion(
+          new UnitCause(
+              Kind.UNPLACED,
               "a plugin is missing on " + names,
               drivers(task),
               "install the plugin on a node, or use another driver");

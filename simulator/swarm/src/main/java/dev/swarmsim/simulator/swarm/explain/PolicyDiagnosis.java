@@ -1,15 +1,21 @@
 package dev.swarmsim.simulator.swarm.explain;
 
+import dev.swarmsim.scheduler.Defaults;
 import dev.swarmsim.scheduler.allocator.AllocationExplanation;
+import dev.swarmsim.scheduler.model.NodeStatus;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.check.StoreCommit;
+import dev.swarmsim.simulator.cluster.reason.FactReason;
+import dev.swarmsim.simulator.cluster.reason.FactReason.Kind;
+import dev.swarmsim.simulator.cluster.reason.UnitCause;
 import dev.swarmsim.simulator.explain.Conclusion;
 import dev.swarmsim.simulator.explain.PlacementObstacle;
 import dev.swarmsim.simulator.explain.TaskHistory;
+import dev.swarmsim.simulator.text.GoDuration;
 import dev.swarmsim.simulator.world.Trouble;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,7 +27,11 @@ import java.util.function.Function;
 
 /** Collects the conclusions of all policies for one query, and merges those that tasks share. */
 final class PolicyDiagnosis {
+  /** Only this text of Docker tells a container that never ran from one that has exited. */
+  private static final String START_FAILED = "starting container failed";
+
   private final StoreCommit latest;
+  private final Set<String> silentNodes;
   private final StoreView store;
   private final long nowNanos;
   private final UpdateHistories updates;
@@ -29,7 +39,7 @@ final class PolicyDiagnosis {
   private final Function<Task, Optional<Trouble>> troubles;
 
   /** Cache for waiting tasks: each diagnosis scans the store, and a service may have thousands. */
-  private final Map<WaitingGroup, List<Conclusion>> waiting = new LinkedHashMap<>();
+  private final Map<WaitingGroup, List<UnitCause>> waiting = new LinkedHashMap<>();
 
   private record WaitingGroup(String serviceId, long specVersion, String nodeId, TaskState state) {}
 
@@ -40,6 +50,7 @@ final class PolicyDiagnosis {
       Set<String> silentNodes) {
     this.obstacles = TaskObstacles.of(latest.store(), silentNodes);
     this.troubles = troubles;
+    this.silentNodes = silentNodes;
     this.latest = latest;
     this.store = latest.store();
     this.nowNanos = latest.timeNanos();
@@ -72,9 +83,9 @@ final class PolicyDiagnosis {
     var affected = new LinkedHashMap<Conclusion, List<String>>();
     newest.forEach(
         (name, id) -> {
-          for (Conclusion conclusion :
+          for (UnitCause cause :
               store.get(ObjectKind.TASK, id).map(this::ofTask).orElse(List.of())) {
-            affected.computeIfAbsent(conclusion, key -> new ArrayList<>()).add(name);
+            affected.computeIfAbsent(cause.conclusion(), key -> new ArrayList<>()).add(name);
           }
         });
     return affected.entrySet().stream()
@@ -82,27 +93,89 @@ final class PolicyDiagnosis {
         .toList();
   }
 
-  private List<Conclusion> ofTask(Task task) {
+  /** Returns why the newest task of a slot has no container, or none that is ready. */
+  List<FactReason> reasons(Task task) {
+    var tasks = new TaskReasons(store);
+    String service = task.getServiceAnnotations().getName();
+    var reasons =
+        new ArrayList<>(UnitCause.reasons(ofTask(task), service, tasks.nodeName(task.getNodeId())));
+    Optional<FactReason> end = end(task);
+    if (end.isEmpty()) {
+      end = tasks.predecessor(task).flatMap(this::end);
+      reasons.add(Kind.STARTING.of(service));
+    }
+    end.ifPresent(reasons::add);
+    Kind ended = end.map(FactReason::kind).orElse(Kind.STARTING);
+    // Only the latest end counts, not an earlier failure to start.
+    reasons.removeIf(one -> one.kind() == Kind.CANNOT_START && one.kind() != ended);
+    if (ended == Kind.EXITED
+        && Defaults.restartDelayNanos(task.getSpec()) <= Defaults.RESTART_DELAY_NANOS) {
+      // All phases of an ordinary restart are the same failure.
+      reasons.removeIf(one -> one.kind() == Kind.RESTART_DELAY || one.kind() == Kind.STARTING);
+    }
+    return reasons;
+  }
+
+  /** Returns how a task without a container has ended; empty if it has yet to start. */
+  private Optional<FactReason> end(Task task) {
+    String service = task.getServiceAnnotations().getName();
+    TaskState state = task.getStatus().getState();
+    if (state == TaskState.REJECTED || state == TaskState.FAILED || state == TaskState.COMPLETE) {
+      return Optional.of(failure(task).of(service).quoting(task.getStatus().getErr()));
+    } else if (silentNodes.contains(task.getNodeId()) || isOnDownNode(store, task)) {
+      return Optional.of(Kind.NODE_LOST.of(new TaskReasons(store).nodeName(task.getNodeId())));
+    } else if (task.getDesiredStateValue() >= TaskState.SHUTDOWN_VALUE) {
+      return Optional.of(Kind.REPLACING.of(service));
+    }
+    // The agent has not reported the end of a running task yet.
+    return state == TaskState.RUNNING ? Optional.of(Kind.EXITED.of(service)) : Optional.empty();
+  }
+
+  private static Kind failure(Task task) {
+    boolean rejected = task.getStatus().getState() == TaskState.REJECTED;
+    return rejected || task.getStatus().getErr().startsWith(START_FAILED)
+        ? Kind.CANNOT_START
+        : Kind.EXITED;
+  }
+
+  static boolean isOnDownNode(StoreView store, Task task) {
+    return store
+        .get(ObjectKind.NODE, task.getNodeId())
+        .filter(node -> node.getStatus().getState() == NodeStatus.State.DOWN)
+        .isPresent();
+  }
+
+  private List<UnitCause> ofTask(Task task) {
     Optional<Service> service = store.get(ObjectKind.SERVICE, task.getServiceId());
     if (service.isEmpty() || task.getDesiredState() == TaskState.REMOVE) {
       return List.of();
     }
     var reasons = new TaskReasons(store);
-    var conclusions = new ArrayList<Conclusion>();
+    var conclusions = new ArrayList<UnitCause>();
     boolean desired = task.getDesiredStateValue() < TaskState.SHUTDOWN_VALUE;
     if (desired) {
-      conclusions.addAll(SpreadDiagnosis.of(store, service.get(), task));
+      SpreadDiagnosis.of(store, service.get(), task)
+          .forEach(spread -> conclusions.add(new UnitCause(Kind.PLACED, spread)));
     }
     Optional<Task> predecessor = reasons.predecessor(task);
     ofMachine(task)
-        .or(() -> predecessor.flatMap(this::ofMachine).map(Conclusion::ofPredecessor))
+        .map(own -> new UnitCause(failure(task), own))
+        .or(() -> predecessor.flatMap(this::ofPredecessor))
         .ifPresent(conclusions::add);
     HealthDiagnosis.of(task, predecessor).ifPresent(conclusions::add);
-    RestartDiagnosis.of(reasons, service.get(), task, predecessor).ifPresent(conclusions::add);
-    if (!task.getNodeId().isEmpty() && obstacles.containsKey(task.getId())) {
-      conclusions.add(obstacles.get(task.getId()).ofReplacement());
+    Optional<UnitCause> restart = RestartDiagnosis.of(reasons, service.get(), task, predecessor);
+    restart.ifPresent(conclusions::add);
+    boolean active = desired && task.getStatus().getStateValue() <= TaskState.RUNNING_VALUE;
+    if (active && silentNodes.contains(task.getNodeId()) && !isOnDownNode(store, task)) {
+      conclusions.add(unnoticed(reasons.nodeName(task.getNodeId())));
     }
-    if (desired && task.getStatus().getStateValue() <= TaskState.PENDING_VALUE) {
+    if (!task.getNodeId().isEmpty() && obstacles.containsKey(task.getId())) {
+      conclusions.add(
+          new UnitCause(Kind.NO_NODE_LEFT, obstacles.get(task.getId()).ofReplacement()));
+    }
+    // Another restart policy helps only if a new task finds a node.
+    boolean abandoned = !desired && restart.isPresent() && reasons.lostNode(task, service.get());
+    if (abandoned || (desired && task.getStatus().getStateValue() <= TaskState.PENDING_VALUE)) {
       conclusions.addAll(ofWaiting(service.get(), task));
     }
     return conclusions;
@@ -112,7 +185,24 @@ final class PolicyDiagnosis {
     return ServerDiagnosis.of(task).or(() -> troubles.apply(task).map(PolicyDiagnosis::conclusion));
   }
 
-  private List<Conclusion> ofWaiting(Service service, Task task) {
+  private Optional<UnitCause> ofPredecessor(Task old) {
+    return ofMachine(old).map(found -> new UnitCause(failure(old), found.ofPredecessor()));
+  }
+
+  private UnitCause unnoticed(String node) {
+    long periodNanos =
+        store.all(ObjectKind.CLUSTER).stream()
+            .map(Defaults::heartbeatPeriodNanos)
+            .findFirst()
+            .orElse(Defaults.HEARTBEAT_PERIOD_NANOS);
+    return new UnitCause(
+        Kind.UNNOTICED,
+        node + " sends no heartbeats, but is not marked as down yet",
+        "--dispatcher-heartbeat " + GoDuration.format(periodNanos),
+        "bring the node back; a shorter period detects a lost node sooner");
+  }
+
+  private List<UnitCause> ofWaiting(Service service, Task task) {
     TaskState state = task.getStatus().getState();
     return waiting.computeIfAbsent(
         new WaitingGroup(service.getId(), task.getSpecVersion(), task.getNodeId(), state),

@@ -5,7 +5,8 @@ import dev.swarmsim.scheduler.model.RestartPolicy;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
-import dev.swarmsim.simulator.explain.Conclusion;
+import dev.swarmsim.simulator.cluster.reason.FactReason.Kind;
+import dev.swarmsim.simulator.cluster.reason.UnitCause;
 import dev.swarmsim.simulator.text.GoDuration;
 import java.util.Optional;
 
@@ -16,7 +17,7 @@ final class RestartDiagnosis {
   private RestartDiagnosis() {}
 
   /** Diagnoses the newest task of a slot. */
-  static Optional<Conclusion> of(
+  static Optional<UnitCause> of(
       TaskReasons reasons, Service service, Task task, Optional<Task> predecessor) {
     if (task.getDesiredState() == TaskState.PREPARED) {
       return predecessor.flatMap(old -> delayed(reasons, task, old));
@@ -31,11 +32,12 @@ final class RestartDiagnosis {
     return notReplaced(task);
   }
 
-  private static Optional<Conclusion> notReplaced(Task task) {
+  private static Optional<UnitCause> notReplaced(Task task) {
     RestartPolicy.Condition condition = Defaults.restartCondition(task.getSpec());
     if (condition == RestartPolicy.Condition.NONE) {
       return Optional.of(
-          new Conclusion(
+          new UnitCause(
+              Kind.RESTART_CONDITION,
               "not replaced, because restarts are disabled",
               "--restart-condition none",
               "use --restart-condition on-failure or any" + FORCE));
@@ -43,7 +45,8 @@ final class RestartDiagnosis {
     if (condition == RestartPolicy.Condition.ON_FAILURE
         && task.getStatus().getState() == TaskState.COMPLETE) {
       return Optional.of(
-          new Conclusion(
+          new UnitCause(
+              Kind.RESTART_CONDITION,
               "not replaced, because exit code 0 is not a failure",
               "--restart-condition on-failure",
               "use --restart-condition any" + FORCE));
@@ -55,21 +58,24 @@ final class RestartDiagnosis {
     String setting = "--restart-max-attempts " + policy.getMaxAttempts();
     return Optional.of(
         policy.getWindow() == 0
-            ? new Conclusion(
+            ? new UnitCause(
+                Kind.RESTART_LIMIT,
                 "not replaced, because all restart attempts are used up",
                 setting,
                 "raise the limit (0 is unlimited) or set --restart-window" + FORCE)
-            : new Conclusion(
+            : new UnitCause(
+                Kind.RESTART_LIMIT,
                 "not replaced, even after the window ends, because all restart attempts in it were"
                     + " used up",
                 setting + " --restart-window " + GoDuration.format(policy.getWindow()),
                 "raise the limit (0 is unlimited) or shorten the window" + FORCE));
   }
 
-  private static Optional<Conclusion> delayed(TaskReasons reasons, Task task, Task old) {
+  private static Optional<UnitCause> delayed(TaskReasons reasons, Task task, Task old) {
     if (reasons.needsRestart(old) && !reasons.isDrained(old)) {
       return Optional.of(
-          new Conclusion(
+          new UnitCause(
+              Kind.RESTART_DELAY,
               "waiting for the restart delay",
               "--restart-delay " + GoDuration.format(Defaults.restartDelayNanos(old.getSpec())),
               TaskObstacles.isUnplaced(task)
@@ -81,7 +87,8 @@ final class RestartDiagnosis {
     }
     long graceNanos = Defaults.stopGracePeriodNanos(old.getSpec().getContainer());
     return Optional.of(
-        new Conclusion(
+        new UnitCause(
+            Kind.STOPPING,
             "waiting up to a minute for the previous task to stop",
             "--stop-grace-period " + GoDuration.format(graceNanos),
             "make the container exit on its stop signal, or shorten the grace period"));

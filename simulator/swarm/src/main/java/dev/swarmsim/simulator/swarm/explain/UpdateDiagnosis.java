@@ -1,12 +1,14 @@
 package dev.swarmsim.simulator.swarm.explain;
 
 import dev.swarmsim.scheduler.Defaults;
-import dev.swarmsim.scheduler.model.NodeStatus;
+import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.model.UpdateConfig;
-import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.scheduler.model.UpdateStatus.State;
 import dev.swarmsim.simulator.check.StoreCommit;
+import dev.swarmsim.simulator.cluster.reason.FactReason.Kind;
+import dev.swarmsim.simulator.cluster.reason.UnitCause;
 import dev.swarmsim.simulator.explain.Conclusion;
 import dev.swarmsim.simulator.explain.Quantities;
 import dev.swarmsim.simulator.swarm.explain.ObservedUpdate.TaskFailure;
@@ -32,6 +34,21 @@ final class UpdateDiagnosis {
     this.update = update;
     this.config = update.config();
     this.kind = update.isRollback() ? "rollback" : "update";
+  }
+
+  /** Diagnoses an unfinished update from its status alone, for runs that record no history. */
+  static Optional<UnitCause> ofUnfinished(Service service, StoreCommit latest) {
+    State state = service.getUpdateStatus().getState();
+    boolean rollback = state == State.ROLLBACK_STARTED || state == State.ROLLBACK_PAUSED;
+    var diagnosis = new UpdateDiagnosis(new ObservedUpdate(service, rollback), latest);
+    return switch (state) {
+      case UPDATING, ROLLBACK_STARTED ->
+          Optional.of(new UnitCause(Kind.ROLLING_OUT, diagnosis.progress()));
+      case PAUSED, ROLLBACK_PAUSED ->
+          ObservedUpdate.culprit(service.getUpdateStatus())
+              .map(id -> new UnitCause(Kind.ROLLOUT_PAUSED, diagnosis.stopped(id)));
+      case UNKNOWN, COMPLETED, ROLLBACK_COMPLETED, UNRECOGNIZED -> Optional.empty();
+    };
   }
 
   List<Conclusion> conclusions() {
@@ -137,7 +154,10 @@ final class UpdateDiagnosis {
   private Conclusion progress() {
     String parallelism = option("parallelism", Long.toUnsignedString(config.getParallelism()));
     List<Task> awaited = update.awaited(latest);
-    List<Task> lost = awaited.stream().filter(this::isOnDownNode).toList();
+    List<Task> lost =
+        awaited.stream()
+            .filter(task -> PolicyDiagnosis.isOnDownNode(latest.store(), task))
+            .toList();
     if (!lost.isEmpty()) {
       return new Conclusion(
           "the %s is waiting for %s, and has no timeout: %s"
@@ -169,14 +189,6 @@ final class UpdateDiagnosis {
                 : ": " + nodes(unconfirmed, "has not responded", "have not responded")),
         parallelism + " " + option("order", word(config.getOrder())),
         "if a task cannot start, remove the obstacle or update the service again");
-  }
-
-  private boolean isOnDownNode(Task task) {
-    return latest
-        .store()
-        .get(ObjectKind.NODE, task.getNodeId())
-        .filter(node -> node.getStatus().getState() == NodeStatus.State.DOWN)
-        .isPresent();
   }
 
   /** Returns a clause about the nodes of some tasks, such as "node w2 is down". */
