@@ -14,3 +14,5 @@ steps:
 expect:
   history: {linearizable: control}
   always: [acknowledged-writes-last, applied-once, one-leader-per-term, state-machine-safety]
+  at:
+    - {time: 31s, that: not writable}  # so the clients must try other managers

@@ -16,7 +16,7 @@ steps:
 expect:
   always:
     - {that: "running(web) >= 4", from: bad}
-  eventually:
+  settles:
     - {after: bad, within: 60s, that: "running(web) == 6"}
   at:
     - {time: 3m, that: "running(web) == 6"}

@@ -13,5 +13,9 @@ steps:
 expect:
   history: {linearizable: writes}
   always: [acknowledged-writes-last, applied-once, one-leader-per-term, state-machine-safety, writable-iff-quorum]
-  eventually:
+  at:
+    - {time: 15s, that: not writable}
+    - {time: 40s, that: not writable}
+    - {time: 60s, that: not writable}
+  settles:
     - {after: 75s, within: 60s, that: "leader exists"}

@@ -10,10 +10,12 @@ settings: {pre-vote: true}
 steps:
   - {at: 60s, id: deaf, isolate: m3, one-way: in}
   - {at: 2m, on: m1, docker: service create --name web nginx}
+  - {at: 2m, on: m3, docker: service ls, refused: does not have a leader}
   - {at: 3m, id: heal, heal: all}
   - {at: 5m, on: m3, docker: service ls, shows: web}
 expect:
   always:
     - {that: "leader == m1 and term <= 2", from: 59s}
+    - {that: "reachable(managers) == 2", from: deaf, to: 179s}
   eventually:
     - {after: 2m, within: 30s, that: "running(web) == 1"}

@@ -17,5 +17,6 @@ expect:
     - {time: 179s, that: "term > 4"}
   eventually:
     - {after: heal, within: 30s, that: "leader != m1"}
+  settles:
     - {after: heal, within: 90s, that: "leader exists and leaders == 1"}
     - {after: 2m, within: 30s, that: "running(web) == 1"}

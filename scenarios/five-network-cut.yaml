@@ -14,5 +14,5 @@ steps:
 expect:
   at:
     - {time: 170s, that: "running(late) == 3"}
-  eventually:
+  settles:
     - {after: heal, within: 90s, that: "leader exists"}

@@ -21,4 +21,4 @@ expect:
     - {that: "running(once) > 0", from: 40s}
   eventually:
     - {after: 2m, within: 10s, that: "running(stubborn) > 0"}
-    - {after: 4m, within: 10s, that: "running(stubborn) > 0"}
+    - {after: 4m1s, within: 9s, that: "running(stubborn) > 0"}

@@ -14,6 +14,6 @@ steps:
 expect:
   always:
     - {from: 20s, to: 42s, that: "running(web) == 3"}
-  eventually:
+  settles:
     - {after: loss, within: 4s, that: writable}
     - {after: loss, within: 25s, that: "running(web) == 5"}

@@ -19,6 +19,6 @@ expect:
     - {from: 20s, to: 100s, that: "running(web) == 3 and answers(80 on w1) == 1"}
   never:
     - {from: 31s, to: 100s, that: writable}
-  eventually:
+  settles:
     - {after: return, within: 10s, that: writable}
     - {after: return, within: 40s, that: "running(web) == 4"}

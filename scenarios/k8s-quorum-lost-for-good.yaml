@@ -16,6 +16,7 @@ steps:
   - {at: 100s, explain: etcd, shows: [permanently removed from the cluster, no write is given up]}
   - {at: 101s, crash: cp1}
   - {at: 110s, on: n1, kubectl: get deployment web, shows: 2/2}
+ends: 3m
 expect:
   always:
     - {from: 15s, that: running(web) == 2}

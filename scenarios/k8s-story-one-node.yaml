@@ -20,6 +20,6 @@ steps:
 expect:
   always:
     - {from: 21s, to: 6m, that: "running(site) == 0"}
+    - {from: 9m, to: 16m, that: "running(site) == 2"}
   at:
     - {time: 7m, that: "running(site) == 3"}
-    - {time: 9m5s, that: "running(site) == 2"}

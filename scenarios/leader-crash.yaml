@@ -14,7 +14,7 @@ steps:
   - {at: 3m, id: back, restart: all}
   - {at: 4m, on: a-live-manager, docker: node ls, lacks: [Unreachable, Down]}
 expect:
-  eventually:
+  settles:
     - {after: crash, within: 40s, that: "leader exists"}
     - {after: 110s, within: 30s, that: "running(late) == 2"}
     - {after: back, within: 60s, that: "up(managers) == 3 and running(web) == 3"}

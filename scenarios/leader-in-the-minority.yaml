@@ -14,5 +14,5 @@ steps:
 expect:
   at:
     - {time: 2m, that: "leader exists and leader != m1"}
-  eventually:
+  settles:
     - {after: heal, within: 90s, that: "leader exists"}

@@ -10,5 +10,8 @@ steps:
   - {at: 42s, on: m1, docker: service scale web=6}
   - {at: 80s, on: m3, docker: service ls, shows: 6/6}
 expect:
-  eventually:
-    - {after: 60s, within: 20s, that: "up(managers) == 3 and running(web) == 6"}
+  at:
+    - {time: 41s, that: up(m3)}  # it has had nothing to write yet
+    - {time: 45s, that: "not up(m3) and replicas(web) == 6"}
+  settles:
+    - {after: 45s, within: 35s, that: "up(managers) == 3 and running(web) == 6"}

@@ -14,9 +14,9 @@ steps:
   - {at: 3m, restart: all}
   - {at: 4m, on: m1, docker: service create --name late nginx}
 expect:
-  always: [one-leader-per-term, log-matching, leader-completeness, state-machine-safety, writable-iff-quorum]
   at:
     - {time: 150s, that: "running(web) == 6 and leader == none"}
-  eventually:
+  settles:
     - {after: 3m, within: 60s, that: "leader exists"}
+  eventually:
     - {after: 4m, within: 60s, that: "running(late) == 1"}

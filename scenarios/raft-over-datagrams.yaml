@@ -13,5 +13,5 @@ steps:
   - {at: 70s, on: a-live-manager, docker: service create -d --name web --replicas 4 nginx}
   - {at: 90s, on: a-live-manager, docker: service ls, shows: 4/4}
 expect:
-  eventually:
+  settles:
     - {after: 50s, within: 40s, that: "leaders == 1 and writable"}

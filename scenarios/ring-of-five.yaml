@@ -15,5 +15,6 @@ expect:
     - log-matching
     - leader-completeness
     - state-machine-safety
-  eventually:
+    - {that: "reachable(managers) == 3", from: ring, to: 89s}
+  settles:
     - {after: 90s, within: 50s, that: "leaders == 1 and writable"}

@@ -12,6 +12,6 @@ steps:
   - {at: 2m, id: back, restart: all}
   - {at: 3m, on: a-live-manager, docker: service ls, shows: 4/4}
 expect:
-  eventually:
-    - {after: 40s, within: 60s, that: "leaders == 1 and writable"}
+  settles:
+    - {after: first, within: 60s, to: 119s, that: "up(managers) == 3 and leaders == 1 and writable"}
     - {after: back, within: 50s, that: "running(web) == 4"}

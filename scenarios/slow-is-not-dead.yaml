@@ -16,5 +16,7 @@ expect:
   always:
     - {that: "leader == m1", from: 10s}
     - {that: "running(web) >= 6", from: disk}
-  eventually:
+  at:
+    - {time: 90200ms, that: "replicas(web) == 6"}  # the change is still on its way
+  settles:
     - {after: 90s, within: 20s, that: "running(web) == 9"}

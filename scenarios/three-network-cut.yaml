@@ -12,7 +12,7 @@ steps:
   - {at: 4m, id: heal, heal: all}
   - {at: 6m, on: m1, docker: service ls, shows: [web, late]}
 expect:
-  eventually:
-    - {after: cut, within: 50s, that: "leader == m2 or leader == m3"}
+  settles:
+    - {after: cut, within: 50s, to: heal, that: "leader == m2 or leader == m3"}
     - {after: 2m, within: 60s, that: "running(late) == 2"}
     - {after: heal, within: 90s, that: "leader exists"}

@@ -10,5 +10,5 @@ steps:
   - {at: 40s, on: m1, docker: service scale web=5}
   - {at: 60s, id: loss, crash: leader}
 expect:
-  eventually:
+  settles:
     - {after: loss, within: 10s, that: leader exists}

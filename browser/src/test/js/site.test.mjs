@@ -124,7 +124,7 @@ test("the editor marks an error at its line as plain text, and checks a scenario
     select.dispatchEvent(new Event("change"));
   }, await find("#editor select"));
   await click("#editor button", "Check");
-  await find("#editor", "passes: 15 of 15 checks held. Trace hash: bd039c0dd47a505c");
+  await find("#editor", "passes: 6 of 6 expectations held; 20 built-in checks passed. Trace hash: bd039c0dd47a505c");
   await click("#editor button", "Play");
   await find("#log", "web");
 });

@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.report.DiagramRecorder;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.WorldChange;
+import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
@@ -222,11 +223,11 @@ class KeptValuesTest {
   private static void assertFactsAreFresh(ScenarioRun run, List<String> workloads, String text) {
     SimCluster cluster = run.stage().cluster();
     List<Fact> facts = facts(run.stage().names(), workloads, text);
-    List<Condition> conditions = ScenarioRun.conditions(run.stage().scenario().expect());
+    List<Condition> conditions =
+        run.stage().scenario().expect().claims().stream().map(Claim::that).toList();
     var values = new LinkedHashMap<String, Supplier<Object>>();
-    facts.forEach(fact -> values.put(fact.toString(), () -> cluster.facts().value(fact)));
-    conditions.forEach(
-        that -> values.put("that " + that.text(), cluster.facts().watch(that)::getAsBoolean));
+    facts.forEach(fact -> values.put(fact.toString(), () -> cluster.facts().known(fact)));
+    conditions.forEach(that -> values.put("that " + that.text(), cluster.facts().watch(that)::get));
     values.put("the obstacle to writes", cluster::writeObstacle);
 
     while (run.step()) {
@@ -247,6 +248,7 @@ class KeptValuesTest {
     }
     for (String name : workloads.subList(0, Math.min(workloads.size(), MAX_WORKLOADS))) {
       facts.addAll(List.of(new Fact.Replicas(name), new Fact.Pending(name), new Fact.New(name)));
+      facts.addAll(List.of(new Fact.Ready(name), new Fact.Updated(name)));
       facts.add(new Fact.Running(Optional.of(name), Optional.empty()));
     }
     PORT.matcher(text)

@@ -6,9 +6,18 @@ import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.scenario.ContainerBehaviours;
+import dev.swarmsim.simulator.scenario.ExpectedVerdict;
+import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.NetworkModel;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.verdict.RunVerdict;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import dev.swarmsim.testkit.ScenarioTests;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicContainer;
@@ -58,5 +67,46 @@ class ShippedScenariosTest {
                         dynamicTest(
                             "has an about",
                             () -> assertFalse(ScenarioTests.readSpec(file).about().isBlank())))));
+  }
+
+  /** The scenarios that pass without their faults, each with the reason. */
+  private static final Map<String, String> EXEMPT =
+      Map.of(
+          "a-fault-that-misses", "it shows a fault that has no effect",
+          "raft-over-datagrams",
+              "Raft hides lost messages from every fact, unless chance causes an election");
+
+  /**
+   * The faults of a scenario are its fault steps, or without those the behaviour of its containers.
+   */
+  private static ScenarioSpec withoutFaults(ScenarioSpec scenario) {
+    List<Step> commands =
+        scenario.steps().stream().filter(step -> !(step.action() instanceof Fault)).toList();
+    return commands.equals(scenario.steps())
+        ? scenario.but().containers(ContainerBehaviours.standard()).build()
+        : scenario.but().steps(commands).build();
+  }
+
+  static Stream<Path> withFaults() {
+    return ShippedScenarios.files().stream()
+        .filter(
+            file -> {
+              ScenarioSpec scenario = ScenarioTests.readSpec(file);
+              return !withoutFaults(scenario).equals(scenario);
+            });
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @MethodSource("withFaults")
+  void anExpectationFailsWithoutTheFaults(Path file) {
+    ScenarioSpec scenario = withoutFaults(ScenarioTests.readSpec(file));
+    RunVerdict verdict = RunVerdict.of(scenario, ScenarioRun.run(scenario, QUICK.toSettings()));
+
+    boolean noticed =
+        scenario.verdict() instanceof ExpectedVerdict.Holds
+            ? verdict.count(RunVerdict.Kind.EXPECTATION, RunVerdict.Entry::failed) > 0
+            : !verdict.held();
+    assertEquals(!EXEMPT.containsKey(scenario.name()), noticed, verdict::summary);
   }
 }

@@ -31,6 +31,7 @@ expect:
   always: [{that: writable}]
   at: [{time: 1s, that: writable}]
   eventually: [{within: 1s, that: writable}]
+  settles: [{within: 1s, that: writable}]
   seen: [{time: 1s, that: writable}]
   sometimes: [{that: writable}]
   history: {linearizable: writes}

@@ -2,11 +2,10 @@ package dev.swarmsim.testkit;
 
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.expression.Condition;
 import java.util.List;
-import java.util.Optional;
 
 /** What failed in a test, and so must fail in its scenario. */
 sealed interface FailedCheck {
@@ -18,7 +17,14 @@ sealed interface FailedCheck {
    *
    * @param values the condition with the values of its facts
    */
-  record Unmet(Expectations expectation, String values) implements FailedCheck {
+  record Unmet(Claim claim, String values) implements FailedCheck {
+    /** A file cannot have a wait without a length. */
+    Expectations expectation() {
+      boolean instant = claim.toNanos() <= claim.fromNanos();
+      return Expectations.none()
+          .withClaims(List.of(instant ? Claim.at(claim.fromNanos(), claim.that(), 0) : claim));
+    }
+
     @Override
     public boolean matches(CheckResult broken, ScenarioSpec scenario) {
       return broken.detail().equals(values);
@@ -43,29 +49,5 @@ sealed interface FailedCheck {
     public boolean matches(CheckResult broken, ScenarioSpec scenario) {
       return broken.name().equals(RunResult.title(name));
     }
-  }
-
-  static Expectations at(long timeNanos, Condition that) {
-    var at = List.of(new Expectations.Moment(timeNanos, that, 0));
-    return new Expectations(
-        List.of(), List.of(), List.of(), at, List.of(), List.of(), Optional.empty());
-  }
-
-  static Expectations always(long fromNanos, long toNanos, Condition that) {
-    if (toNanos <= fromNanos) {
-      return at(fromNanos, that);
-    }
-    var always = List.of(new Expectations.During(fromNanos, toNanos, that, 0));
-    return new Expectations(
-        List.of(), always, List.of(), List.of(), List.of(), List.of(), Optional.empty());
-  }
-
-  static Expectations eventually(long fromNanos, long toNanos, Condition that) {
-    if (toNanos <= fromNanos) {
-      return at(fromNanos, that);
-    }
-    var eventually = List.of(new Expectations.Eventually(fromNanos, toNanos - fromNanos, that, 0));
-    return new Expectations(
-        List.of(), List.of(), List.of(), List.of(), eventually, List.of(), Optional.empty());
   }
 }

@@ -86,6 +86,7 @@ public final class ScenarioTests {
       throw new AssertionError(
           report(result, FailureExplainer.explain(scenario, options.toSettings(), result)));
     }
+    result.findings().forEach(finding -> System.err.println(result.scenario() + ": " + finding));
     return result;
   }
 

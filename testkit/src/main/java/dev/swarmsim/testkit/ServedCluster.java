@@ -9,16 +9,21 @@ import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionJournal;
 import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.cluster.evaluator.ClaimWatch;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.Stage;
 import dev.swarmsim.simulator.scenario.Capability;
+import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonView;
+import dev.swarmsim.simulator.time.Instants;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -302,34 +307,66 @@ public final class ServedCluster implements AutoCloseable {
 
   /** Asserts that a condition holds now. */
   public ServedCluster expect(String condition) {
-    return onStage(
-        stage -> {
-          driver.expect(stage, condition);
-          return this;
-        });
+    return eventually(Duration.ZERO, condition);
   }
 
   /** Skips virtual time until a condition holds, and fails after a limit of virtual time. */
   public ServedCluster eventually(Duration within, String condition) {
+    Condition that = driver.read(condition);
     long endNanos = onStage(Stage::nowNanos) + within.toNanos();
-    while (!holdsYet(condition) && onStage(Stage::nowNanos) < endNanos) {
+    ClaimWatch watch =
+        onStage(stage -> start(stage, Claim.eventually(stage.nowNanos(), endNanos, that, 0)));
+    return skipUntilDecided(that, watch, "");
+  }
+
+  /**
+   * Asserts that a condition is true after a time limit, and stays true for a further minute. Use
+   * it to test a recovery: {@link #eventually} also passes before a fault has had its effect.
+   */
+  public ServedCluster settles(Duration within, String condition) {
+    return settles(within, Duration.ofNanos(Claim.STAYS_NANOS), condition);
+  }
+
+  /** Like {@link #settles(Duration, String)}, with the time for which it must stay true. */
+  public ServedCluster settles(Duration within, Duration stays, String condition) {
+    Condition that = driver.read(condition);
+    ClaimWatch watch =
+        onStage(stage -> start(stage, driver.settling(stage, within, stays, condition)));
+    skipUntilDecided(that, watch, StageDriver.AFTER_DEADLINE);
+    return onStage(
+        stage -> {
+          driver.requireNames(stage, that);
+          return this;
+        });
+  }
+
+  private ClaimWatch start(SimStage stage, Claim claim) {
+    ClaimWatch watch = driver.watch(stage, claim);
+    if (claim.toNanos() <= stage.nowNanos()) {
+      watch.end();
+    } else {
+      Instants instants = stage.cluster().infrastructure().queue().instants();
+      instants.atEndOf(claim.deadlineNanos(), watch::deadline);
+      instants.atEndOf(claim.toNanos(), watch::end);
+    }
+    return watch;
+  }
+
+  private ServedCluster skipUntilDecided(Condition that, ClaimWatch watch, String when) {
+    while (!onStage(stage -> watch.isDecided())) {
       runFor(Duration.ofMillis(250));
     }
-    return expect(condition);
+    return requireHeld(that, watch, when);
   }
 
   /**
    * Waits for a condition that a client has to bring about, and fails after a limit of real time.
    */
   public ServedCluster await(Duration within, String condition) {
-    if (!poll(within, () -> holdsYet(condition))) {
-      return expect(condition);
-    }
-    return onStage(
-        stage -> {
-          driver.missingName(driver.read(condition)).ifPresent(driver::warn);
-          return this;
-        });
+    Condition that = driver.read(condition);
+    ClaimWatch watch = onStage(stage -> ClaimWatch.until(stage.cluster(), that));
+    var unused = poll(within, () -> onStage(stage -> watch.isDecided()));
+    return requireHeld(that, watch, "");
   }
 
   /** Like {@link #await(Duration, String)}, for any test. */
@@ -346,9 +383,12 @@ public final class ServedCluster implements AutoCloseable {
     return this;
   }
 
-  /** Evaluates a condition without a warning, since a client may still create its workload. */
-  private boolean holdsYet(String condition) {
-    return onStage(stage -> driver.read(condition).holds(stage.facts()));
+  private ServedCluster requireHeld(Condition that, ClaimWatch watch, String when) {
+    return onStage(
+        stage -> {
+          driver.requireHeld(stage, that, watch, when);
+          return this;
+        });
   }
 
   private static boolean poll(Duration within, BooleanSupplier condition) {
@@ -367,7 +407,7 @@ public final class ServedCluster implements AutoCloseable {
   }
 
   /** An assertion that fails on the world's thread must not stop the world. */
-  private <T> T onStage(Function<Stage, T> task) {
+  private <T> T onStage(Function<SimStage, T> task) {
     return join(
         live.enterAsync(
             stage -> CompletableFuture.supplyAsync(() -> task.apply(stage), Runnable::run)));

@@ -4,6 +4,7 @@ import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.run.Stage;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import java.time.Duration;
 import java.util.List;
@@ -172,6 +173,20 @@ public final class SimulatedSwarm {
   /** Asserts that a condition becomes true within a time limit, and returns as soon as it does. */
   public SimulatedSwarm eventually(Duration within, String condition) {
     driver.eventually(within, condition);
+    return this;
+  }
+
+  /**
+   * Asserts that a condition is true after a time limit, and stays true for a further minute. Use
+   * it to test a recovery: {@link #eventually} also passes before a fault has had its effect.
+   */
+  public SimulatedSwarm settles(Duration within, String condition) {
+    return settles(within, Duration.ofNanos(Claim.STAYS_NANOS), condition);
+  }
+
+  /** Like {@link #settles(Duration, String)}, with the time for which it must stay true. */
+  public SimulatedSwarm settles(Duration within, Duration stays, String condition) {
+    driver.settles(within, stays, condition);
     return this;
   }
 

@@ -1,10 +1,15 @@
 package dev.swarmsim.testkit;
 
 import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.WorkloadNames;
+import dev.swarmsim.simulator.cluster.evaluator.ClaimWatch;
+import dev.swarmsim.simulator.cluster.evaluator.ConditionSubjects;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.expression.Condition;
@@ -13,6 +18,7 @@ import dev.swarmsim.simulator.scenario.expression.ExpressionParser;
 import dev.swarmsim.simulator.scenario.expression.WorkloadName;
 import dev.swarmsim.simulator.scenario.read.Vocabularies;
 import dev.swarmsim.simulator.text.Durations;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.Locale;
@@ -22,13 +28,15 @@ import java.util.stream.Collectors;
 
 /** What stepped and served clusters share: conditions, warnings, and the log in a failure. */
 final class StageDriver {
+  static final String AFTER_DEADLINE = " at or after its deadline";
+
   private static final int LAST_LINES = 20;
 
   private final long seed;
   private final long beganNanos;
   private final ClusterLayout cluster;
   private final ArrayDeque<RunLogLine> log = new ArrayDeque<>();
-  private final WorkloadNames names = new WorkloadNames();
+  private final ConditionSubjects names = new ConditionSubjects();
   private final Set<String> warnings = new HashSet<>();
 
   StageDriver(ScenarioSpec scenario, RunOptions options, long beganNanos) {
@@ -86,15 +94,46 @@ final class StageDriver {
     return that.holds(stage.facts());
   }
 
-  void expect(Stage stage, String condition) {
-    if (!holds(stage, condition)) {
-      throw failure(stage, "condition not met: " + read(condition).explain(stage.facts()));
+  /** Ends a watch, and fails unless its claim has held. */
+  void requireHeld(Stage stage, Condition that, ClaimWatch watch, String when) {
+    CheckResult result = watch.end();
+    missingName(that).ifPresent(this::warn);
+    if (result.outcome() != CheckResult.Outcome.HELD) {
+      throw failure(stage, "condition not met" + when + ": " + result.detail());
     }
   }
 
-  /** Describes a workload of a condition that has never existed, if any. */
+  ClaimWatch watch(SimStage stage, Claim claim) {
+    names.watch(claim.that());
+    return new ClaimWatch(stage.cluster(), claim, result -> {});
+  }
+
+  Claim settling(Stage stage, Duration within, Duration stays, String condition) {
+    if (!within.isPositive() || stays.isNegative()) {
+      throw new IllegalArgumentException(
+          "settles needs a positive time limit, and a time to stay true that is not negative");
+    }
+    long deadline = stage.nowNanos() + within.toNanos();
+    return new Claim(
+        Claim.Form.SETTLES,
+        stage.nowNanos(),
+        deadline,
+        deadline + stays.toNanos(),
+        read(condition),
+        0);
+  }
+
+  /** Describes a workload, port or state of a condition that has never existed, if any. */
   Optional<String> missingName(Condition that) {
-    return names.missingIn(that);
+    names.watch(that);
+    return names.describeMissing(that);
+  }
+
+  void requireNames(Stage stage, Condition that) {
+    Optional<String> missing = missingName(that);
+    if (missing.isPresent()) {
+      throw failure(stage, RunResult.NOT_CHECKED + missing.get());
+    }
   }
 
   Condition read(String condition) {

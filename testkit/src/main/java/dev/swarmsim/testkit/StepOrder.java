@@ -30,18 +30,8 @@ final class StepOrder {
   }
 
   private static Expectations delayed(Expectations expect, long nanos) {
-    if (!expect.always().isEmpty()) {
-      Expectations.During span = expect.always().getFirst();
-      return FailedCheck.always(span.fromNanos() + nanos, span.toNanos() + nanos, span.that());
-    } else if (!expect.eventually().isEmpty()) {
-      Expectations.Eventually wait = expect.eventually().getFirst();
-      long fromNanos = wait.afterNanos() + nanos;
-      return FailedCheck.eventually(fromNanos, fromNanos + wait.withinNanos(), wait.that());
-    } else if (!expect.at().isEmpty()) {
-      Expectations.Moment at = expect.at().getFirst();
-      return FailedCheck.at(at.timeNanos() + nanos, at.that());
-    }
-    return expect;
+    return expect.withClaims(
+        expect.claims().stream().map(claim -> claim.moved(time -> time + nanos)).toList());
   }
 
   /**

@@ -1,13 +1,15 @@
 package dev.swarmsim.testkit;
 
+import dev.swarmsim.simulator.cluster.evaluator.ClaimWatch;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.stage.StageCommands;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.BrokenInvariantException;
+import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.Stage;
-import dev.swarmsim.simulator.scenario.Expectations;
+import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
@@ -26,7 +28,7 @@ final class SteppedCluster {
   static final Duration AFTER_FAULTS = Duration.ofMinutes(1);
 
   private static final long COMMAND_TIMEOUT_NANOS = Duration.ofMinutes(2).toNanos();
-  private static final long POLL_NANOS = Duration.ofMillis(100).toNanos();
+
   private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final StageDriver driver;
@@ -185,25 +187,21 @@ final class SteppedCluster {
   }
 
   void expect(String condition) {
-    if (!holds(condition)) {
-      Condition that = driver.read(condition);
-      throw unmet("", that, FailedCheck.at(stage.nowNanos(), that));
-    }
+    require(Claim.at(stage.nowNanos(), driver.read(condition), 0), "");
   }
 
   void eventually(Duration within, String condition) {
-    Condition that = driver.read(condition);
-    long fromNanos = stage.nowNanos();
-    long toNanos = fromNanos + within.toNanos();
-    while (!that.holds(stage.facts()) && stage.nowNanos() < toNanos) {
-      runTo(Math.min(toNanos, stage.nowNanos() + POLL_NANOS));
-    }
-    if (!holds(condition)) {
-      throw unmet(
-          " within " + Durations.format(within.toNanos()),
-          that,
-          FailedCheck.eventually(fromNanos, toNanos, that));
-    }
+    long now = stage.nowNanos();
+    require(
+        Claim.eventually(now, now + within.toNanos(), driver.read(condition), 0),
+        " within " + Durations.format(within.toNanos()));
+  }
+
+  void settles(Duration within, Duration stays, String condition) {
+    Claim claim = driver.settling(stage, within, stays, condition);
+    CheckResult result = judge(claim);
+    driver.requireNames(stage, claim.that());
+    requireHeld(claim, result, StageDriver.AFTER_DEADLINE);
   }
 
   void always(Duration time, String condition) {
@@ -217,10 +215,7 @@ final class SteppedCluster {
               + "\" only after the injected faults have ended; to test it while they happen, use"
               + " alwaysUnder(faults, condition)");
     }
-    runWhile(that, toNanos);
-    if (!holds(condition)) {
-      throw unmet("", that, FailedCheck.always(fromNanos, toNanos, that));
-    }
+    require(Claim.always(fromNanos, toNanos, that), "");
   }
 
   void alwaysUnder(FaultTimeline timeline, Duration after, String condition) {
@@ -229,36 +224,65 @@ final class SteppedCluster {
     }
     Condition that = driver.read(condition);
     long fromNanos = stage.nowNanos();
-    if (!that.holds(stage.facts())) {
-      requireNames(that);
-      throw unmet(
-          " before the first fault (wait for it with eventually)",
-          that,
-          FailedCheck.at(fromNanos, that));
+    Claim before = Claim.at(fromNanos, that, 0);
+    CheckResult first = judge(before);
+    if (first.outcome() != CheckResult.Outcome.HELD) {
+      driver.requireNames(stage, that);
     }
+    requireHeld(before, first, " before the first fault (wait for it with eventually)");
     long originNanos = nextSecondNanos();
     long toNanos = originNanos + timeline.length().plus(after).toNanos();
     List<ScheduledFault> faults = schedule(timeline, originNanos);
-    runWhile(that, toNanos);
-    requireNames(that);
-    if (!that.holds(stage.facts())) {
-      throw unmet("", that, FailedCheck.always(fromNanos, toNanos, that));
-    }
+    Claim claim = Claim.always(fromNanos, toNanos, that);
+    CheckResult result = judge(claim);
+    driver.requireNames(stage, that);
+    requireHeld(claim, result, "");
     requireEvidence(faults);
   }
 
-  /** Advances to a time, but stops after the first instant at which a condition is false. */
-  private void runWhile(Condition that, long toNanos) {
-    while (stage.nowNanos() < toNanos && that.holds(stage.facts())) {
+  private void require(Claim claim, String when) {
+    CheckResult result = judge(claim);
+    driver.missingName(claim.that()).ifPresent(driver::warn);
+    requireHeld(claim, result, when);
+  }
+
+  /** Advances time until a claim is decided. */
+  private CheckResult judge(Claim claim) {
+    ClaimWatch watch = driver.watch(stage, claim);
+    runWhileOpen(watch, claim.deadlineNanos());
+    watch.deadline();
+    runWhileOpen(watch, claim.toNanos());
+    if (claim.form() == Claim.Form.EVENTUALLY && stage.nowNanos() == claim.fromNanos()) {
+      warnIfItTurnsFalse(claim, watch);
+    }
+    return watch.end();
+  }
+
+  private void runWhileOpen(ClaimWatch watch, long toNanos) {
+    while (stage.nowNanos() < toNanos && !watch.isDecided()) {
       runTo(Math.min(toNanos, stage.nextNanos()));
     }
   }
 
-  private void requireNames(Condition that) {
-    Optional<String> missing = driver.missingName(that);
-    if (missing.isPresent()) {
-      throw untested(missing.get());
-    }
+  /** After a further fault, the test may well expect the condition to be false. */
+  private void warnIfItTurnsFalse(Claim claim, ClaimWatch watch) {
+    int stepsBefore = steps;
+    stage
+        .cluster()
+        .infrastructure()
+        .queue()
+        .instants()
+        .atEndOf(
+            claim.deadlineNanos(),
+            () -> {
+              if (steps == stepsBefore && watch.passedTooEarly()) {
+                driver.warn(
+                    "eventually: "
+                        + claim.that().text()
+                        + ": "
+                        + ClaimWatch.tooEarly("the deadline"));
+              }
+            });
   }
 
   // ---- Failures
@@ -284,10 +308,15 @@ final class SteppedCluster {
     return driver.failure(stage, RunResult.NOT_CHECKED + text);
   }
 
-  private AssertionError unmet(String when, Condition that, Expectations expectation) {
-    String values = that.explain(stage.facts());
-    return failure(
-        "condition not met" + when + ": " + values, new FailedCheck.Unmet(expectation, values));
+  private void requireHeld(Claim claim, CheckResult result, String when) {
+    switch (result.outcome()) {
+      case HELD -> {}
+      case UNDECIDED -> throw untested(result.detail());
+      case BROKEN ->
+          throw failure(
+              "condition not met" + when + ": " + result.detail(),
+              new FailedCheck.Unmet(claim, result.detail()));
+    }
   }
 
   private AssertionError failure(String text, FailedCheck check) {

@@ -1,8 +1,8 @@
 package dev.swarmsim.testkit;
 
 import dev.swarmsim.simulator.campaign.Campaign;
-import dev.swarmsim.simulator.campaign.CampaignRun;
 import dev.swarmsim.simulator.campaign.CampaignTotals;
+import dev.swarmsim.simulator.campaign.JudgedRun;
 import dev.swarmsim.simulator.campaign.RunRecord;
 import dev.swarmsim.simulator.campaign.SeededScenario;
 import dev.swarmsim.simulator.campaign.Shard;
@@ -73,7 +73,7 @@ public final class SwarmCampaign {
   /** Runs all seeds, and returns the verdicts and the failures by kind. */
   public CampaignTotals run() {
     var totals = new CampaignTotals();
-    runUntil(Long.MAX_VALUE, totals::addWithReason);
+    runUntil(Long.MAX_VALUE, totals::addJudged);
     return totals;
   }
 
@@ -128,7 +128,7 @@ public final class SwarmCampaign {
             .orElse("");
   }
 
-  private void runUntil(long failures, Consumer<CampaignRun> results) {
+  private void runUntil(long failures, Consumer<JudgedRun> results) {
     // Stopping the pool after an interrupt, such as a test's timeout, interrupts its threads.
     var rules =
         new StopRules(Long.MAX_VALUE, failures, () -> Thread.currentThread().isInterrupted());

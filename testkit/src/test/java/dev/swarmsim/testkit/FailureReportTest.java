@@ -45,6 +45,13 @@ class FailureReportTest {
   }
 
   @Test
+  void conditionThatDoesNotStayTrueFailsInTheScenario() {
+    swarm.inject("{crash: followers}").eventually(ofSeconds(1), "leader exists");
+
+    assertReproduces(message(() -> swarm.settles(ofSeconds(1), "leader exists")));
+  }
+
+  @Test
   void commandThatTimesOutFailsInTheScenario() {
     assertReproduces(
         message(() -> swarm.docker("service create --constraint node.labels.a==b nginx")));

@@ -234,6 +234,16 @@ class ServedClusterTest {
   }
 
   @Test
+  void conditionMustStayTrueToSettle(ServedCluster cluster) {
+    cluster.docker("service create --detach --name web nginx");
+    cluster.settles(Duration.ofSeconds(10), Duration.ofSeconds(2), "ready(web) == 1");
+    cluster.docker("service create --detach --name brief alpine sleep 20");
+
+    assertThrows(
+        AssertionError.class, () -> cluster.settles(Duration.ofSeconds(10), "ready(brief) == 1"));
+  }
+
+  @Test
   void mistakesOfTheTestAreReported(ServedCluster cluster) {
     assertThrows(IllegalArgumentException.class, () -> cluster.inject("{crush: m1}"));
     assertThrows(IllegalArgumentException.class, () -> cluster.client().loseRequest("create"));

@@ -117,4 +117,12 @@ class SimulatedSwarmTest {
 
     assertEquals("w1\n", swarm.docker("info --format {{.Name}}"));
   }
+
+  @Test
+  void eventuallyStopsInTheMiddleOfAnElection() {
+    SimulatedSwarm electing = SimulatedSwarm.of(3, 0).start().inject("{crash: leader}");
+
+    assertTrue(electing.eventually(Duration.ofMinutes(1), "candidates >= 1").holds("leaders == 0"));
+    assertTrue(electing.settles(Duration.ofMinutes(1), "writable").holds("time > 2m"));
+  }
 }

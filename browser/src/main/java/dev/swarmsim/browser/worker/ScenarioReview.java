@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.verdict.RunVerdict;
 import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,28 +61,40 @@ final class ScenarioReview {
 
   /** Runs a scenario as {@code swarmsim run} does, and returns the result as JSON. */
   Map<String, Object> verdict(String text) {
-    RunResult result = ScenarioRun.run(requireRunnable(FILE, text), RunSettings.DEFAULT);
+    ScenarioSpec scenario = requireRunnable(FILE, text);
+    RunResult result = ScenarioRun.run(scenario, RunSettings.DEFAULT);
+    RunVerdict verdict = RunVerdict.of(scenario, result);
     var remarks = new ArrayList<Map<String, Object>>();
-    for (CheckResult check : result.checks()) {
-      if (check.outcome() != CheckResult.Outcome.HELD) {
-        remarks.add(remark(check.line(), describe(check)).build());
+    var evidence = new ArrayList<Map<String, Object>>();
+    for (RunVerdict.Entry entry : verdict.entries()) {
+      if (!entry.passed()) {
+        remarks.add(remark(entry.check().line(), describe(entry)).build());
+      } else if (entry.kind() == RunVerdict.Kind.EXPECTATION) {
+        evidence.add(remark(0, describe(entry)).build());
       }
     }
-    int passed = result.checks().size() - remarks.size();
-    result.findings().forEach(finding -> remarks.add(remark(0, finding).build()));
+    verdict.warnings().forEach(finding -> remarks.add(remark(0, finding).build()));
+    remarks.addAll(evidence);
     return new JsonObject()
         .put("held", result.held())
-        .put("passed", passed)
-        .put("checks", result.checks().size())
+        .put("verdict", verdict.word())
+        .put("summary", verdict.summary())
         .put("hash", result.traceHash())
         .put("remarks", remarks)
         .build();
   }
 
-  private static String describe(CheckResult check) {
-    String outcome = check.outcome() == CheckResult.Outcome.BROKEN ? "failed" : "undecided";
-    String time = check.timeNanos().map(nanos -> " at " + VirtualTimes.clock(nanos)).orElse("");
-    return (outcome + time + ": " + check.name() + "\n" + check.detail()).strip();
+  private static String describe(RunVerdict.Entry entry) {
+    CheckResult check = entry.check();
+    String time =
+        entry.failed() ? " at " + VirtualTimes.clock(check.timeNanos().orElseThrow()) : "";
+    return (entry.word()
+            + time
+            + ": "
+            + check.name()
+            + "\n"
+            + entry.untested().orElse(check.detail()))
+        .strip();
   }
 
   private static Map<String, Object> json(Problem problem) {

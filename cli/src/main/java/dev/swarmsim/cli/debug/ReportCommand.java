@@ -31,6 +31,7 @@ import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.VirtualTimes;
+import dev.swarmsim.simulator.verdict.RunVerdict;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -145,8 +146,16 @@ public final class ReportCommand extends CliCommand {
     }
     notice.printComparison(result.traceHash(), this::printError);
     var outcome =
-        new Outcome.Ran(selection.named().toString(), result, List.of(), followUp(result));
+        new Outcome.Ran(
+            selection.named().toString(),
+            result,
+            RunVerdict.of(scenario, result),
+            List.of(),
+            followUp(result),
+            0,
+            List.of());
     printSummary(result, outcome.verdict());
+    print(outcome.tested().summary());
     if (result.failure().isPresent()) {
       print(outcome.followUp().brief());
     }

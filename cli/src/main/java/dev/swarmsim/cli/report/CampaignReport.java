@@ -92,6 +92,15 @@ public record CampaignReport(
       tally.withReason(group).why().lines().forEach(why -> lines.add("  " + why));
       lines.add("  repeat with: " + repeat.apply(run));
     }
+    tally
+        .statements()
+        .forEach(
+            (scenario, counts) -> {
+              lines.add("");
+              lines.add("expectations of " + scenario + " (number of runs):");
+              counts.forEach(
+                  (statement, runs) -> lines.add(format("  %,10d  %s", runs, statement)));
+            });
     lines.add("");
     lines.add("coverage (number of runs that reached each mark):");
     tally.reached().forEach((mark, runs) -> lines.add(format("  %,10d  %s", runs, mark)));
@@ -208,6 +217,7 @@ public record CampaignReport(
             .put("damagedLines", damagedLines)
             .put("incompleteShards", gaps.stream().map(CampaignReport::json).toList())
             .put("failures", tally.groups().stream().map(this::json).toList())
+            .put("statements", tally.statements())
             .put("reached", tally.reached())
             .put("missed", List.copyOf(tally.missed(sometimes))));
   }

@@ -2,12 +2,14 @@ package dev.swarmsim.cli.report;
 
 import dev.swarmsim.cli.text.JsonOutput;
 import dev.swarmsim.cli.text.Seeds;
+import dev.swarmsim.simulator.cause.FailureExplanation;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.scenario.Problem;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.verdict.RunVerdict;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -48,25 +50,51 @@ final class JsonReport {
         .put("events", ran.result().events())
         .put("repeat", ran.followUp().repeat());
     ran.followUp().kept().ifPresent(kept -> json.put("kept", kept));
-    json.put("checks", checks(ran.result().checks()));
+    putVerdict(json, ran.tested(), ran.explanations());
     if (!ran.log().isEmpty()) {
       json.put("story", log(ran.log()));
     }
   }
 
-  /** Converts check results to JSON. */
-  static List<Map<String, Object>> checks(List<CheckResult> checks) {
-    return checks.stream()
-        .map(
-            check -> {
-              var json =
-                  new JsonObject()
-                      .put("name", check.name())
-                      .put("outcome", check.outcome().name().toLowerCase(Locale.ROOT));
-              check.timeNanos().ifPresent(time -> json.put("timeNanos", time));
-              return json.put("detail", check.detail()).put("line", check.line()).build();
-            })
-        .toList();
+  /** Adds the checks, and what they have tested. */
+  static void putVerdict(
+      JsonObject json, RunVerdict verdict, List<FailureExplanation> explanations) {
+    RunVerdict.Kind own = RunVerdict.Kind.EXPECTATION;
+    var counts =
+        new JsonObject()
+            .put("held", verdict.count(own, RunVerdict.Entry::passed))
+            .put("broken", verdict.count(own, RunVerdict.Entry::failed))
+            .put("untested", verdict.count(own, entry -> entry.untested().isPresent()));
+    json.put("expectations", counts.build())
+        .put("checksSwitchedOff", verdict.switchedOff())
+        .put("warnings", verdict.warnings())
+        .put(
+            "checks", verdict.entries().stream().map(entry -> check(entry, explanations)).toList());
+  }
+
+  private static Map<String, Object> check(
+      RunVerdict.Entry entry, List<FailureExplanation> explanations) {
+    CheckResult check = entry.check();
+    var json =
+        new JsonObject()
+            .put("name", check.name())
+            .put("outcome", check.outcome().name().toLowerCase(Locale.ROOT));
+    check.timeNanos().ifPresent(time -> json.put("timeNanos", time));
+    json.put("detail", check.detail())
+        .put("line", check.line())
+        .put("kind", entry.kind().toString())
+        .put("tested", entry.untested().isEmpty());
+    if (!entry.passed()) {
+      json.put(
+          "reason",
+          entry
+              .untested()
+              .orElseGet(
+                  () -> String.join("\n", FailureExplanation.linesFor(check, explanations))));
+    } else if (entry.kind() == RunVerdict.Kind.EXPECTATION) {
+      json.put("evidence", check.detail());
+    }
+    return json.build();
   }
 
   static List<Map<String, Object>> log(List<RunLogLine> log) {

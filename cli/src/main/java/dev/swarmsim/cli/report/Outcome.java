@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Problem;
+import dev.swarmsim.simulator.verdict.RunVerdict;
 import java.util.List;
 
 /** The outcome of one scenario file. */
@@ -26,6 +27,7 @@ public sealed interface Outcome {
   record Ran(
       String file,
       RunResult result,
+      RunVerdict tested,
       List<RunLogLine> log,
       FollowUpCommands followUp,
       long wallNanos,
@@ -35,19 +37,13 @@ public sealed interface Outcome {
       log = List.copyOf(log);
     }
 
-    /** Creates an outcome whose real time was not measured. */
-    public Ran(String file, RunResult result, List<RunLogLine> log, FollowUpCommands followUp) {
-      this(file, result, log, followUp, 0, List.of());
-    }
-
     @Override
     public String verdict() {
-      if (result.held()) {
-        return "held";
-      }
-      boolean gaveUp =
-          count(CheckResult.Outcome.BROKEN) == 0 && count(CheckResult.Outcome.UNDECIDED) > 0;
-      return gaveUp ? "undecided" : "broken";
+      return switch (tested.word()) {
+        case "passed" -> "held";
+        case "failed" -> "broken";
+        default -> "undecided";
+      };
     }
 
     /** Returns the lines to show under a check that has not passed. */
@@ -58,11 +54,6 @@ public sealed interface Outcome {
     /** Counts the checks with this outcome. */
     public long count(CheckResult.Outcome outcome) {
       return result.checks().stream().filter(check -> check.outcome() == outcome).count();
-    }
-
-    /** Returns whether a check broke that the scenario expects to break. */
-    public boolean brokeAsExpected() {
-      return result.held() && count(CheckResult.Outcome.BROKEN) > 0;
     }
   }
 

@@ -5,6 +5,7 @@ import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.record.Recording;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.stored.Build;
+import java.util.List;
 
 /** Formats {@code result.json}, the result of a recorded run. */
 public final class RunJson {
@@ -31,9 +32,7 @@ public final class RunJson {
     recording.untilNanos().ifPresent(until -> json.put("untilNanos", until));
     json.put("events", result.events()).put("counters", recording.counters().counts());
     result.failure().ifPresent(failure -> json.put("failure", JsonReport.failure(failure)));
-    return JsonOutput.text(
-        json.put("checks", JsonReport.checks(result.checks()))
-            .put("findings", result.findings())
-            .put("marks", result.marks()));
+    JsonReport.putVerdict(json, recording.verdict(), List.of());
+    return JsonOutput.text(json.put("findings", result.findings()).put("marks", result.marks()));
   }
 }

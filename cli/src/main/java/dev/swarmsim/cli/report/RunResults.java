@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Problem;
 import dev.swarmsim.simulator.stored.Build;
+import dev.swarmsim.simulator.verdict.RunVerdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,12 +43,15 @@ public final class RunResults {
     boolean unexplained = !result.held() && ran.count(CheckResult.Outcome.BROKEN) == 0;
     long caseNanos = ran.wallNanos() / Math.max(result.checks().size() + (unexplained ? 1 : 0), 1);
     var cases = new ArrayList<CiCase>();
-    result.checks().forEach(check -> cases.add(caseOf(ran, check, unexplained, caseNanos)));
+    ran.tested().entries().forEach(entry -> cases.add(caseOf(ran, entry, unexplained, caseNanos)));
     Optional<FileLine> file = FileLine.of(ran.file(), 0);
     if (unexplained) {
       CiCase verdict =
           CiCase.of("verdict", result.scenario(), file, caseNanos)
-              .ended(CiCase.Status.FAILED, UNEXPECTED, String.join("\n", ran.followUp().lines()));
+              .ended(
+                  CiCase.Status.FAILED,
+                  UNEXPECTED + ": " + ran.tested().summary(),
+                  String.join("\n", ran.followUp().lines()));
       boolean alerted = ran.count(CheckResult.Outcome.UNDECIDED) > 0;
       cases.add(alerted ? verdict : verdict.alerting(UNEXPECTED + repeat(ran)));
     }
@@ -59,6 +63,8 @@ public final class RunResults {
             Map.entry("seed", Seeds.format(result.seed())),
             Map.entry("traceHash", result.traceHash()),
             Map.entry("commit", build.commit()),
+            Map.entry("tested", ran.tested().summary()),
+            Map.entry("warnings", String.join("; ", ran.tested().warnings())),
             Map.entry("virtualSeconds", JUnitXml.seconds(result.virtualNanos()))),
         cases);
   }
@@ -67,12 +73,19 @@ public final class RunResults {
    * @param unexplained whether the run has failed without a broken check
    */
   private static CiCase caseOf(
-      Outcome.Ran ran, CheckResult check, boolean unexplained, long nanos) {
+      Outcome.Ran ran, RunVerdict.Entry entry, boolean unexplained, long nanos) {
+    CheckResult check = entry.check();
     CiCase passed =
         CiCase.of(
             check.name(), ran.result().scenario(), FileLine.of(ran.file(), check.line()), nanos);
     if (check.outcome() == CheckResult.Outcome.HELD) {
-      return passed;
+      return entry
+          .untested()
+          .map(why -> passed.ended(CiCase.Status.SKIPPED, "not tested: " + why, ""))
+          .orElse(
+              entry.kind() == RunVerdict.Kind.EXPECTATION
+                  ? passed.ended(CiCase.Status.PASSED, "", check.detail())
+                  : passed);
     }
     String details = String.join("\n", ran.details(check));
     if (check.outcome() == CheckResult.Outcome.UNDECIDED) {

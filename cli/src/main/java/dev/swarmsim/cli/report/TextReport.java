@@ -2,17 +2,16 @@ package dev.swarmsim.cli.report;
 
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.cli.text.Seeds;
+import dev.swarmsim.simulator.cluster.steps.FailureText;
 import dev.swarmsim.simulator.docker.output.TabWriter;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Problem;
-import dev.swarmsim.simulator.scenario.expression.WorkloadName;
-import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.VirtualTimes;
+import dev.swarmsim.simulator.verdict.RunVerdict;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /** Prints verdicts as text. */
 public final class TextReport {
@@ -39,24 +38,26 @@ public final class TextReport {
   }
 
   /**
-   * Prints the checks that did not pass, the verdict, and how to repeat the run.
+   * Prints the expectations, the other checks that did not pass, the verdict, and how to repeat the
+   * run.
    *
-   * @param shown selects the checks to list even if they passed
+   * @param verbose whether to list all checks
    */
-  public void whole(Outcome.Ran ran, Predicate<CheckResult> shown) {
+  public void whole(Outcome.Ran ran, boolean verbose) {
     RunResult result = ran.result();
-    List<CheckResult> listed =
-        result.checks().stream()
-            .filter(check -> shown.test(check) || needsAttention(check))
+    List<RunVerdict.Entry> listed =
+        ran.tested().entries().stream()
+            .filter(
+                entry -> verbose || entry.kind() == RunVerdict.Kind.EXPECTATION || !entry.passed())
             .toList();
-    List<String> warnings = warnings(result);
+    List<String> warnings = warnings(ran);
     if (!listed.isEmpty() || !warnings.isEmpty()) {
       lines.accept("");
       listed.forEach(check -> check(ran, check));
       warnings.forEach(lines);
     }
     lines.accept("");
-    lines.accept(word(ran.verdict()) + result.scenario() + ": " + counts(ran));
+    lines.accept(word(ran.verdict()) + result.scenario() + ": " + ran.tested().summary());
     lines.accept(
         String.format(
             Locale.ROOT,
@@ -70,20 +71,8 @@ public final class TextReport {
     }
   }
 
-  /** A liveness check also passes if the faults have left no quorum, which must not go unseen. */
-  private static boolean needsAttention(CheckResult check) {
-    return check.outcome() != CheckResult.Outcome.HELD
-        || check.detail().endsWith("no progress is expected");
-  }
-
-  private static List<String> warnings(RunResult result) {
-    return result.findings().stream()
-        .filter(
-            finding ->
-                finding.startsWith(RunResult.NOT_CHECKED)
-                    || finding.startsWith(WorkloadName.AMBIGUOUS))
-        .map(finding -> "  " + finding)
-        .toList();
+  private static List<String> warnings(Outcome.Ran ran) {
+    return ran.tested().warnings().stream().map(warning -> "  " + warning).toList();
   }
 
   /** Prints a one-line summary, followed by the reasons if the scenario did not hold. */
@@ -95,17 +84,21 @@ public final class TextReport {
                 + ran.file()
                 + "  "
                 + paint.faint(
-                    counts(ran)
+                    ran.tested().summary()
                         + ", seed "
                         + Seeds.format(ran.result().seed())
                         + ", "
                         + VirtualTimes.clock(ran.result().virtualNanos())
                         + " virtual"));
-        warnings(ran.result()).forEach(lines);
+        for (RunVerdict.Entry entry : ran.tested().entries()) {
+          // What an expected failure has cut short needs no attention.
+          if (!entry.passed()
+              && (!ran.result().held() || entry.check().outcome() == CheckResult.Outcome.HELD)) {
+            check(ran, entry);
+          }
+        }
+        warnings(ran).forEach(lines);
         if (!ran.result().held()) {
-          ran.result().checks().stream()
-              .filter(check -> check.outcome() != CheckResult.Outcome.HELD)
-              .forEach(check -> check(ran, check));
           lines.accept("  repeat with: " + ran.followUp().repeat());
           lines.accept("  " + ran.followUp().brief());
         }
@@ -141,21 +134,21 @@ public final class TextReport {
         + forPeople(verdict);
   }
 
-  /** Prints one check, with the time and details if it did not hold. */
-  private void check(Outcome.Ran ran, CheckResult check) {
-    String head = "  " + word(check.outcome().name().toLowerCase(Locale.ROOT)) + check.name();
-    switch (check.outcome()) {
-      case HELD -> lines.accept(head + paint.faint(aside(check.detail())));
-      case BROKEN -> {
-        String when =
-            check.timeNanos().map(VirtualTimes::clock).map(time -> "  at " + time).orElse("");
-        lines.accept(head + paint.faint(when));
-        details(ran.details(check));
-      }
-      case UNDECIDED -> {
-        lines.accept(head);
-        details(ran.details(check));
-      }
+  /** Prints one check with its evidence, or with the reason why it did not pass. */
+  private void check(Outcome.Ran ran, RunVerdict.Entry entry) {
+    CheckResult check = entry.check();
+    String head = "  " + word(entry.word()) + check.name();
+    if (entry.passed()) {
+      lines.accept(head + paint.faint(aside(check.detail())));
+    } else if (entry.failed()) {
+      lines.accept(
+          head
+              + paint.faint(
+                  check.timeNanos().map(time -> "  at " + VirtualTimes.clock(time)).orElse("")));
+      details(ran.details(check));
+    } else {
+      lines.accept(head);
+      details(FailureText.observed(check.name(), entry.untested().orElseThrow()).lines().toList());
     }
   }
 
@@ -167,28 +160,11 @@ public final class TextReport {
     details.stream().map(line -> " ".repeat(OUTCOME_WIDTH + 2) + line).forEach(lines);
   }
 
-  private static String counts(Outcome.Ran ran) {
-    int all = ran.result().checks().size();
-    if (ran.brokeAsExpected()) {
-      return "a check failed, as the scenario expects";
-    }
-    if (!ran.result().held() && ran.count(CheckResult.Outcome.HELD) == all) {
-      return "every check passed, but the scenario expects one to fail (verdict:)";
-    }
-    long undecided = ran.count(CheckResult.Outcome.UNDECIDED);
-    long failed = ran.count(CheckResult.Outcome.BROKEN);
-    return (failed > 0 ? failed : ran.count(CheckResult.Outcome.HELD))
-        + " of "
-        + Prose.count(all, "check")
-        + (failed > 0 ? " failed" : " passed")
-        + (undecided == 0 ? "" : ", " + undecided + " undecided");
-  }
-
   private String word(String outcome) {
     String word = forPeople(outcome);
-    return switch (outcome) {
-          case "held" -> paint.good(word);
-          case "undecided" -> paint.warning(word);
+    return switch (word) {
+          case "passed" -> paint.good(word);
+          case "undecided", "untested" -> paint.warning(word);
           default -> paint.bad(word);
         }
         + " ".repeat(OUTCOME_WIDTH - word.length());

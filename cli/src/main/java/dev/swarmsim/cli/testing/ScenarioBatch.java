@@ -21,15 +21,13 @@ import dev.swarmsim.simulator.cluster.OutageComparison;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.verdict.RunVerdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -75,16 +73,10 @@ final class ScenarioBatch {
     boolean single = files.size() == 1;
     var outcomes = new ArrayList<Outcome>();
     for (Path file : files) {
-      var expectationLines = new HashSet<Integer>();
-      Outcome outcome =
-          run(
-              file,
-              printsLog(single),
-              lines,
-              read -> expectationLines.addAll(expectationLines(read)));
+
+      Outcome outcome = run(file, printsLog(single), lines);
       switch (outcome) {
-        case Outcome.Ran ran when single ->
-            report.whole(ran, check -> verbose || expectationLines.contains(check.line()));
+        case Outcome.Ran ran when single -> report.whole(ran, verbose);
         case Outcome.Invalid invalid when single ->
             invalid
                 .problems()
@@ -103,22 +95,6 @@ final class ScenarioBatch {
     return outcomes;
   }
 
-  /** Returns the lines of the file that state its own expectations. */
-  private static Set<Integer> expectationLines(ScenarioSpec scenario) {
-    Expectations expect = scenario.expect();
-    var lines = new HashSet<Integer>();
-    expect.checks().forEach(one -> lines.add(one.line()));
-    expect.always().forEach(one -> lines.add(one.line()));
-    expect.never().forEach(one -> lines.add(one.line()));
-    expect.at().forEach(one -> lines.add(one.line()));
-    expect.eventually().forEach(one -> lines.add(one.line()));
-    expect.history().ifPresent(one -> lines.add(one.line()));
-    scenario.liveness().ifPresent(one -> lines.add(one.line()));
-    // What is only implied has the line 0.
-    lines.remove(0);
-    return lines;
-  }
-
   private boolean printsLog(boolean single) {
     return (single || verbose) && !views.replacesLog();
   }
@@ -128,7 +104,7 @@ final class ScenarioBatch {
     var brief = new TextReport(Paint.PLAIN, progress);
     var outcomes = new ArrayList<Outcome>();
     for (Path file : files) {
-      Outcome outcome = run(file, false, progress, read -> {});
+      Outcome outcome = run(file, false, progress);
       brief.brief(outcome);
       outcomes.add(outcome);
       if (interruptedBefore(files, outcomes)) {
@@ -148,15 +124,14 @@ final class ScenarioBatch {
     return true;
   }
 
-  private Outcome run(
-      Path file, boolean printsLog, Consumer<String> lines, Consumer<ScenarioSpec> onRead) {
+  private Outcome run(Path file, boolean printsLog, Consumer<String> lines) {
     ScenarioSpec scenario;
     try {
       scenario = loader.readForRun(file);
     } catch (ScenarioException invalid) {
       return new Outcome.Invalid(file.toString(), invalid.problems());
     }
-    onRead.accept(scenario);
+
     var logLines = new ArrayList<RunLogLine>();
     Optional<RunLog> printed =
         printsLog ? Optional.of(new RunLog(scenario, verbose, paint, lines)) : Optional.empty();
@@ -194,7 +169,13 @@ final class ScenarioBatch {
             : List.of();
     views.done(file, scenario, result, explanations);
     return new Outcome.Ran(
-        file.toString(), result, logLines, followUp(file, result), wallNanos, explanations);
+        file.toString(),
+        result,
+        RunVerdict.of(scenario, result),
+        logLines,
+        followUp(file, result),
+        wallNanos,
+        explanations);
   }
 
   private FollowUpCommands followUp(Path file, RunResult result) {

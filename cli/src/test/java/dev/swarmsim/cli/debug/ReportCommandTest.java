@@ -41,7 +41,7 @@ class ReportCommandTest {
     var result = shell.type("run", SCENARIO, "--html", page.toString());
 
     assertEquals(0, result.exitCode());
-    assertTrue(result.out().contains("quorum-loss: 15 of 15 checks passed"), result.out());
+    assertTrue(result.out().contains("quorum-loss: 6 of 6 expectations held"), result.out());
     assertTrue(Files.size(page) < 5_000_000, "the page is small");
   }
 

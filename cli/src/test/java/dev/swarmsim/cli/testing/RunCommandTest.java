@@ -203,7 +203,7 @@ class RunCommandTest {
 
     assertEquals(0, result.exitCode());
     assertEquals("", result.out());
-    assertTrue(Files.readString(report).contains("one: 1 of 1 check passed\n"));
+    assertTrue(Files.readString(report).contains("one: it has no expectations; 1 built-in check"));
     assertFalse(Files.readString(report).contains("\u001b"));
   }
 

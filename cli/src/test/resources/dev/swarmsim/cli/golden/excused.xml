@@ -5,6 +5,8 @@
       <property name="seed" value="42"/>
       <property name="traceHash" value="0123456789abcdef"/>
       <property name="commit" value="COMMIT"/>
+      <property name="tested" value="a check failed, as the scenario expects; 1 built-in check failed, 19 switched off"/>
+      <property name="warnings" value=""/>
       <property name="virtualSeconds" value="10"/>
     </properties>
     <testcase name="always log-matching" classname="one" file="src/test/resources/dev/swarmsim/cli/stories/one.yaml" line="8" time="SECONDS">

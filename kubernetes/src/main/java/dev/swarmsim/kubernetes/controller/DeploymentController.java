@@ -109,7 +109,7 @@ final class DeploymentController implements Controller {
     creation.condition = Tree.EMPTY;
   }
 
-  private static Tree withoutHash(Tree template) {
+  static Tree withoutHash(Tree template) {
     return template.withLabel(HASH, null);
   }
 

@@ -216,6 +216,9 @@ public interface PodRuntime {
   /** Ends the rest of all probes. */
   default void wakeProbes() {}
 
+  /** Notes for observers whether all containers of a pod are ready, before the API knows it. */
+  default void setReady(String uid, boolean ready) {}
+
   /** Makes a directory of the node hold exactly these files, whose contents are in Base64. */
   void writeFiles(String directory, SortedMap<String, String> files);
 

@@ -251,6 +251,12 @@ final class PodWorker implements ContainerContext.Owner {
       }
     }
     syncing = false;
+    context
+        .runtime()
+        .setReady(
+            pod.uid(),
+            containers.stream()
+                .allMatch(one -> one.isReady() || (one.isInit() && !one.isSidecar())));
     reporter.report();
   }
 

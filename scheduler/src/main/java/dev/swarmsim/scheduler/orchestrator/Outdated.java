@@ -14,7 +14,7 @@ import java.util.Optional;
  * allocated port numbers are ignored. A task is kept if only the placement changed and its node
  * satisfies the new constraints. Scaling never outdates a task.
  */
-final class Outdated {
+public final class Outdated {
   private Outdated() {}
 
   /**
@@ -22,7 +22,7 @@ final class Outdated {
    *
    * @param node the node the task is on; empty if it has none or the node is gone
    */
-  static boolean isOutdated(Service service, Task task, Optional<Node> node) {
+  public static boolean isOutdated(Service service, Task task, Optional<Node> node) {
     if (service.getSpecVersion() == task.getSpecVersion()) {
       return false;
     }

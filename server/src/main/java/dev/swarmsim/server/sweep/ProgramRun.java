@@ -2,8 +2,6 @@ package dev.swarmsim.server.sweep;
 
 import dev.swarmsim.server.observed.ApiCall;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
-import dev.swarmsim.simulator.cluster.steps.ExpectationWatch;
-import dev.swarmsim.simulator.cluster.steps.Ledger;
 import dev.swarmsim.simulator.cluster.steps.StepSequence;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.scenario.Fault;
@@ -12,7 +10,6 @@ import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.Prose;
-import dev.swarmsim.simulator.time.EventQueue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -55,8 +52,8 @@ final class ProgramRun {
   private final Supervisor supervisor;
   private final Waiting waiting;
   private final ProgramOutput output = new ProgramOutput();
-  private final EventQueue scenarioTime = new EventQueue();
-  private final Ledger expectations = new Ledger();
+
+  private final RestExpectations expectations;
   private final List<Rest> rests = new ArrayList<>();
   private final List<Deviation> deviations = new ArrayList<>();
   private Optional<String> doubt = Optional.empty();
@@ -74,6 +71,8 @@ final class ProgramRun {
     this.settings = settings;
     this.ignored = ignored;
     this.cluster = cluster;
+    this.expectations =
+        cluster.ask(stage -> new RestExpectations(stage.cluster(), setup.scenario()));
     this.traffic =
         new ProgramTraffic(
             cluster,
@@ -109,18 +108,6 @@ final class ProgramRun {
             .distinct()
             .sorted()
             .toArray();
-    cluster.run(
-        stage -> {
-          var watch =
-              new ExpectationWatch(scenarioTime, stage.facts(), expectations, scenario.endsNanos());
-          watch.watch(scenario.expect());
-          stage.afterEachEvent(
-              () -> {
-                if (stage.nextNanos() > stage.nowNanos()) {
-                  watch.evaluate();
-                }
-              });
-        });
     try (supervisor) {
       for (int i = 0; i < times.length && deviations.isEmpty(); i++) {
         lastPhase = i == times.length - 1;
@@ -266,21 +253,13 @@ final class ProgramRun {
   }
 
   private void testExpectations(long untilNanos) {
-    cluster.run(
-        stage -> {
-          while (scenarioTime.nextNanos() <= untilNanos) {
-            scenarioTime.step();
-          }
-          expectations.results().stream()
-              .filter(result -> result.outcome() == CheckResult.Outcome.BROKEN)
-              .forEach(
-                  broken ->
-                      deviations.add(
-                          new Deviation(
-                              Deviation.Kind.EXPECTATION,
-                              "\"" + broken.name() + "\"",
-                              "line " + broken.line() + ": " + broken.detail())));
-        });
+    for (CheckResult broken : cluster.ask(stage -> expectations.failuresAt(untilNanos))) {
+      deviations.add(
+          new Deviation(
+              Deviation.Kind.EXPECTATION,
+              "\"" + broken.name() + "\"",
+              "line " + broken.line() + ": " + broken.detail()));
+    }
   }
 
   /** Lets a little time pass, and looks at the program and the cluster. */

@@ -5,8 +5,8 @@ import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.report.CampaignReport;
 import dev.swarmsim.cli.text.IoErrorText;
-import dev.swarmsim.simulator.campaign.CampaignRun;
 import dev.swarmsim.simulator.campaign.CampaignTotals;
+import dev.swarmsim.simulator.campaign.JudgedRun;
 import dev.swarmsim.simulator.campaign.LogHeader;
 import dev.swarmsim.simulator.campaign.ResultLog;
 import dev.swarmsim.simulator.campaign.RunSet;
@@ -93,10 +93,10 @@ final class FuzzMerge {
     }
 
     @Override
-    public void run(CampaignRun run, Build build) {
+    public void run(JudgedRun run, Build build) {
       runs++;
       if (seen.add(run.result().scenario(), run.result().seed())) {
-        tally.addWithReason(run);
+        tally.addJudged(run);
         stored.add(build, 1);
       }
     }

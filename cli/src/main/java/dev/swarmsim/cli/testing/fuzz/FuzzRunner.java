@@ -8,9 +8,9 @@ import dev.swarmsim.cli.input.ScenarioLoader;
 import dev.swarmsim.cli.report.CampaignReport;
 import dev.swarmsim.cli.text.IoErrorText;
 import dev.swarmsim.simulator.campaign.Campaign;
-import dev.swarmsim.simulator.campaign.CampaignRun;
 import dev.swarmsim.simulator.campaign.CampaignStopReason;
 import dev.swarmsim.simulator.campaign.CampaignTotals;
+import dev.swarmsim.simulator.campaign.JudgedRun;
 import dev.swarmsim.simulator.campaign.LogHeader;
 import dev.swarmsim.simulator.campaign.ResultLog;
 import dev.swarmsim.simulator.campaign.SeededScenario;
@@ -204,9 +204,9 @@ final class FuzzRunner {
     }
 
     @Override
-    public void run(CampaignRun run, Build build) {
+    public void run(JudgedRun run, Build build) {
       if (campaign.skip(run.result())) {
-        tally.addWithReason(run);
+        tally.addJudged(run);
         stored.add(build, 1);
       }
     }
@@ -230,7 +230,7 @@ final class FuzzRunner {
     }
   }
 
-  private CampaignStopReason play(Campaign campaign, Consumer<CampaignRun> kept) {
+  private CampaignStopReason play(Campaign campaign, Consumer<JudgedRun> kept) {
     progress.start(campaign.size(), plan.timeNanos());
     ExecutorService threads = Executors.newFixedThreadPool(plan.jobs());
     try {
@@ -239,8 +239,8 @@ final class FuzzRunner {
           plan.jobs(),
           run -> {
             kept.accept(run);
-            tally.addWithReason(run);
-            fresh.addWithReason(run);
+            tally.addJudged(run);
+            fresh.addJudged(run);
             progress.ran(tally, fresh);
           });
     } catch (InterruptedException stopped) {

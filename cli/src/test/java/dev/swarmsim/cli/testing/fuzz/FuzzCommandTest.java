@@ -242,7 +242,7 @@ class FuzzCommandTest {
     assertEquals(ExitCode.CHECK_FAILED, many.exitCode());
     assertTrue(many.out().contains("expected one-leader-per-term to break; it held"), many.out());
     assertEquals(ExitCode.CHECK_FAILED, one.exitCode());
-    assertTrue(one.out().contains("every check passed, but the scenario expects"), one.out());
+    assertTrue(one.out().contains("no check failed, but the scenario expects"), one.out());
   }
 
   @Test

@@ -47,6 +47,13 @@ public final class ChangeCounter {
     return false;
   }
 
+  /** Runs an action, and returns when the first of the values that it has read expires. */
+  long expiryOf(Runnable reading) {
+    expiryNanos = Long.MAX_VALUE;
+    reading.run();
+    return expiryNanos;
+  }
+
   /**
    * Returns a value that is computed on its first use, and again after a change or its expiry.
    *

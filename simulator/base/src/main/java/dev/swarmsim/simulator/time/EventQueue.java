@@ -36,6 +36,12 @@ public final class EventQueue {
   private long executed;
 
   private final ChangeCounter changes = new ChangeCounter(this);
+  private final Instants instants = new Instants(this);
+
+  /** Returns the observers of the state between these events. */
+  public Instants instants() {
+    return instants;
+  }
 
   /** Returns the changes of the world that these events make. */
   public ChangeCounter changes() {

@@ -3,15 +3,16 @@ package dev.swarmsim.simulator.cluster;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.Fact;
 import dev.swarmsim.simulator.scenario.expression.Facts;
+import dev.swarmsim.simulator.scenario.expression.Sample;
 import dev.swarmsim.simulator.scenario.expression.Value;
 import dev.swarmsim.simulator.time.ChangeCounter;
 import dev.swarmsim.simulator.time.WorldPart;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
+import java.util.SortedSet;
 import java.util.function.Supplier;
 
 /**
@@ -26,7 +27,7 @@ public abstract class KeptFacts implements Facts {
   private static final int ENTRY_BYTES = 300;
 
   private final ChangeCounter changes;
-  private final Map<Fact, Supplier<Value>> values = new HashMap<>();
+  private final Map<Fact, Supplier<Optional<Value>>> values = new HashMap<>();
   private long bytes;
 
   protected KeptFacts(ChangeCounter changes) {
@@ -35,11 +36,13 @@ public abstract class KeptFacts implements Facts {
 
   /** Returns what a fact reads, on any orchestrator. */
   private static Set<WorldPart> partsOf(Fact fact) {
-    // A swarm's objects and members are those of its most up-to-date manager that runs.
+    // A swarm's objects and members are lost with the disks of its managers.
     Set<WorldPart> stored = EnumSet.of(WorldPart.MACHINES, WorldPart.OBJECTS);
     return switch (fact) {
       case Fact.Plain plain ->
-          plain == Fact.Plain.MANAGERS ? stored : EnumSet.of(WorldPart.MACHINES);
+          plain == Fact.Plain.MANAGERS || plain == Fact.Plain.TERM
+              ? stored
+              : EnumSet.of(WorldPart.MACHINES);
       case Fact.Up up -> EnumSet.of(WorldPart.MACHINES);
       case Fact.Replicas replicas -> stored;
       case Fact.Pending pending -> stored;
@@ -47,37 +50,43 @@ public abstract class KeptFacts implements Facts {
       case Fact.State state -> stored;
       case Fact.Role role -> stored;
       case Fact.Running running -> EnumSet.allOf(WorldPart.class);
+      case Fact.Ready ready -> EnumSet.allOf(WorldPart.class);
+      case Fact.Updated updated -> EnumSet.allOf(WorldPart.class);
       case Fact.Answers answers -> EnumSet.allOf(WorldPart.class);
     };
   }
 
   @Override
-  public final Value value(Fact fact) {
+  public final Optional<Value> known(Fact fact) {
     if (fact == Fact.Plain.TIME) {
-      changes.expireAt(timeNanos() + 1);
-      return fact.read(this);
+
+      return Facts.super.known(fact);
     }
-    Supplier<Value> value = values.get(fact);
+    Supplier<Optional<Value>> value = values.get(fact);
     return (value == null ? keep(fact) : value).get();
   }
 
-  private Supplier<Value> keep(Fact fact) {
+  private Supplier<Optional<Value>> keep(Fact fact) {
     if (bytes > MAX_BYTES) {
       values.clear();
       bytes = 0;
     }
-    Supplier<Value> value = changes.keep(partsOf(fact), () -> fact.read(this));
+    Supplier<Optional<Value>> value = changes.keep(partsOf(fact), () -> Facts.super.known(fact));
     values.put(fact, value);
     bytes += ENTRY_BYTES + 2L * fact.toString().length();
     return value;
   }
 
   @Override
-  public final BooleanSupplier watch(Condition condition) {
-    var read = new LinkedHashSet<Fact>();
-    condition.expression().addFacts(read);
+  public final Supplier<Sample> watch(Condition condition) {
     Set<WorldPart> parts = EnumSet.noneOf(WorldPart.class);
-    read.forEach(fact -> parts.addAll(partsOf(fact)));
-    return changes.keep(parts, () -> condition.holds(this))::get;
+    condition.facts().forEach(fact -> parts.addAll(partsOf(fact)));
+    SortedSet<Long> turns = condition.turningNanos();
+    return changes.keep(
+        parts,
+        () -> {
+          turns.tailSet(timeNanos() + 1).forEach(changes::expireAt);
+          return condition.sample(this);
+        });
   }
 }

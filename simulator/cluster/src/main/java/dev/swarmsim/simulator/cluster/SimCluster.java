@@ -101,7 +101,10 @@ public interface SimCluster {
   /** Starts to report those of {@link ScenarioCatalogue#marks} that are not about Raft. */
   default void countMarks(Consumer<String> marks) {}
 
-  /** Starts to collect the names of workloads, and returns whether one has existed since then. */
+  /**
+   * Starts to collect the names of workloads and published ports (":8080"), and returns whether one
+   * has existed since then.
+   */
   default Predicate<String> trackWorkloads() {
     return name -> false;
   }

@@ -142,6 +142,10 @@ final class ContainerExit {
     hangs += now ? 1 : -1;
   }
 
+  boolean hangs() {
+    return hangs > 0;
+  }
+
   /** Stops a task's container. An unhealthy process ignores SIGTERM, so it is killed. */
   void stopUnhealthy() {
     health.end();

@@ -76,6 +76,10 @@ final class ContainerHealth implements HealthProbe.Listener {
     probe.ifPresent(known -> known.failing(faults > 0));
   }
 
+  boolean isFaulty() {
+    return faults > 0;
+  }
+
   @Override
   public Optional<CheckProcess> start(HealthCheck check) {
     return behaviour.health().isPresent()

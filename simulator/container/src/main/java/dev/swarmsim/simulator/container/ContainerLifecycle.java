@@ -425,13 +425,24 @@ public final class ContainerLifecycle {
     health.fail(now);
   }
 
+  /** Returns whether it counts as healthy, although a fault makes its health probes fail. */
+  public boolean isTurningUnhealthy() {
+    return runs() && health.isFaulty() && status.get().health() == Container.Health.HEALTHY;
+  }
+
   /**
    * Adds ({@code true}) or removes one fault that hangs the process, which then fails its health
    * check and ignores signals.
    */
   public void hang(boolean now) {
     exit.hang(now);
+    host.changes().report(WorldPart.CONTAINERS);
     failHealthChecks(now);
+  }
+
+  /** Returns whether the process hangs or is paused, and so responds to no request. */
+  public boolean hangs() {
+    return exit.hangs();
   }
 
   /** Returns the command lines of the running processes, the main process first. */

@@ -47,12 +47,18 @@ public final class RunningTasks {
       all += by;
       String service = container.task().getServiceAnnotations().getName();
       byService.merge(service, by, (a, b) -> a + b == 0 ? null : a + b);
-      if (container.health() == Container.Health.NONE
-          || container.health() == Container.Health.HEALTHY) {
+      if (isReady(container)) {
         healthy.merge(service, by, (a, b) -> a + b == 0 ? null : a + b);
         listeners.forEach(listener -> listener.accept(service, by));
       }
       sum.ifPresent(total -> total.count(container, by));
     }
+  }
+
+  /** Returns whether a container runs, and passes its health check if it has one. */
+  public static boolean isReady(Container container) {
+    return container.state() == Container.State.RUNNING
+        && (container.health() == Container.Health.NONE
+            || container.health() == Container.Health.HEALTHY);
   }
 }

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.kube;
 
+import dev.swarmsim.kubernetes.controller.PodRevisions;
 import dev.swarmsim.kubernetes.etcd.EtcdPeer;
 import dev.swarmsim.kubernetes.object.Conditions;
 import dev.swarmsim.kubernetes.object.Pods;
@@ -15,10 +16,13 @@ import dev.swarmsim.simulator.kube.etcd.EtcdMember;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.scenario.ClusterFacts;
+import dev.swarmsim.simulator.scenario.expression.Fact;
 import dev.swarmsim.simulator.scenario.expression.WorkloadName;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +30,13 @@ import java.util.stream.Stream;
  * is a workload.
  */
 final class KubeFacts extends KeptFacts {
+
+  private static final List<ApiKind> WITH_ROLLOUTS =
+      List.of(ApiKind.DEPLOYMENT, ApiKind.STATEFUL_SET, ApiKind.DAEMON_SET);
+  private static final List<ApiKind> WITH_ONLY_REPLICAS =
+      List.of(ApiKind.REPLICA_SET, ApiKind.REPLICATION_CONTROLLER);
+  private static final List<ApiKind> WITHOUT_REPLICAS =
+      List.of(ApiKind.JOB, ApiKind.CRON_JOB, ApiKind.POD);
 
   private final KubeSoftware cluster;
   private final Infrastructure infrastructure;
@@ -111,6 +122,53 @@ final class KubeFacts extends KeptFacts {
         .filter(pod -> Pods.isActive(pod) && PodHost.belongs(pod, workload));
   }
 
+  private Stream<Tree> named(String workload, List<ApiKind> kinds) {
+    cluster.ambiguousNames().checkCondition(workload);
+    WorkloadName given = WorkloadName.of(workload);
+    return kinds.stream()
+        .flatMap(kind -> cluster.objects().all(kind).stream())
+        .filter(one -> one.name().equals(given.name()) && given.appliesTo(one.namespace()));
+  }
+
+  @Override
+  public Optional<String> whyUnknown(Fact fact) {
+    if (!(fact instanceof Fact.Replicas || fact instanceof Fact.Updated)) {
+      return Optional.empty();
+    }
+    String name = fact.serviceName().orElseThrow();
+    if (named(name, WITH_ROLLOUTS).findAny().isPresent()) {
+      return Optional.empty();
+    }
+    if (named(name, WITH_ONLY_REPLICAS).findAny().isPresent()) {
+      return fact instanceof Fact.Updated
+          ? Optional.of("a replica set has no rollouts")
+          : Optional.empty();
+    }
+    return named(name, WITHOUT_REPLICAS)
+        .findAny()
+        .map(one -> "a job or a single pod has no replicas");
+  }
+
+  @Override
+  public Optional<String> whyNoReplicas(String name) {
+    if (withReplicas(name).findAny().isEmpty()) {
+      return Optional.of("there is no workload " + name);
+    }
+    return named(name, List.of(ApiKind.DAEMON_SET))
+        .filter(set -> replicas(name) == 0)
+        .map(set -> "the daemon set " + name + " has no node")
+        .findAny();
+  }
+
+  private Stream<Tree> withReplicas(String name) {
+    return Stream.concat(named(name, WITH_ROLLOUTS), named(name, WITH_ONLY_REPLICAS));
+  }
+
+  @Override
+  public Set<NodeState> nodeStates() {
+    return EnumSet.of(NodeState.READY, NodeState.DOWN, NodeState.NONE);
+  }
+
   @Override
   public long timeNanos() {
     return infrastructure.nowNanos();
@@ -136,7 +194,11 @@ final class KubeFacts extends KeptFacts {
 
   @Override
   public long term() {
-    return cluster.liveMembers().stream().mapToLong(name -> raft(name).term()).max().orElse(0);
+    long highest = cluster.etcd().shown().highestTerm();
+    for (String name : cluster.liveMembers()) {
+      highest = Math.max(highest, raft(name).term());
+    }
+    return highest;
   }
 
   @Override
@@ -199,17 +261,32 @@ final class KubeFacts extends KeptFacts {
   }
 
   @Override
+  public int ready(String service) {
+    return (int) readyPods(service).count();
+  }
+
+  @Override
+  public int updated(String service) {
+    return (int)
+        readyPods(service).filter(pod -> PodRevisions.isCurrent(pod, cluster.objects())).count();
+  }
+
+  /** The stored status is not enough: a node that is off, or has no API, cannot correct it. */
+  private Stream<Tree> readyPods(String workload) {
+    return pods(workload)
+        .filter(Pods::isReady)
+        .filter(
+            pod ->
+                cluster
+                    .network()
+                    .machine(Pods.node(pod))
+                    .filter(host -> host.isReady(pod.uid()))
+                    .isPresent());
+  }
+
+  @Override
   public int replicas(String service) {
-    cluster.ambiguousNames().checkCondition(service);
-    WorkloadName given = WorkloadName.of(service);
-    return Stream.of(
-            ApiKind.DEPLOYMENT,
-            ApiKind.REPLICA_SET,
-            ApiKind.REPLICATION_CONTROLLER,
-            ApiKind.STATEFUL_SET,
-            ApiKind.DAEMON_SET)
-        .flatMap(kind -> cluster.objects().all(kind).stream())
-        .filter(one -> one.name().equals(given.name()) && given.appliesTo(one.namespace()))
+    return withReplicas(service)
         .mapToInt(one -> one.count("spec.replicas") + one.count("status.desiredNumberScheduled"))
         .sum();
   }

@@ -69,22 +69,20 @@ public record KubeRun(List<CheckResult> checks, List<String> findings, String tr
     long endsNanos = Math.min(scenario.endsNanos(), settings.untilNanos().orElse(Long.MAX_VALUE));
     var ledger = new Ledger();
     var steps = new StepRunner(stage.commands().stepContext(), ledger);
-    var conditions = new ExpectationWatch(infrastructure.queue(), stage.facts(), ledger, endsNanos);
+
     CompletableFuture<?> formed = stage.cluster().bootstrap().formed();
     steps.schedule(scenario.steps());
-    conditions.watch(scenario.expect());
+    var conditions = new ExpectationWatch(stage.cluster(), ledger);
 
     while (stage.nextNanos() <= endsNanos) {
       stage.step();
-      if (stage.nextNanos() > stage.nowNanos()) {
-        conditions.evaluate();
-      }
     }
     if (formed.isDone()) {
       formed.join();
     }
     infrastructure.changed();
     steps.close();
+    conditions.close();
     steps.excuseUnfinished();
     return new KubeRun(ledger.results(), infrastructure.findings(), stage.traceHash());
   }

@@ -283,6 +283,10 @@ public final class DiagramRecorder implements ClusterObserver {
     writeQuorum(tracker.update());
     workloads.flush();
     visitors.unsettle();
+    if (look.names().stream().noneMatch(machines::hasPower)) {
+      // No further event would cause a poll.
+      visitors.poll();
+    }
   }
 
   @Override

@@ -10,7 +10,9 @@ import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.verdict.RunVerdict;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -61,11 +63,18 @@ public final class ReportPage {
     parts.put("events", String.format(Locale.ROOT, "%,d", report.result().events()));
     parts.put("machines", machines());
     parts.put("repeat", Html.text(report.repeat()));
-    parts.put("failure", report.failure().map(this::failure).orElse(""));
+    parts.put(
+        "failure",
+        report.failure().map(this::failure).orElse("")
+            + tested().warnings().stream()
+                .map(ReportPage::paragraph)
+                .collect(Collectors.joining()));
     parts.put("comparison", report.recorder().comparison().map(ReportPage::comparison).orElse(""));
     parts.put("checks", checks());
-    parts.put("checksSummary", checksSummary());
-    parts.put("checksOpen", count(CheckResult.Outcome.BROKEN) > 1 ? " open" : "");
+    parts.put("checksSummary", Html.text(tested().summary()));
+    parts.put(
+        "checksOpen",
+        count(CheckResult.Outcome.BROKEN) > 1 || verdict().equals("undecided") ? " open" : "");
     parts.put("cursor", VirtualTimes.clock(report.cursorNanos()));
     parts.put("data", data());
     parts.put("still", StillPicture.svg(report.recorder(), report.cursorNanos()));
@@ -116,12 +125,7 @@ public final class ReportPage {
   }
 
   private String verdict() {
-    if (report.result().held()) {
-      return "passed";
-    }
-    boolean gaveUp =
-        count(CheckResult.Outcome.BROKEN) == 0 && count(CheckResult.Outcome.UNDECIDED) > 0;
-    return gaveUp ? "undecided" : "failed";
+    return tested().word();
   }
 
   private String about() {
@@ -190,16 +194,8 @@ public final class ReportPage {
     return String.join("\n", FailureExplanation.linesFor(check, report.explanations()));
   }
 
-  private String checksSummary() {
-    List<CheckResult> checks = report.result().checks();
-    long held = count(CheckResult.Outcome.HELD);
-    long undecided = count(CheckResult.Outcome.UNDECIDED);
-    return String.format(
-        Locale.ROOT,
-        "%d of %d checks passed%s",
-        held,
-        checks.size(),
-        undecided == 0 ? "" : String.format(Locale.ROOT, ", %d undecided", undecided));
+  private RunVerdict tested() {
+    return RunVerdict.of(report.scenario(), report.result());
   }
 
   private long count(CheckResult.Outcome outcome) {
@@ -207,31 +203,29 @@ public final class ReportPage {
   }
 
   private String checks() {
-    return report.result().checks().stream().map(this::check).collect(Collectors.joining());
+    return tested().entries().stream()
+        .sorted(Comparator.comparing(RunVerdict.Entry::kind))
+        .map(this::check)
+        .collect(Collectors.joining());
   }
 
-  private String check(CheckResult check) {
-    String sign =
-        switch (check.outcome()) {
-          case HELD -> "&#x2713;";
-          case BROKEN -> "&#x2715;";
-          case UNDECIDED -> "?";
-        };
-    String word =
-        switch (check.outcome()) {
-          case HELD -> "passed";
-          case BROKEN -> "failed";
-          case UNDECIDED -> "undecided";
-        };
-    boolean held = check.outcome() == CheckResult.Outcome.HELD;
+  private String check(RunVerdict.Entry entry) {
+    CheckResult check = entry.check();
+    String sign = entry.passed() ? "&#x2713;" : entry.failed() ? "&#x2715;" : "?";
     String when =
-        held ? "" : check.timeNanos().map(nanos -> " at " + VirtualTimes.clock(nanos)).orElse("");
-    String detail =
-        check.detail().isEmpty() || shownAbove(check)
-            ? ""
-            : " <small>" + Html.text(explained(check)) + "</small>";
+        entry.failed()
+            ? check.timeNanos().map(nanos -> " at " + VirtualTimes.clock(nanos)).orElse("")
+            : "";
+    String text = entry.untested().orElseGet(() -> shownAbove(check) ? "" : explained(check));
+    String style = entry.untested().isPresent() ? "undecided" : entry.word();
     return "      <li class=\"%s\"><b role=\"img\" aria-label=\"%s\">%s</b>%s%s%s</li>\n"
-        .formatted(word, word, sign, Html.text(check.name()), when, detail);
+        .formatted(
+            style,
+            entry.word(),
+            sign,
+            Html.text(check.name()),
+            when,
+            text.isEmpty() ? "" : " <small>" + Html.text(text) + "</small>");
   }
 
   private boolean shownAbove(CheckResult check) {

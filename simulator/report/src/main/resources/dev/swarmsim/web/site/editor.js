@@ -122,8 +122,9 @@ export class ScenarioEditor {
     if (checker === this.#checker) this.#stopCheck();
     if (shown !== this.#shown) return;
     if (status !== 200) return this.#show(text, "site-problem", []);
-    const {held, passed, checks, hash, remarks} = JSON.parse(text);
-    this.#show(`The scenario ${held ? "passes" : "fails"}: ${passed} of ${plural(checks, "check")} held. Trace hash: ${hash}.`, held ? "site-good" : "site-problem", remarks);
+    const {verdict, summary, hash, remarks} = JSON.parse(text);
+    const word = verdict === "passed" ? "passes" : verdict === "failed" ? "fails" : "is undecided";
+    this.#show(`The scenario ${word}: ${summary}. Trace hash: ${hash}.`, verdict === "passed" ? "site-good" : "site-problem", remarks);
   }
 
   #stopCheck() {

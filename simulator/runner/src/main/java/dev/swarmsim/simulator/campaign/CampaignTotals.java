@@ -27,6 +27,7 @@ public final class CampaignTotals {
   private final Map<Verdict, Long> verdicts = new EnumMap<>(Verdict.class);
   private final SortedMap<String, Alike> groups = new TreeMap<>();
   private final SortedMap<String, Long> reached = new TreeMap<>();
+  private final SortedMap<String, SortedMap<String, Long>> statements = new TreeMap<>();
   private long runs;
   private long repeated;
   private long virtualNanos;
@@ -77,6 +78,29 @@ public final class CampaignTotals {
     if (run.verdict() != Verdict.HELD) {
       groups.merge(prefix(run) + reasoned.reason(), new Alike(1, reasoned), Alike::plus);
     }
+  }
+
+  /**
+   * Adds a run with what it has tested.
+   *
+   * <p>Internal: not a supported API.
+   */
+  public void addJudged(JudgedRun run) {
+    addWithReason(new CampaignRun(run.result(), run.reason(), run.why()));
+    for (String statement : run.statements()) {
+      statements
+          .computeIfAbsent(run.result().scenario(), first -> new TreeMap<>())
+          .merge(statement, 1L, Long::sum);
+    }
+  }
+
+  /**
+   * Returns, for each scenario, how many runs had each result of each expectation.
+   *
+   * <p>Internal: not a supported API.
+   */
+  public SortedMap<String, SortedMap<String, Long>> statements() {
+    return Collections.unmodifiableSortedMap(statements);
   }
 
   private static String prefix(RunRecord run) {

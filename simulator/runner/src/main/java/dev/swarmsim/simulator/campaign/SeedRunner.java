@@ -11,7 +11,10 @@ import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.NetworkModel.Wire;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.verdict.RunVerdict;
 import dev.swarmsim.simulator.verdict.ScenarioRun;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -35,20 +38,24 @@ final class SeedRunner {
     this.nanoClock = nanoClock;
   }
 
-  CampaignRun run(ScenarioSpec scenario, long seed) {
+  JudgedRun run(ScenarioSpec scenario, long seed) {
     var reasons = new ReasonWatch();
-    RunRecord run = run(scenario, seed, reasons);
+    var statements = new ArrayList<String>();
+    RunRecord run = run(scenario, seed, reasons, statements);
     Optional<FailureReason> reason = run.failure().flatMap(reasons::of);
-    return new CampaignRun(
+    return new JudgedRun(
         run,
         reason.map(FailureReason::key).orElse(""),
-        reason.flatMap(one -> one.sentence(scenario.orchestrator().words())).orElse(""));
+        reason.flatMap(one -> one.sentence(scenario.orchestrator().words())).orElse(""),
+        statements);
   }
 
-  private RunRecord run(ScenarioSpec scenario, long seed, ReasonWatch reasons) {
+  private RunRecord run(
+      ScenarioSpec scenario, long seed, ReasonWatch reasons, List<String> statements) {
     long began = nanoClock.getAsLong();
     try {
       RunResult result = once(scenario, options.withSeed(seed).watchedBy(reasons));
+      statements.addAll(RunVerdict.of(scenario, result).statements());
       boolean repeated = isRepeated(seed);
       Optional<Failure> differs = repeated ? differs(scenario, seed, result) : Optional.empty();
       Verdict verdict = differs.isPresent() ? Verdict.NOT_DETERMINISTIC : verdict(result);
@@ -132,7 +139,8 @@ final class SeedRunner {
                             Failure.of(
                                 check.name(),
                                 result.virtualNanos(),
-                                "the check remains undecided")))
+                                "the check remains undecided"
+                                    + (check.detail().isEmpty() ? "" : "\n" + check.detail()))))
         .or(
             () ->
                 Optional.of(

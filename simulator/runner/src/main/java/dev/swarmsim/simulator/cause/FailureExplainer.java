@@ -4,17 +4,20 @@ import dev.swarmsim.simulator.cause.FailureExplanation.Since;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.SimCluster;
+import dev.swarmsim.simulator.cluster.evaluator.ConditionWatch;
 import dev.swarmsim.simulator.cluster.reason.FailureReason;
 import dev.swarmsim.simulator.diagnosis.ReasonWatch;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.Facts;
+import dev.swarmsim.simulator.scenario.expression.Sample;
 import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,14 +26,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Explains the failed checks of a run by running it again. Every command and the testkit use it, so
  * they give the same reasons.
  */
 public final class FailureExplainer implements ClusterObserver {
-  private static final long SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final Map<Condition, Since> conditions = new LinkedHashMap<>();
   private final List<FaultBegan> begun = new ArrayList<>();
@@ -112,27 +113,29 @@ public final class FailureExplainer implements ClusterObserver {
             .filter(check -> check.outcome() == CheckResult.Outcome.BROKEN)
             .map(CheckResult::name)
             .toList();
-    var failing = new ArrayList<>(ScenarioRun.conditions(scenario.expect()));
-    failing.removeIf(that -> broken.stream().noneMatch(name -> name.endsWith(that.text())));
     ScenarioRun run = ScenarioRun.open(scenario, settings.watchedBy(this));
-    while (run.step()) {
-      if (run.stage().nextNanos() / SAMPLE_NANOS > run.stage().nowNanos() / SAMPLE_NANOS) {
-        failing.forEach(this::sample);
+    for (Claim claim : scenario.expect().claims()) {
+      if (broken.contains(claim.title())) {
+        ConditionWatch.start(
+            run.stage().cluster(), claim.that(), sample -> saw(claim.that(), sample));
       }
+    }
+    while (run.step()) {
+      // The observers collect what is needed.
     }
     return run.end();
   }
 
-  private Since sample(Condition that) {
-    boolean value = that.holds(facts);
+  private boolean saw(Condition that, Sample sample) {
     Since known = conditions.get(that);
-    if (known == null || known.value() != value) {
+    if (sample.truth().isEmpty()) {
+      conditions.remove(that);
+    } else if (known == null || !sample.is(known.value())) {
+      long now = facts.timeNanos();
       conditions.put(
-          that,
-          new Since(
-              value, known == null ? OptionalLong.empty() : OptionalLong.of(facts.timeNanos())));
+          that, new Since(sample.is(true), now == 0 ? OptionalLong.empty() : OptionalLong.of(now)));
     }
-    return conditions.get(that);
+    return true;
   }
 
   @Override
@@ -147,6 +150,6 @@ public final class FailureExplainer implements ClusterObserver {
 
   @Override
   public void checkFailed(CheckResult check, Optional<Condition> condition) {
-    failed.add(new Failed(condition.map(this::sample), begun.size()));
+    failed.add(new Failed(condition.map(conditions::get), begun.size()));
   }
 }

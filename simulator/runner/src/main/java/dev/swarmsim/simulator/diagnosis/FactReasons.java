@@ -4,6 +4,7 @@ import dev.swarmsim.raft.Effect;
 import dev.swarmsim.simulator.cluster.ClusterView;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.VisitorPath;
+import dev.swarmsim.simulator.cluster.reason.Diagnosis;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.cluster.reason.FactReason.Kind;
 import dev.swarmsim.simulator.machine.SimMachine;
@@ -75,6 +76,10 @@ final class FactReasons {
               ? ofUnitsOn(machine(node.get()), workload)
               : workload.map(this::ofWorkload).orElse(List.of());
       case Fact.Replicas(var workload) -> only(Kind.NO_WORKLOAD, ofWorkload(workload));
+      case Fact.Ready(var workload) ->
+          ofWorkload(workload, Diagnosis.Goal.READY, facts.ready(workload));
+      case Fact.Updated(var workload) ->
+          ofWorkload(workload, Diagnosis.Goal.UPDATED, facts.updated(workload));
       case Fact.Pending(var workload) -> ofWorkload(workload);
       case Fact.New(var workload) -> ofWorkload(workload);
       case Fact.Answers(int port, var node) ->
@@ -180,7 +185,7 @@ final class FactReasons {
     return view.liveMembers().contains(node) ? Optional.empty() : ofNode(node);
   }
 
-  private Optional<FactReason> ofNode(String node) {
+  Optional<FactReason> ofNode(String node) {
     return ofProcesses(node).or(() -> cluster.diagnosis().ofNode(node));
   }
 
@@ -211,11 +216,17 @@ final class FactReasons {
   // ---- Workloads
 
   private List<FactReason> ofWorkload(String workload) {
-    int desired = facts.replicas(workload);
-    // Without a running manager, a swarm reports no replicas at all.
-    boolean known = desired > 0 || facts.writable();
-    int surplus = known ? facts.running(Optional.of(workload), Optional.empty()) - desired : 0;
-    List<FactReason> missing = cluster.diagnosis().ofMissingUnits(workload);
+    return ofWorkload(
+        workload, Diagnosis.Goal.RUNNING, facts.running(Optional.of(workload), Optional.empty()));
+  }
+
+  private List<FactReason> ofWorkload(String workload, Diagnosis.Goal goal, int count) {
+    boolean known = facts.known(new Fact.Replicas(workload)).isPresent();
+    int surplus = known ? count - facts.replicas(workload) : 0;
+    List<FactReason> missing =
+        goal == Diagnosis.Goal.RUNNING
+            ? cluster.diagnosis().ofMissingUnits(workload)
+            : cluster.diagnosis().ofShortfall(workload, goal);
     var reasons = new ArrayList<>(ofLastingObstacle());
     if (surplus > 0) {
       reasons.add(ofSurplus(workload));

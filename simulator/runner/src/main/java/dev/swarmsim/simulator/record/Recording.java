@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.record;
 
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.verdict.RunVerdict;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -18,6 +19,7 @@ import java.util.OptionalLong;
  */
 public record Recording(
     RunResult result,
+    RunVerdict verdict,
     TraceLevel level,
     TraceBuffer trace,
     List<Remark> remarks,

@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.verdict.RunVerdict;
 import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +74,13 @@ public final class RunRecorder {
     ScenarioSpec lock =
         Lock.concrete(scenario, options, result.seed(), lockInputs.began, lockInputs.files);
     return new Recording(
-        result, level, trace, remarks.all(), counting.counters(), lock, options.untilNanos());
+        result,
+        RunVerdict.of(scenario, result),
+        level,
+        trace,
+        remarks.all(),
+        counting.counters(),
+        lock,
+        options.untilNanos());
   }
 }

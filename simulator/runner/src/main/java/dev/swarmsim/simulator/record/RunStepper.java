@@ -155,6 +155,10 @@ public final class RunStepper {
     while (!over() && run.nextNanos().getAsLong() <= timeNanos) {
       step();
     }
+    if (!over()) {
+      // No event is left before that time, so only the clock moves.
+      run.stage().runTo(timeNanos);
+    }
     listener = log;
   }
 

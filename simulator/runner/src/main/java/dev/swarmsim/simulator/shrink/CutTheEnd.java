@@ -54,15 +54,7 @@ final class CutTheEnd implements Pass {
   }
 
   private static Expectations until(Expectations expect, long nanos) {
-    return new Expectations(
-        expect.checks(),
-        expect.always().stream().filter(during -> during.fromNanos() <= nanos).toList(),
-        expect.never().stream().filter(during -> during.fromNanos() <= nanos).toList(),
-        expect.at().stream().filter(expected -> expected.timeNanos() <= nanos).toList(),
-        expect.eventually().stream()
-            .filter(when -> when.afterNanos() + when.withinNanos() <= nanos)
-            .toList(),
-        expect.sometimes(),
-        expect.history());
+    return expect.withClaims(
+        expect.claims().stream().filter(claim -> claim.deadlineNanos() <= nanos).toList());
   }
 }

@@ -45,28 +45,8 @@ final class EarlierSteps implements Pass {
         from.steps().stream()
             .map(step -> ScenarioEdits.at(step, shift.of(step.atNanos())))
             .toList();
-    var expect =
-        new Expectations(
-            old.checks(),
-            old.always().stream().map(shift::during).toList(),
-            old.never().stream().map(shift::during).toList(),
-            old.at().stream()
-                .map(
-                    expected ->
-                        new Expectations.Moment(
-                            shift.of(expected.timeNanos()), expected.that(), expected.line()))
-                .toList(),
-            old.eventually().stream()
-                .map(
-                    when ->
-                        new Expectations.Eventually(
-                            shift.of(when.afterNanos()),
-                            when.withinNanos(),
-                            when.that(),
-                            when.line()))
-                .toList(),
-            old.sometimes(),
-            old.history());
+    Expectations expect =
+        old.withClaims(old.claims().stream().map(claim -> claim.moved(shift::of)).toList());
     return from.but()
         .steps(steps)
         .workload(from.workload().stream().map(shift::clients).toList())
@@ -84,11 +64,6 @@ final class EarlierSteps implements Pass {
     ClientsPlan clients(ClientsPlan plan) {
       return FewerClients.with(
           plan, of(plan.fromNanos()), of(plan.toNanos()), plan.clients(), plan.operations());
-    }
-
-    Expectations.During during(Expectations.During during) {
-      return new Expectations.During(
-          of(during.fromNanos()), of(during.toNanos()), during.that(), during.line());
     }
   }
 }

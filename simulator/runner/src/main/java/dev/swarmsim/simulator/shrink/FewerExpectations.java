@@ -7,7 +7,6 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Shrink pass that removes all expectations except the failing one. */
 final class FewerExpectations implements Pass {
@@ -19,22 +18,9 @@ final class FewerExpectations implements Pass {
   @Override
   public void improve(CandidateTester tester) {
     onlyTheBrokenCheck(tester);
-    each(
-        tester,
-        Expectations::always,
-        (e, kept) -> with(e, kept, e.never(), e.at(), e.eventually()));
-    each(
-        tester,
-        Expectations::never,
-        (e, kept) -> with(e, e.always(), kept, e.at(), e.eventually()));
-    each(
-        tester,
-        Expectations::at,
-        (e, kept) -> with(e, e.always(), e.never(), kept, e.eventually()));
-    each(
-        tester,
-        Expectations::eventually,
-        (e, kept) -> with(e, e.always(), e.never(), e.at(), kept));
+    ScenarioSpec from = tester.best();
+    tester.minimize(
+        from.expect().claims(), kept -> expecting(from, from.expect().withClaims(kept)));
     Expectations expect = tester.best().expect();
     if (!expect.sometimes().isEmpty() || expect.history().isPresent()) {
       tester.improve(
@@ -59,25 +45,8 @@ final class FewerExpectations implements Pass {
     tester.improve(candidates);
   }
 
-  private static <T> void each(
-      CandidateTester tester, Function<Expectations, List<T>> items, Maker<T> maker) {
-    ScenarioSpec from = tester.best();
-    tester.minimize(
-        items.apply(from.expect()), kept -> expecting(from, maker.with(from.expect(), kept)));
-  }
-
   private static ScenarioSpec expecting(ScenarioSpec scenario, Expectations expect) {
     return scenario.but().expect(expect).verdict(new ExpectedVerdict.Holds()).build();
-  }
-
-  private static Expectations with(
-      Expectations from,
-      List<Expectations.During> always,
-      List<Expectations.During> never,
-      List<Expectations.Moment> at,
-      List<Expectations.Eventually> eventually) {
-    return new Expectations(
-        from.checks(), always, never, at, eventually, from.sometimes(), from.history());
   }
 
   private static Expectations without(Expectations from, boolean history) {
@@ -89,10 +58,5 @@ final class FewerExpectations implements Pass {
         from.eventually(),
         List.of(),
         history ? Optional.empty() : from.history());
-  }
-
-  /** Builds expectations with one of their lists replaced. */
-  private interface Maker<T> {
-    Expectations with(Expectations from, List<T> kept);
   }
 }

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -112,38 +111,10 @@ final class NodeRemoval {
   }
 
   private Expectations renamed(Expectations expect) {
-    return new Expectations(
-        expect.checks(),
-        kept(expect.always(), this::during),
-        kept(expect.never(), this::during),
-        kept(
-            expect.at(),
-            expected ->
-                renamed(expected.that())
-                    .map(
-                        that ->
-                            new Expectations.Moment(expected.timeNanos(), that, expected.line()))),
-        kept(
-            expect.eventually(),
-            when ->
-                renamed(when.that())
-                    .map(
-                        that ->
-                            new Expectations.Eventually(
-                                when.afterNanos(), when.withinNanos(), that, when.line()))),
-        expect.sometimes(),
-        expect.history());
-  }
-
-  private static <T> List<T> kept(List<T> items, Function<T, Optional<T>> renamed) {
-    return items.stream().flatMap(item -> renamed.apply(item).stream()).toList();
-  }
-
-  private Optional<Expectations.During> during(Expectations.During during) {
-    return renamed(during.that())
-        .map(
-            that ->
-                new Expectations.During(during.fromNanos(), during.toNanos(), that, during.line()));
+    return expect.withClaims(
+        expect.claims().stream()
+            .flatMap(claim -> renamed(claim.that()).map(claim::about).stream())
+            .toList());
   }
 
   private Optional<Condition> renamed(Condition condition) {

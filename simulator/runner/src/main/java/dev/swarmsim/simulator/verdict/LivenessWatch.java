@@ -82,10 +82,7 @@ final class LivenessWatch {
       chosen = core.draw(candidates, random);
     }
     if (chosen.isEmpty()) {
-      ledger.decide(
-          number,
-          Outcome.HELD,
-          infrastructure.nowNanos(),
+      excuse(
           "the remaining voters (%s) cannot form a quorum: no progress is expected"
               .formatted(String.join(", ", intact)));
       return;
@@ -123,17 +120,11 @@ final class LivenessWatch {
       ledger.decide(
           number, Outcome.HELD, now, "converged after " + Durations.format(now - plan.healNanos()));
     } else if (now >= plan.endNanos() && !core.progresses(managers)) {
-      ledger.decide(
-          number,
-          Outcome.HELD,
-          now,
+      excuse(
           "after a pending membership change, %s are not a quorum: no progress is expected"
               .formatted(String.join(", ", managers)));
     } else if (now >= plan.endNanos() && !convergence.canConnect(managers)) {
-      ledger.decide(
-          number,
-          Outcome.HELD,
-          now,
+      excuse(
           "one of %s has an invalid certificate or a new address: no progress is expected"
               .formatted(String.join(", ", managers)));
     } else if (now >= plan.endNanos()) {
@@ -150,5 +141,11 @@ final class LivenessWatch {
     } else {
       infrastructure.queue().at(Math.min(plan.endNanos(), now + POLL_NANOS), this::poll);
     }
+  }
+
+  /** No recovery is possible, so the run does not fail, but it has not tested one either. */
+  private void excuse(String why) {
+    ledger.decide(number, Outcome.HELD, infrastructure.nowNanos(), why);
+    ledger.note(Ledger.NOT_CHECKED, number, why);
   }
 }

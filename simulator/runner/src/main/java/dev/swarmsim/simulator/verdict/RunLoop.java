@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.verdict;
 
 import dev.swarmsim.simulator.cluster.stage.ClusterFormationException;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
-import dev.swarmsim.simulator.cluster.steps.ExpectationWatch;
 import dev.swarmsim.simulator.cluster.steps.FailureText;
 import dev.swarmsim.simulator.cluster.steps.Ledger;
 import dev.swarmsim.simulator.cluster.steps.StepContext;
@@ -17,7 +16,6 @@ import dev.swarmsim.simulator.run.CheckResult.Outcome;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Action;
-import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
@@ -29,15 +27,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Forms the cluster, runs the steps, evaluates the expectations and decides the verdict. */
+/** Forms the cluster, runs the steps and decides the verdict. */
 final class RunLoop {
+  /** The checks that appear only when a run cannot continue. */
+  static final List<String> OWN_CHECKS = List.of("cluster", "limits");
+
   private final ScenarioSpec scenario;
   private final SimStage stage;
   private final StepContext context;
@@ -48,7 +47,7 @@ final class RunLoop {
   private final EventBudget budget;
   private final StepRunner steps;
   private final List<StepRunner> added = new ArrayList<>();
-  private final ExpectationWatch expectations;
+
   private Bootstrap bootstrap;
 
   private boolean broken;
@@ -65,8 +64,7 @@ final class RunLoop {
     this.endsNanos = endsNanos;
     this.budget = new EventBudget(scenario.limits());
     this.steps = runner(context);
-    this.expectations =
-        new ExpectationWatch(infrastructure.queue(), stage.facts(), ledger, endsNanos);
+
     ledger.onFailure(stage.cluster().setup().events()::checkFailed);
     scenario.expect().checks().forEach(check -> enter(check.name(), check.line()));
     stage.cluster().checks().stream()
@@ -97,10 +95,6 @@ final class RunLoop {
 
   StepRunner steps() {
     return steps;
-  }
-
-  ExpectationWatch expectations() {
-    return expectations;
   }
 
   private void skip(Action.Skip skip) {
@@ -149,7 +143,6 @@ final class RunLoop {
                 });
     if (scenario.servedNanos().isPresent()) {
       steps.takeTurns();
-      expectations.waitForSteps();
     }
     steps.schedule(scenario.steps());
   }
@@ -168,9 +161,7 @@ final class RunLoop {
   void step() {
     EventQueue queue = infrastructure.queue();
     stage.step();
-    if (queue.nextNanos() > queue.nowNanos()) {
-      expectations.evaluate();
-    }
+
     if (budget.isExceeded(queue.nowNanos(), queue.executed())) {
       giveUp(
           "limits", String.format(Locale.ROOT, "more than %d events", scenario.limits().events()));
@@ -225,7 +216,6 @@ final class RunLoop {
       steps.excuseUnfinished();
       added.forEach(StepRunner::excuseUnfinished);
       ifComplete.run();
-      findExpectationsBeforeTheirStep();
     }
     for (int number = 0; !broken && number < ledger.size(); number++) {
       if (complete) {
@@ -249,27 +239,8 @@ final class RunLoop {
         infrastructure.nowNanos(),
         infrastructure.queue().executed(),
         ledger.results(),
-        infrastructure.findings(),
+        Stream.concat(infrastructure.findings().stream(), ledger.findings().stream()).toList(),
         marks.counts());
-  }
-
-  /**
-   * The id of a step with {@code when} stands for the start of its wait, which is easily misread.
-   */
-  private void findExpectationsBeforeTheirStep() {
-    Set<Long> times =
-        Stream.concat(
-                scenario.expect().at().stream().map(Expectations.Moment::timeNanos),
-                scenario.expect().eventually().stream().map(Expectations.Eventually::afterNanos))
-            .collect(Collectors.toSet());
-    for (Step step : scenario.steps()) {
-      if (step.when().isPresent() && step.id().isPresent() && times.contains(step.atNanos())) {
-        infrastructure.addFinding(
-            RunResult.NOT_CHECKED
-                + "the time after step \"%s\": an expectation counts from the start of its wait, not from when it runs"
-                    .formatted(step.id().get()));
-      }
-    }
   }
 
   /** Returns whether the options stop the run early. Undecided checks then do not fail it. */

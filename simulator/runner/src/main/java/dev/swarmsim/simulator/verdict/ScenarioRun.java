@@ -1,8 +1,9 @@
 package dev.swarmsim.simulator.verdict;
 
 import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.WorkloadNames;
+import dev.swarmsim.simulator.cluster.evaluator.ConditionWatch;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.cluster.steps.ExpectationWatch;
 import dev.swarmsim.simulator.cluster.steps.HistoryWatch;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.machine.CommandClient;
@@ -10,15 +11,14 @@ import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ClientsPlan;
-import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.LivenessPlan;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Condition;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 
 /**
  * One run of a scenario on its orchestrator, to its verdict. The same scenario, seed and version
@@ -28,12 +28,14 @@ public final class ScenarioRun {
   private final ScenarioSpec scenario;
   private final SimStage stage;
   private final RunLoop loop;
+  private final PassReview review;
   private final Marks marks = new Marks();
+  private final List<Condition> reached = new ArrayList<>();
   private final long lastExpectationNanos;
+  private ExpectationWatch expectations;
   private Optional<HistoryWatch> history = Optional.empty();
   private Optional<LivenessWatch> liveness = Optional.empty();
   private Optional<SeenWatch> seen = Optional.empty();
-  private Runnable findMissingServices = () -> {};
 
   private ScenarioRun(ScenarioSpec given, RunSettings settings) {
     this.scenario = ScenarioGenerator.concrete(given, settings.seed().orElse(given.seed()));
@@ -43,6 +45,7 @@ public final class ScenarioRun {
             scenario,
             stage,
             Math.min(scenario.endsNanos(), settings.untilNanos().orElse(Long.MAX_VALUE)));
+    this.review = new PassReview(given, stage, loop.ledger());
     this.lastExpectationNanos =
         Math.max(
             scenario.expect().lastNanos(),
@@ -72,12 +75,12 @@ public final class ScenarioRun {
       stage.watchedBy(marks);
       stage.cluster().countMarks(marks::marked);
     }
-    loop.expectations().watch(scenario.expect());
-    loop.expectations().watch(scenario.expect().sometimes(), marks::marked);
+    expectations = new ExpectationWatch(stage.cluster(), loop.ledger());
+    scenario.expect().sometimes().forEach(goal -> goal.that().ifPresent(this::markWhenTrue));
     if (!scenario.seen().isEmpty()) {
       seen = Optional.of(new SeenWatch(stage, loop.ledger()));
     }
-    watchServiceNames();
+
     history = HistoryWatch.start(stage.cluster(), loop.ledger());
     Infrastructure infrastructure = stage.cluster().infrastructure();
     settings
@@ -87,6 +90,15 @@ public final class ScenarioRun {
                 infrastructure
                     .queue()
                     .at(other.atNanos(), () -> infrastructure.streams().reroll(other.salt())));
+  }
+
+  private void markWhenTrue(Condition that) {
+    stage
+        .cluster()
+        .infrastructure()
+        .queue()
+        .instants()
+        .atEndOf(0, () -> ConditionWatch.once(stage.cluster(), that, () -> reached.add(that)));
   }
 
   private void watchLiveness(LivenessPlan plan) {
@@ -102,37 +114,6 @@ public final class ScenarioRun {
                 plan,
                 core));
     liveness.get().schedule();
-  }
-
-  /** Returns the conditions that can fail a run. */
-  public static List<Condition> conditions(Expectations expect) {
-    return Stream.of(
-            expect.always().stream().map(Expectations.During::that),
-            expect.never().stream().map(Expectations.During::that),
-            expect.at().stream().map(Expectations.Moment::that),
-            expect.eventually().stream().map(Expectations.Eventually::that))
-        .flatMap(conditions -> conditions)
-        .toList();
-  }
-
-  private void watchServiceNames() {
-    List<Condition> aboutServices =
-        conditions(scenario.expect()).stream().filter(that -> !that.services().isEmpty()).toList();
-    if (!aboutServices.isEmpty()) {
-      var names = new WorkloadNames();
-      stage.watchedBy(names);
-      findMissingServices =
-          () ->
-              aboutServices.stream()
-                  .flatMap(that -> names.missingIn(that).stream())
-                  .distinct()
-                  .forEach(
-                      text ->
-                          stage
-                              .cluster()
-                              .infrastructure()
-                              .addFinding(RunResult.NOT_CHECKED + text));
-    }
   }
 
   /**
@@ -167,6 +148,7 @@ public final class ScenarioRun {
     return liveness.isPresent()
         && seen.isEmpty()
         && liveness.get().decided()
+        && expectations.isDone()
         && stage.nowNanos() >= lastExpectationNanos;
   }
 
@@ -187,10 +169,14 @@ public final class ScenarioRun {
   public RunResult end() {
     loop.close(
         () -> {
-          findMissingServices.run();
+          expectations.close();
+          expectations.forEachHeld(review::review);
+          review.reviewEnd();
+          review.reviewImages();
           seen.ifPresent(SeenWatch::close);
         });
     history.ifPresent(watch -> watch.check(!loop.broken()));
+    reached.stream().filter(review::hadItsSubjects).forEach(that -> marks.marked(that.text()));
     return loop.result(marks);
   }
 }

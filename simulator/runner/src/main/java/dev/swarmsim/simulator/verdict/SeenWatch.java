@@ -1,11 +1,16 @@
 package dev.swarmsim.simulator.verdict;
 
 import dev.swarmsim.simulator.cluster.OutageComparison;
+import dev.swarmsim.simulator.cluster.evaluator.ConditionWatch;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.steps.Ledger;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.SeenEffect;
+import dev.swarmsim.simulator.scenario.expression.Fact;
+import dev.swarmsim.simulator.scenario.expression.Sample;
+import dev.swarmsim.simulator.scenario.expression.Value;
+import dev.swarmsim.simulator.text.Durations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +19,8 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides the expectations under {@code seen}, and measures the shortages of workloads. It samples
- * once in each second that has events, and adds no event, so quiet time can still be skipped.
+ * Decides the expectations under {@code seen}, and measures the shortages of workloads. Its times
+ * are rounded up to whole seconds, like those of real events.
  */
 final class SeenWatch {
   private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -40,6 +45,14 @@ final class SeenWatch {
       this.number = number;
     }
 
+    boolean saw(Sample sample, long nowNanos) {
+      if (sample.is(true) && !held) {
+        turnedTrue(Math.ceilDiv(nowNanos, SECOND_NANOS) * SECOND_NANOS);
+      }
+      held = sample.truth().orElse(held);
+      return true;
+    }
+
     void turnedTrue(long nanos) {
       if (nearestNanos.isEmpty()
           || Math.abs(nanos - real.timeNanos()) < Math.abs(nearestNanos.get() - real.timeNanos())) {
@@ -61,7 +74,16 @@ final class SeenWatch {
     for (SeenEffect real : stage.scenario().seen()) {
       effects.add(new Watched(real, ledger.enter(real.title(), real.line())));
     }
+    // In the first second, an imported cluster only takes up its state.
+    stage.cluster().infrastructure().queue().instants().atEndOf(SECOND_NANOS, this::start);
     stage.afterEachEvent(this::sample);
+  }
+
+  private void start() {
+    for (Watched effect : effects) {
+      ConditionWatch.start(
+          stage.cluster(), effect.real.that(), sample -> effect.saw(sample, stage.nowNanos()));
+    }
   }
 
   /** The state before an event is that of the whole time since the previous one. */
@@ -73,13 +95,6 @@ final class SeenWatch {
     if (stage.nextNanos() <= dueNanos) {
       return;
     }
-    for (Watched effect : effects) {
-      boolean holds = effect.real.that().holds(stage.facts());
-      if (holds && !effect.held) {
-        effect.turnedTrue(dueNanos);
-      }
-      effect.held = holds;
-    }
     countShortages(dueNanos - sampledNanos);
     sampledNanos = dueNanos;
   }
@@ -87,8 +102,6 @@ final class SeenWatch {
   private void countShortages(long elapsedNanos) {
     Map<String, List<String>> placement = stage.view().placement();
     placement.keySet().forEach(name -> workloads.computeIfAbsent(name, unknown -> new Tally()));
-    // Without a running member there is no store that could say how many units are desired.
-    boolean stored = !stage.view().liveMembers().isEmpty();
     workloads.forEach(
         (name, tally) -> {
           if (tally.running < tally.desired) {
@@ -96,7 +109,12 @@ final class SeenWatch {
             tally.downNanos += tally.running == 0 ? elapsedNanos : 0;
           }
           tally.running = placement.getOrDefault(name, List.of()).size();
-          tally.desired = stored ? stage.facts().replicas(qualified(name)) : tally.desired;
+          tally.desired =
+              stage
+                  .facts()
+                  .known(new Fact.Replicas(qualified(name)))
+                  .map(desired -> (int) ((Value.Count) desired).count())
+                  .orElse(tally.desired);
         });
   }
 
@@ -115,7 +133,10 @@ final class SeenWatch {
       rows.add(row);
       if (row.agrees()) {
         ledger.decide(
-            effect.number, CheckResult.Outcome.HELD, effect.nearestNanos.orElseThrow(), "");
+            effect.number,
+            CheckResult.Outcome.HELD,
+            effect.nearestNanos.orElseThrow(),
+            "it turned true at " + Durations.withDays(effect.nearestNanos.get()));
       } else {
         String detail =
             effect.nearestNanos.isEmpty()

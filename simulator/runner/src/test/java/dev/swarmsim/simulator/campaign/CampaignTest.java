@@ -236,7 +236,7 @@ class CampaignTest {
     Path file = directory.resolve("results.jsonl");
     try (ResultLog log = ResultLog.create(file, header(scenario, "1.0"))) {
       for (RunRecord run : run(campaign(scenario, 2, Shard.WHOLE, StopRules.NONE), 1)) {
-        log.add(CampaignRun.of(run));
+        log.add(JudgedRun.of(run));
       }
     }
     // Half a line, as a killed program leaves it.
@@ -249,7 +249,7 @@ class CampaignTest {
             file, header(scenario, "1.0"), false, (run, build) -> earlier.add(run.result()))) {
       earlier.forEach(rest::skip);
       for (RunRecord run : run(rest, 1)) {
-        log.add(CampaignRun.of(run));
+        log.add(JudgedRun.of(run));
       }
     }
 
@@ -281,7 +281,7 @@ class CampaignTest {
 
       try (ResultLog log =
           ResultLog.resume(file, header(scenario, "1.0"), false, (earlier, build) -> {})) {
-        log.add(CampaignRun.of(runs.getFirst()));
+        log.add(JudgedRun.of(runs.getFirst()));
       }
 
       assertEquals(lines(runs), lines(read(file)));
@@ -295,13 +295,13 @@ class CampaignTest {
     Path file = directory.resolve("results.jsonl");
     List<RunRecord> runs = run(campaign(scenario, 3, Shard.WHOLE, StopRules.NONE), 1);
     try (ResultLog log = ResultLog.create(file, header(scenario, "1.0"))) {
-      log.add(CampaignRun.of(runs.get(0)));
+      log.add(JudgedRun.of(runs.get(0)));
     }
 
     for (RunRecord run : runs.subList(1, 3)) {
       try (ResultLog log =
           ResultLog.resume(file, header(scenario, "1.1"), false, (earlier, build) -> {})) {
-        log.add(CampaignRun.of(run));
+        log.add(JudgedRun.of(run));
       }
     }
 

@@ -27,8 +27,7 @@ class GroupsByReasonTest {
     var totals = new CampaignTotals();
 
     for (int seed = 1; seed <= 10; seed++) {
-      totals.addWithReason(
-          CampaignRun.ofJson(runner.run(scenario, seed).toStoredLine()).orElseThrow());
+      totals.addJudged(JudgedRun.ofJson(runner.run(scenario, seed).toStoredLine()).orElseThrow());
     }
 
     assertEquals(

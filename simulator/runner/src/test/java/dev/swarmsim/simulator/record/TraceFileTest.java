@@ -94,6 +94,7 @@ class TraceFileTest {
   private static Recording with(Recording recording, TraceBuffer buffer) {
     return new Recording(
         recording.result(),
+        recording.verdict(),
         recording.level(),
         buffer,
         List.of(),

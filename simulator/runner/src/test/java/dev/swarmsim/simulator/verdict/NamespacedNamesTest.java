@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.cluster.Explainer;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.explain.NoSuchSubjectException;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.List;
@@ -81,10 +82,16 @@ final class NamespacedNamesTest {
   }
 
   @Test
-  void unknownNamespaceIsReportedAsNotChecked() throws ScenarioException {
-    assertContains(
-        findings(expect("running(prd/web) == 0")).getFirst(),
-        "never was a workload or pod \"prd/web\"");
+  void unknownNamespaceLeavesTheRunUndecided() throws ScenarioException {
+    CheckResult check =
+        ScenarioRun.run(
+                Orchestrators.parser().read("s.yaml", TWO_WEBS + expect("running(prd/web) == 0")),
+                RunSettings.DEFAULT)
+            .checks()
+            .getLast();
+
+    assertEquals(CheckResult.Outcome.UNDECIDED, check.outcome());
+    assertContains(check.detail(), "never was a workload or pod \"prd/web\"");
   }
 
   @Test
@@ -93,7 +100,8 @@ final class NamespacedNamesTest {
         List.of(),
         findings(
             "  - {at: 40s, die: prod/web}",
-            "  - {at: 41s, crash: worker-of default/web.3}",
+            "  - {at: 41s, crash: worker-of default/web.3, for: 1s}",
+            "ends: 90s",
             expect("running(prod/web) == 0 and running(default/web) == 3")));
   }
 

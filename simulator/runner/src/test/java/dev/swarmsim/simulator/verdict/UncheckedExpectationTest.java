@@ -101,7 +101,7 @@ final class UncheckedExpectationTest {
             "expect: {never: [{that: running(nginx) > 9}, {that: running(web) > 9}]}\n", WEB);
 
     assertEquals(
-        List.of("not checked: running(nginx) > 9: there never was a service \"nginx\""),
+        List.of("not checked: never: running(nginx) > 9: there never was a service \"nginx\""),
         unchecked(run));
   }
 

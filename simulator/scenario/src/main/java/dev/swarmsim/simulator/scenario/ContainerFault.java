@@ -37,7 +37,7 @@ public sealed interface ContainerFault extends Fault {
             .random("{hang: $SERVICE}")
             .needs(Capability.CONTAINERS)
             .help(
-                "running containers hang: health checks fail and signals are ignored",
+                "running containers hang: they ignore requests and signals, and fail health checks",
                 "{hang: web, for: 1m}"),
         FaultKind.of("registry", RegistryDown.class, v -> new RegistryDown(v.get(on)))
             .key(down, fault -> "down")
@@ -84,7 +84,7 @@ public sealed interface ContainerFault extends Fault {
   }
 
   /**
-   * Running containers hang: they fail health checks and ignore signals.
+   * Running containers hang: they fail health checks, and ignore requests and signals.
    *
    * @param tasks services or slots
    */

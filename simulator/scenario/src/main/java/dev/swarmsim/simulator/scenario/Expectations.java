@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.scenario;
 
 import dev.swarmsim.raft.history.Linearizability;
 import dev.swarmsim.simulator.scenario.expression.Condition;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -42,20 +43,73 @@ public record Expectations(
 
   /** Returns the latest time mentioned, in virtual nanoseconds from the start; 0 if none. */
   public long lastNanos() {
-    long last = 0;
-    for (During during : always) {
-      last = Math.max(last, during.lastMentionedNanos());
+    return claims().stream()
+        .mapToLong(one -> one.toNanos() == Long.MAX_VALUE ? one.deadlineNanos() : one.toNanos())
+        .max()
+        .orElse(0);
+  }
+
+  /**
+   * Returns the conditions that can fail a run, in the order of their checks.
+   *
+   * <p>This record is released, so it holds a {@code settles} as the two entries that mean the
+   * same: an {@code eventually}, and on the same line an {@code always} from its deadline.
+   */
+  public List<Claim> claims() {
+    var spans = new ArrayList<>(always);
+    var waits = new ArrayList<Claim>();
+    for (Eventually wait : eventually) {
+      long deadline = wait.afterNanos + wait.withinNanos;
+      Optional<During> rest =
+          spans.stream()
+              .filter(
+                  span ->
+                      span.line == wait.line
+                          && span.fromNanos == deadline
+                          && span.that.equals(wait.that))
+              .findFirst();
+      rest.ifPresent(spans::remove);
+      Claim.Form form = rest.isPresent() ? Claim.Form.SETTLES : Claim.Form.EVENTUALLY;
+      waits.add(
+          new Claim(
+              form,
+              wait.afterNanos,
+              deadline,
+              rest.map(During::toNanos).orElse(deadline),
+              wait.that,
+              wait.line));
     }
-    for (During during : never) {
-      last = Math.max(last, during.lastMentionedNanos());
+    var claims = new ArrayList<Claim>();
+    spans.forEach(span -> claims.add(span.as(Claim.Form.ALWAYS)));
+    never.forEach(span -> claims.add(span.as(Claim.Form.NEVER)));
+    at.forEach(moment -> claims.add(Claim.at(moment.timeNanos, moment.that, moment.line)));
+    claims.addAll(waits);
+    return claims;
+  }
+
+  /** Returns these expectations with other {@link #claims}. */
+  public Expectations withClaims(List<Claim> claims) {
+    var required = new ArrayList<During>();
+    var forbidden = new ArrayList<During>();
+    var moments = new ArrayList<Moment>();
+    var waits = new ArrayList<Eventually>();
+    for (Claim one : claims) {
+      var span = new During(one.deadlineNanos(), one.toNanos(), one.that(), one.line());
+      var wait =
+          new Eventually(
+              one.fromNanos(), one.deadlineNanos() - one.fromNanos(), one.that(), one.line());
+      switch (one.form()) {
+        case ALWAYS -> required.add(span);
+        case NEVER -> forbidden.add(span);
+        case AT -> moments.add(new Moment(one.deadlineNanos(), one.that(), one.line()));
+        case EVENTUALLY -> waits.add(wait);
+        case SETTLES -> {
+          waits.add(wait);
+          required.add(span);
+        }
+      }
     }
-    for (Moment moment : at) {
-      last = Math.max(last, moment.timeNanos());
-    }
-    for (Eventually eventual : eventually) {
-      last = Math.max(last, eventual.afterNanos() + eventual.withinNanos());
-    }
-    return last;
+    return new Expectations(checks, required, forbidden, moments, waits, sometimes, history);
   }
 
   /**
@@ -74,8 +128,8 @@ public record Expectations(
    * @param line its line in the file, from 1
    */
   public record During(long fromNanos, long toNanos, Condition that, int line) {
-    private long lastMentionedNanos() {
-      return toNanos == Long.MAX_VALUE ? fromNanos : toNanos;
+    private Claim as(Claim.Form form) {
+      return new Claim(form, fromNanos, fromNanos, toNanos, that, line);
     }
   }
 

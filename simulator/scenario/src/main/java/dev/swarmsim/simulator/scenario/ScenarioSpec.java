@@ -263,7 +263,13 @@ public final class ScenarioSpec {
 
   /** Returns the end of a scenario without {@code ends:}, in virtual nanoseconds. */
   public long standardEndNanos() {
-    return lastMentionedNanos() + END_MARGIN_NANOS;
+    long end = lastMentionedNanos() + END_MARGIN_NANOS;
+    for (Claim claim : expect.claims()) {
+      if (claim.form() == Claim.Form.SETTLES && claim.toNanos() == Long.MAX_VALUE) {
+        end = Math.max(end, claim.deadlineNanos() + Claim.STAYS_NANOS);
+      }
+    }
+    return end;
   }
 
   private List<Object> fields() {

@@ -1,11 +1,14 @@
 package dev.swarmsim.simulator.swarm;
 
+import dev.swarmsim.scheduler.model.PortConfig;
+import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.check.SwarmObserver;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.CommandEnd;
+import dev.swarmsim.simulator.cluster.evaluator.ConditionSubjects;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import java.util.List;
@@ -31,7 +34,16 @@ final class ServiceNames implements SwarmObserver, ClusterObserver {
   public void committed(StoreCommit commit) {
     for (StoreEvent<?> event : commit.events()) {
       if (event.kind() == ObjectKind.SERVICE) {
-        event.as(ObjectKind.SERVICE).after().map(ObjectKind.SERVICE::name).ifPresent(existed::add);
+        event.as(ObjectKind.SERVICE).after().ifPresent(this::add);
+      }
+    }
+  }
+
+  private void add(Service service) {
+    existed.add(ObjectKind.SERVICE.name(service));
+    for (PortConfig port : service.getEndpoint().getPortsList()) {
+      if (port.getProtocol() == PortConfig.Protocol.TCP) {
+        existed.add(ConditionSubjects.portName(port.getPublishedPort()));
       }
     }
   }

@@ -7,11 +7,17 @@ import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
+import dev.swarmsim.scheduler.orchestrator.Outdated;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.Store;
 import dev.swarmsim.simulator.cluster.KeptFacts;
+import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.host.RunningTasks;
+import dev.swarmsim.simulator.scenario.expression.Fact;
 import dev.swarmsim.simulator.world.daemon.Daemon;
 import dev.swarmsim.simulator.world.manager.Manager;
+import dev.swarmsim.simulator.world.node.CommittedState;
+import dev.swarmsim.simulator.world.node.Machine;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +28,7 @@ import java.util.Optional;
  * Supplies the facts for a scenario's conditions.
  *
  * <p>Running containers are counted on the machines, so that {@code running(web)} also works
- * without a quorum. Swarm objects are read from the most up-to-date manager.
+ * without a quorum. Swarm objects are those of the newest commit, even if no manager runs.
  */
 public final class WorldFacts extends KeptFacts {
   private final SimWorld world;
@@ -55,6 +61,43 @@ public final class WorldFacts extends KeptFacts {
   }
 
   @Override
+  public Optional<String> whyUnknown(Fact fact) {
+    // Without any swarm, nothing is stored. But workers may outlive the data of all their managers.
+    if (isStored(fact) && committed().isEmpty() && workers() > 0) {
+      return Optional.of("no manager has the swarm's data");
+    }
+    if (fact instanceof Fact.Replicas(var name)
+        && service(name).filter(WorldFacts::isJob).isPresent()) {
+      return Optional.of("a job has no number of replicas");
+    }
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<String> whyNoReplicas(String name) {
+    if (service(name).isEmpty()) {
+      return Optional.of("there is no service " + name);
+    }
+    return service(name)
+        .filter(service -> service.getSpec().hasGlobal() && desired(service) == 0)
+        .map(global -> name + " is global, and has no node");
+  }
+
+  private boolean isStored(Fact fact) {
+    return switch (fact) {
+      case Fact.Running running -> false;
+      case Fact.Ready ready -> false;
+      case Fact.State(var node) -> world.machine(node).saved().isPresent();
+      case Fact.Role(var node) -> world.machine(node).saved().isPresent();
+      default -> fact == Fact.Plain.TERM || fact.serviceName().isPresent();
+    };
+  }
+
+  private static boolean isJob(Service service) {
+    return service.getSpec().hasReplicatedJob() || service.getSpec().hasGlobalJob();
+  }
+
+  @Override
   public long timeNanos() {
     return world.nowNanos();
   }
@@ -81,12 +124,16 @@ public final class WorldFacts extends KeptFacts {
 
   @Override
   public long term() {
-    return live().stream().mapToLong(manager -> manager.raft().term()).max().orElse(0);
+    long highest = committed().map(CommittedState::highestTerm).orElse(0L);
+    for (Manager manager : live()) {
+      highest = Math.max(highest, manager.raft().term());
+    }
+    return highest;
   }
 
   @Override
   public int managers() {
-    return newest().map(manager -> manager.members().size()).orElse(0);
+    return committed().map(CommittedState::voters).orElse(0);
   }
 
   @Override
@@ -137,6 +184,39 @@ public final class WorldFacts extends KeptFacts {
     return node.map(name -> world.machine(name).containers().tasks().runningCounts())
         .orElse(world.machines().running())
         .of(service);
+  }
+
+  @Override
+  public int ready(String name) {
+    return world.machines().running().healthy(name);
+  }
+
+  @Override
+  public int updated(String name) {
+    Optional<Service> service = service(name);
+    if (service.isEmpty()) {
+      return 0;
+    }
+    int updated = 0;
+    for (Machine machine : world.machines().all()) {
+      for (Container container : machine.containers().tasks().all()) {
+        boolean counts =
+            container.task().getServiceId().equals(service.get().getId())
+                && RunningTasks.isReady(container);
+        updated += counts && isCurrent(service.get(), container.task().getId()) ? 1 : 0;
+      }
+    }
+    return updated;
+  }
+
+  private boolean isCurrent(Service service, String taskId) {
+    Store store = store().orElseThrow();
+    return store
+        .get(ObjectKind.TASK, taskId)
+        .filter(
+            task ->
+                !Outdated.isOutdated(service, task, store.get(ObjectKind.NODE, task.getNodeId())))
+        .isPresent();
   }
 
   @Override
@@ -209,30 +289,22 @@ public final class WorldFacts extends KeptFacts {
         .flatMap(saved -> store().flatMap(store -> store.get(ObjectKind.NODE, saved.nodeId())));
   }
 
-  // ---- The most up-to-date manager
+  // ---- The managers
 
   Optional<Store> store() {
-    return newest().map(Manager::store);
+    return committed().map(CommittedState::store);
   }
 
-  /** Returns the live manager with the highest applied index in the newest Raft group. */
-  private Optional<Manager> newest() {
-    Optional<Manager> best = Optional.empty();
-    for (Manager manager : live()) {
-      if (best.isEmpty() || knowsMore(manager, best.get())) {
-        best = Optional.of(manager);
-      }
-    }
-    return best;
-  }
-
-  private boolean knowsMore(Manager one, Manager other) {
-    int byGroup =
-        Integer.compare(world.groups().age(one.group()), world.groups().age(other.group()));
-    if (byGroup != 0) {
-      return byGroup > 0;
-    }
-    return one.raft().appliedIndex() > other.raft().appliedIndex();
+  private Optional<CommittedState> committed() {
+    return world
+        .groups()
+        .newestState(
+            name ->
+                world
+                    .machine(name)
+                    .saved()
+                    .filter(saved -> saved.role() == NodeSpec.Role.MANAGER)
+                    .isPresent());
   }
 
   private List<Manager> live() {

@@ -70,23 +70,21 @@ public record SwarmRun(List<CheckResult> checks, List<String> findings, String t
     long endsNanos = Math.min(scenario.endsNanos(), settings.untilNanos().orElse(Long.MAX_VALUE));
     var ledger = new Ledger();
     var steps = new StepRunner(stage.commands().stepContext(), ledger);
-    var conditions = new ExpectationWatch(infrastructure.queue(), stage.facts(), ledger, endsNanos);
+
     CompletableFuture<?> formed = stage.cluster().bootstrap().formed();
     steps.schedule(scenario.steps());
-    conditions.watch(scenario.expect());
+    var conditions = new ExpectationWatch(stage.cluster(), ledger);
     Optional<HistoryWatch> history = HistoryWatch.start(stage.cluster(), ledger);
 
     while (stage.nextNanos() <= endsNanos) {
       stage.step();
-      if (stage.nextNanos() > stage.nowNanos()) {
-        conditions.evaluate();
-      }
     }
     if (formed.isDone()) {
       formed.join();
     }
     infrastructure.changed();
     steps.close();
+    conditions.close();
     steps.excuseUnfinished();
     history.ifPresent(watch -> watch.check(true));
     return new SwarmRun(ledger.results(), infrastructure.findings(), stage.traceHash());

@@ -29,4 +29,9 @@ public interface Diagnosis {
   default List<FactReason> ofShortfall(String workload, Goal goal) {
     return List.of();
   }
+
+  /** Returns whether a fault makes the probes of a unit fail that still counts as ready. */
+  default boolean awaitsProbes(String workload) {
+    return false;
+  }
 }

@@ -86,6 +86,7 @@ public record FactReason(Kind kind, List<String> names, String quote) {
     STOPPING("an old task of %s is still stopping"),
     NOT_CREATED("a task of %s has not been created"),
     UNSCHEDULED("no scheduler has examined a task of %s yet"),
+    PROBES_PENDING("the health checks of %s have not failed often enough yet"),
     NOT_READY("a container of %s is not ready"),
     ROLLING_OUT("the rollout of %s has not finished"),
     STARTING("a task of %s has not started yet"),

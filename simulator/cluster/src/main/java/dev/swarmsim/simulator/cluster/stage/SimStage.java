@@ -30,6 +30,7 @@ import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Facts;
+import dev.swarmsim.simulator.time.Instants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -253,9 +254,9 @@ public final class SimStage implements Stage {
     return infrastructure.nowNanos();
   }
 
-  /** Returns the time of the next event; {@link Long#MAX_VALUE} if there is none. */
+  /** Returns the time of the next {@link #step}; {@link Long#MAX_VALUE} if there is none. */
   public long nextNanos() {
-    return infrastructure.queue().nextNanos();
+    return infrastructure.queue().instants().nextNanos();
   }
 
   @Override
@@ -268,11 +269,13 @@ public final class SimStage implements Stage {
     }
   }
 
-  /** Executes the next event. */
+  /** Executes the next event, or advances to the time at which a watched fact changes by itself. */
   public void step() {
-    infrastructure.queue().step();
+    Instants instants = infrastructure.queue().instants();
+    instants.step();
     infrastructure.throwFailure();
     violations.report();
+    instants.endIfOver();
     for (int i = 0; i < eventListeners.size(); i++) {
       eventListeners.get(i).run();
     }

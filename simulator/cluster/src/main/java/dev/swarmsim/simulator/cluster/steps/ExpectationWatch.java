@@ -1,138 +1,117 @@
 package dev.swarmsim.simulator.cluster.steps;
 
-import dev.swarmsim.simulator.run.CheckResult.Outcome;
-import dev.swarmsim.simulator.scenario.Expectations;
-import dev.swarmsim.simulator.scenario.expression.Condition;
-import dev.swarmsim.simulator.scenario.expression.Facts;
-import dev.swarmsim.simulator.text.Durations;
-import dev.swarmsim.simulator.time.EventQueue;
+import dev.swarmsim.simulator.cluster.SimCluster;
+import dev.swarmsim.simulator.cluster.evaluator.ClaimWatch;
+import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.scenario.Claim;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.ObjIntConsumer;
 
 /**
- * Evaluates a scenario's expectations. {@code always} and {@code never} are evaluated after every
- * instant that has events; {@code eventually} is polled every 100 ms of virtual time.
+ * Starts and ends the claims of a scenario at their times, and enters their results in the ledger.
  */
 public final class ExpectationWatch {
-  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
-  private final EventQueue queue;
-  private final Facts facts;
+  private final SimCluster cluster;
   private final Ledger ledger;
+  private final long plannedEndNanos;
   private final long endNanos;
-  private final List<Span> open = new ArrayList<>();
-  private final List<Runnable> due = new ArrayList<>();
-  private boolean waitsForSteps;
+  private final List<Watched> all = new ArrayList<>();
+  private int open;
 
-  /** An active {@code always} or {@code never} condition. */
-  private record Span(int number, Condition that, BooleanSupplier holds, boolean required) {}
+  /** Watches the claims of the cluster's scenario. */
+  public ExpectationWatch(SimCluster cluster, Ledger ledger) {
+    this(
+        cluster,
+        ledger,
+        cluster.setup().scenario(),
+        cluster.infrastructure().queue().instants()::atEndOf);
+  }
 
-  public ExpectationWatch(EventQueue queue, Facts facts, Ledger ledger, long endNanos) {
-    this.queue = queue;
-    this.facts = facts;
+  /**
+   * @param timetable schedules an action for a time of the scenario
+   */
+  public ExpectationWatch(
+      SimCluster cluster,
+      Ledger ledger,
+      ScenarioSpec scenario,
+      BiConsumer<Long, Runnable> timetable) {
+    this.cluster = cluster;
     this.ledger = ledger;
-    this.endNanos = endNanos;
-  }
-
-  /** Leaves all tests to {@link #evaluate}, for steps that are the last events of their time. */
-  public void waitForSteps() {
-    waitsForSteps = true;
-  }
-
-  public void watch(Expectations expectations) {
-    expectations.always().forEach(span -> watch(span, true, "always"));
-    expectations.never().forEach(span -> watch(span, false, "never"));
-    expectations.at().forEach(this::watch);
-    expectations.eventually().forEach(this::watch);
-  }
-
-  /** Polls the {@code sometimes} conditions, which at least one run of a campaign must reach. */
-  public void watch(List<Expectations.Sometimes> sometimes, Consumer<String> reached) {
-    for (Expectations.Sometimes some : sometimes) {
-      some.that().ifPresent(that -> lastAt(0, () -> await(that, reached)));
+    this.plannedEndNanos = scenario.endsNanos();
+    this.endNanos =
+        Math.min(
+            scenario.endsNanos(), cluster.setup().settings().untilNanos().orElse(Long.MAX_VALUE));
+    for (Claim claim : scenario.expect().claims()) {
+      var watched = new Watched(claim);
+      all.add(watched);
+      open++;
+      timetable.accept(claim.fromNanos(), watched::start);
+      if (claim.form() == Claim.Form.SETTLES) {
+        timetable.accept(claim.deadlineNanos(), () -> watched.watch.orElseThrow().deadline());
+      }
+      timetable.accept(
+          Math.max(claim.deadlineNanos(), Math.min(claim.toNanos(), endNanos)), watched::end);
     }
   }
 
-  private void await(Condition that, Consumer<String> reached) {
-    if (that.holds(facts)) {
-      reached.accept(that.text());
-    } else {
-      lastAt(queue.nowNanos() + POLL_NANOS, () -> await(that, reached));
-    }
+  /** Returns whether every claim has its result. */
+  public boolean isDone() {
+    return open == 0;
   }
 
-  private void watch(Expectations.Moment expected) {
-    int number =
-        ledger.enter(
-            "at %s: %s".formatted(Durations.withDays(expected.timeNanos()), expected.that().text()),
-            expected.line(),
-            expected.that());
-    lastAt(expected.timeNanos(), () -> decide(number, expected.that(), true));
+  /** Ends a complete run. */
+  public void close() {
+    all.forEach(watched -> watched.warnIfTooEarly("the end"));
   }
 
-  private void watch(Expectations.During span, boolean required, String word) {
-    int number = ledger.enter(word + ": " + span.that().text(), span.line(), span.that());
-    var watched = new Span(number, span.that(), facts.watch(span.that()), required);
-    lastAt(span.fromNanos(), () -> open.add(watched));
-    lastAt(
-        Math.min(span.toNanos(), endNanos),
-        () -> {
-          decide(number, span.that(), required);
-          open.remove(watched);
-        });
-  }
-
-  /** Evaluates the active conditions. Call it after the last event of an instant. */
-  public void evaluate() {
-    while (!due.isEmpty()) {
-      due.removeFirst().run();
-    }
-    for (Span span : open) {
-      if (ledger.open(span.number()) && span.holds().getAsBoolean() != span.required()) {
-        decide(span.number(), span.that(), span.required());
+  /** Passes each claim that has held to a consumer, with the number of its check. */
+  public void forEachHeld(ObjIntConsumer<Claim> consumer) {
+    List<CheckResult> results = ledger.results();
+    for (Watched one : all) {
+      if (results.get(one.number).outcome() == CheckResult.Outcome.HELD) {
+        consumer.accept(one.claim, one.number);
       }
     }
   }
 
-  private void watch(Expectations.Eventually expected) {
-    int number =
-        ledger.enter(
-            "within %s of %s: %s"
-                .formatted(
-                    Durations.withDays(expected.withinNanos()),
-                    Durations.withDays(expected.afterNanos()),
-                    expected.that().text()),
-            expected.line(),
-            expected.that());
-    lastAt(expected.afterNanos(), () -> await(number, expected));
-  }
+  private final class Watched {
+    private final Claim claim;
+    private final int number;
+    private Optional<ClaimWatch> watch = Optional.empty();
+    private boolean warned;
 
-  private void await(int number, Expectations.Eventually expected) {
-    long last = expected.afterNanos() + expected.withinNanos();
-    if (expected.that().holds(facts)) {
-      String took = Durations.withDays(queue.nowNanos() - expected.afterNanos());
-      ledger.decide(number, Outcome.HELD, queue.nowNanos(), "after " + took);
-    } else if (queue.nowNanos() >= last) {
-      decide(number, expected.that(), true);
-    } else {
-      lastAt(Math.min(last, queue.nowNanos() + POLL_NANOS), () -> await(number, expected));
+    Watched(Claim claim) {
+      this.claim = claim;
+      this.number = ledger.enter(claim.title(), claim.line(), claim.that());
     }
-  }
 
-  private void decide(int number, Condition that, boolean required) {
-    boolean held = that.holds(facts) == required;
-    ledger.decide(
-        number,
-        held ? Outcome.HELD : Outcome.BROKEN,
-        queue.nowNanos(),
-        held ? "" : that.explain(facts));
-  }
+    void start() {
+      watch = Optional.of(new ClaimWatch(cluster, claim, this::record));
+    }
 
-  /** Schedules an action after all other events that are queued for that time when it arrives. */
-  private void lastAt(long timeNanos, Runnable evaluate) {
-    queue.at(timeNanos, waitsForSteps ? () -> due.add(evaluate) : () -> queue.after(0, evaluate));
+    void record(CheckResult result) {
+      open--;
+      ledger.decide(number, result.outcome(), result.timeNanos().orElseThrow(), result.detail());
+    }
+
+    void end() {
+      boolean held = watch.orElseThrow().end().outcome() == CheckResult.Outcome.HELD;
+      warnIfTooEarly("the deadline");
+      if (held && Math.min(claim.toNanos(), plannedEndNanos) > endNanos) {
+        ledger.note(
+            Ledger.NOT_CHECKED, number, "it held so far, but the run was stopped before its end");
+      }
+    }
+
+    void warnIfTooEarly(String when) {
+      if (!warned && watch.filter(ClaimWatch::passedTooEarly).isPresent()) {
+        warned = true;
+        ledger.note(Ledger.WARNING, number, ClaimWatch.tooEarly(when));
+      }
+    }
   }
 }

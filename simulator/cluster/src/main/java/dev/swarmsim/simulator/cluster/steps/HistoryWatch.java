@@ -39,14 +39,11 @@ public final class HistoryWatch {
    * that key, clients are checked against what the orchestrator guarantees.
    */
   public static Optional<HistoryWatch> start(SimCluster cluster, Ledger ledger) {
-    ScenarioSpec scenario = cluster.setup().scenario();
-    if (scenario.workload().isEmpty() && scenario.expect().history().isEmpty()) {
-      return Optional.empty();
+    Optional<Expectations.History> expected = expected(cluster.setup().scenario());
+    if (expected.isPresent()) {
+      cluster.orchestrator().require(Capability.SIMULATED_CLIENTS, "a workload or history");
     }
-    cluster.orchestrator().require(Capability.SIMULATED_CLIENTS, "a workload or history");
-    return Optional.of(
-        new HistoryWatch(
-            cluster, ledger, scenario.expect().history().orElse(Expectations.History.STANDARD)));
+    return expected.map(history -> new HistoryWatch(cluster, ledger, history));
   }
 
   /**
@@ -55,18 +52,13 @@ public final class HistoryWatch {
    * @param whole whether the run completed; if not, the check remains undecided
    */
   public void check(boolean whole) {
-    int number =
-        ledger.enterNamed(
-            ExpectedVerdict.HISTORY,
-            "history linearizable: " + expected.linearizable(),
-            expected.line());
+    int number = ledger.enterNamed(ExpectedVerdict.HISTORY, title(expected), expected.line());
     if (!whole) {
       return;
     }
     List<ClientOperation> seen = clients.end();
     if (seen.isEmpty() && api.isEmpty()) {
-      infrastructure.addFinding(
-          Ledger.NOT_CHECKED + "history: no client ran an operation; it needs a workload");
+      ledger.note(Ledger.NOT_CHECKED, number, "no client ran an operation; it needs a workload");
     }
     Verdict verdict =
         switch (expected.linearizable()) {
@@ -87,5 +79,17 @@ public final class HistoryWatch {
               broken.report() + "\n" + summary);
       case Verdict.GaveUp gaveUp -> ledger.leaveOpen(number, gaveUp + "\n" + summary);
     }
+  }
+
+  /** Returns what a scenario requires of its clients' history. A workload implies a requirement. */
+  public static Optional<Expectations.History> expected(ScenarioSpec scenario) {
+    Optional<Expectations.History> written = scenario.expect().history();
+    return written.isPresent() || scenario.workload().isEmpty()
+        ? written
+        : Optional.of(Expectations.History.STANDARD);
+  }
+
+  public static String title(Expectations.History expected) {
+    return "history linearizable: " + expected.linearizable();
   }
 }

@@ -4,9 +4,11 @@ import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.CheckResult.Outcome;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
@@ -15,7 +17,11 @@ public final class Ledger {
   /** Start of a finding about an expectation that was not evaluated, or had nothing to examine. */
   public static final String NOT_CHECKED = "not checked: ";
 
+  /** Start of a finding about a pass that proves less than it seems to. */
+  public static final String WARNING = "weak evidence: ";
+
   private final List<CheckResult> results = new ArrayList<>();
+  private final Set<String> findings = new LinkedHashSet<>();
 
   private final Map<Integer, String> named = new TreeMap<>();
   private final Map<Integer, Condition> conditions = new TreeMap<>();
@@ -90,6 +96,32 @@ public final class Ledger {
     }
   }
 
+  /**
+   * Adds a finding about a check.
+   *
+   * @param kind {@link #NOT_CHECKED} or {@link #WARNING}
+   */
+  public void note(String kind, int number, String why) {
+    note(kind, results.get(number).name(), why);
+  }
+
+  public void note(String kind, String subject, String why) {
+    findings.add(kind + subject + ": " + why);
+  }
+
+  /** Returns the reason that a {@link #note} among the findings of a run gives. */
+  public static Optional<String> noted(String kind, String subject, List<String> findings) {
+    String start = kind + subject + ": ";
+    return findings.stream()
+        .filter(one -> one.startsWith(start))
+        .map(one -> one.substring(start.length()))
+        .findFirst();
+  }
+
+  public List<String> findings() {
+    return List.copyOf(findings);
+  }
+
   /** Records why a check remains undecided. */
   public void leaveOpen(int number, String why) {
     CheckResult open = results.get(number);
@@ -98,8 +130,9 @@ public final class Ledger {
         new CheckResult(open.name(), Outcome.UNDECIDED, open.timeNanos(), why, open.line()));
   }
 
+  /** Returns whether a check has no result yet. An undecided one with a time has its result. */
   public boolean open(int number) {
-    return results.get(number).outcome() == Outcome.UNDECIDED;
+    return results.get(number).timeNanos().isEmpty();
   }
 
   public int size() {

@@ -93,7 +93,7 @@ public final class StepRunner {
       Runnable first =
           step.when()
               .map(trigger -> watch(trigger, fault, verdict, begin))
-              .<Runnable>map(watch -> watch::poll)
+              .<Runnable>map(watch -> watch::start)
               .orElse(begin);
       if (takesTurns) {
         deferred.add(first);
@@ -128,7 +128,7 @@ public final class StepRunner {
   }
 
   private TriggerWatch watch(Trigger trigger, String fault, StepVerdict verdict, Runnable begin) {
-    var watch = new TriggerWatch(infrastructure.queue(), context.cluster().facts(), trigger, begin);
+    var watch = new TriggerWatch(context.cluster(), trigger, begin);
     waiting.add(
         () -> {
           if (!watch.hasFired()) {

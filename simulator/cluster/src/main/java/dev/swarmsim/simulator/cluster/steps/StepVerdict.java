@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
 import dev.swarmsim.simulator.text.Durations;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -17,7 +18,7 @@ import java.util.function.Consumer;
  * <p>{@code may-fail} excuses a missing target and a failed command, but not a wrong output. An
  * expectation that could not be evaluated becomes a finding.
  */
-final class StepVerdict {
+public final class StepVerdict {
   private final Infrastructure infrastructure;
   private final Ledger ledger;
   private final Step step;
@@ -34,12 +35,16 @@ final class StepVerdict {
     this.ledger = ledger;
     this.step = step;
     this.problems = problems;
-    String action = Passwords.hide(step.action().toString());
-    this.name =
-        step.when()
-            .map(trigger -> "when %s: %s".formatted(trigger.that().text(), action))
-            .orElseGet(() -> "at %s: %s".formatted(Durations.withDays(step.atNanos()), action));
+    this.name = title(step);
     this.number = ledger.enter(name, step.line());
+  }
+
+  /** Returns the name of a step's check. */
+  public static String title(Step step) {
+    String action = Passwords.hide(step.action().toString());
+    return step.when()
+        .map(trigger -> "when %s: %s".formatted(trigger.that().text(), action))
+        .orElseGet(() -> "at %s: %s".formatted(Durations.withDays(step.atNanos()), action));
   }
 
   boolean mayFail() {
@@ -58,7 +63,7 @@ final class StepVerdict {
       ledger.fail(number, infrastructure.nowNanos(), mismatch.get());
       problems.accept(mismatch.get());
     } else {
-      hold("");
+      hold(Passwords.hide(evidence()));
     }
   }
 
@@ -66,7 +71,7 @@ final class StepVerdict {
   void failed(String why) {
     if (mayFail()) {
       running--;
-      skip(why, expectsOutput());
+      skip(why, expectsOutput(step));
     } else {
       checked(Optional.of(why));
     }
@@ -84,19 +89,19 @@ final class StepVerdict {
 
   /** Records that the liveness phase kept the step from starting. */
   void frozen() {
-    skip("skipped: the liveness phase had started", expectsOutput() || !mayFail());
+    skip("skipped: the liveness phase had started", expectsOutput(step) || !mayFail());
   }
 
   /** Records that the step's condition never came true. */
   void untriggered() {
-    skip("its condition never came true", expectsOutput());
+    skip("its condition never came true", expectsOutput(step));
   }
 
   /** Ends a complete run. An open check that is not excused here fails as unfinished. */
   void close() {
     boolean open = ledger.open(number);
     if (open ? mayFail() : running > 0) {
-      skip("still unfinished when the run ended", expectsOutput());
+      skip("still unfinished when the run ended", expectsOutput(step));
     }
   }
 
@@ -113,7 +118,8 @@ final class StepVerdict {
     ledger.decide(number, CheckResult.Outcome.HELD, infrastructure.nowNanos(), detail);
   }
 
-  private boolean expectsOutput() {
+  /** Returns whether a step states what it must print, or how it must end. */
+  public static boolean expectsOutput(Step step) {
     return switch (step.action()) {
       case Action.Command command -> any(command.shows(), command.lacks()) || command.expectsExit();
       case Action.Explain explain -> !explain.shows().isEmpty();
@@ -123,6 +129,33 @@ final class StepVerdict {
       case Action.Skip skip -> false;
       case Fault fault -> false;
     };
+  }
+
+  private String evidence() {
+    return switch (step.action()) {
+      case Action.Command command ->
+          command.expectsExit()
+              ? command.refused().map(text -> "was refused").orElse("had its exit code")
+              : output(command.shows(), command.lacks());
+      case Action.Explain explain -> output(explain.shows(), List.of());
+      case Action.Request request ->
+          expectsOutput(step)
+              ? output(request.shows(), request.lacks())
+              : "every request was served";
+      case Action.Resolve resolve -> output(resolve.shows(), resolve.lacks());
+      default -> "";
+    };
+  }
+
+  private static String output(List<String> shows, List<String> lacks) {
+    var parts = new ArrayList<String>();
+    if (!shows.isEmpty()) {
+      parts.add("showed \"" + String.join("\", \"", shows) + "\"");
+    }
+    if (!lacks.isEmpty()) {
+      parts.add("lacked \"" + String.join("\", \"", lacks) + "\"");
+    }
+    return String.join(", and ", parts);
   }
 
   private static boolean any(List<String> shows, List<String> lacks) {

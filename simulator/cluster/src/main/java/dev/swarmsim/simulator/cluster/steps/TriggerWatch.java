@@ -1,35 +1,28 @@
 package dev.swarmsim.simulator.cluster.steps;
 
+import dev.swarmsim.simulator.cluster.SimCluster;
+import dev.swarmsim.simulator.cluster.evaluator.ConditionWatch;
 import dev.swarmsim.simulator.scenario.Trigger;
-import dev.swarmsim.simulator.scenario.expression.Facts;
+import dev.swarmsim.simulator.scenario.expression.Sample;
 import dev.swarmsim.simulator.time.EventQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 
-/**
- * Polls a step's {@code when:} condition every 10 ms of virtual time. Runs the step each time the
- * condition becomes true, up to the trigger's limit.
- */
+/** Runs a step each time that its {@code when} becomes true, up to the trigger's limit. */
 final class TriggerWatch {
-  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  /** The times that people write for steps are multiples of this. */
+  private static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  private final EventQueue queue;
-  private final BooleanSupplier condition;
+  private final SimCluster cluster;
   private final Trigger trigger;
   private final Runnable step;
-
-  /** Any other condition changes only with an event, so its polls do not limit a skip. */
-  private final boolean mayReadTime;
-
+  private long startNanos;
   private boolean held;
   private int fired;
 
-  TriggerWatch(EventQueue queue, Facts facts, Trigger trigger, Runnable step) {
-    this.queue = queue;
-    this.condition = facts.watch(trigger.that());
+  TriggerWatch(SimCluster cluster, Trigger trigger, Runnable step) {
+    this.cluster = cluster;
     this.trigger = trigger;
     this.step = step;
-    this.mayReadTime = trigger.that().text().contains("time");
   }
 
   /** Returns whether the step has run or is scheduled. */
@@ -37,19 +30,21 @@ final class TriggerWatch {
     return fired > 0;
   }
 
-  /** Evaluates the condition, and keeps polling until the trigger's limit is reached. */
-  void poll() {
-    boolean holds = condition.getAsBoolean();
-    if (holds && !held) {
+  void start() {
+    startNanos = cluster.infrastructure().nowNanos();
+    ConditionWatch.start(cluster, trigger.that(), this::saw);
+  }
+
+  private boolean saw(Sample sample) {
+    if (sample.is(true) && !held) {
       fired++;
-      queue.after(trigger.afterNanos(), step);
+      // A lock file gives the step a fixed time, at which it would precede the event that has
+      // triggered it. So it gets the next nanosecond, unless it follows a step or the clock.
+      EventQueue queue = cluster.infrastructure().queue();
+      boolean round = (queue.nowNanos() - startNanos) % ROUND_NANOS == 0;
+      queue.after(trigger.afterNanos() + (round ? 0 : 1), step);
     }
-    held = holds;
-    if (fired < trigger.times()) {
-      EventQueue.Scheduled next = queue.after(POLL_NANOS, this::poll);
-      if (!mayReadTime) {
-        next.routine();
-      }
-    }
+    held = sample.is(true);
+    return fired < trigger.times();
   }
 }

@@ -8,6 +8,7 @@ import dev.swarmsim.kubernetes.etcd.StoreCodec;
 import dev.swarmsim.kubernetes.etcd.StoreTransaction;
 import dev.swarmsim.simulator.kube.plane.StoreHistory;
 import dev.swarmsim.simulator.machine.check.RaftChecks;
+import dev.swarmsim.simulator.machine.check.RaftStep;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +35,7 @@ public final class EtcdGroup {
   private long decodedBytes;
   private MemberTable table;
   private long tableIndex;
+  private long highestTerm;
 
   EtcdGroup(StoreHistory history, long clusterId, MemberTable firstTable, RaftChecks checks) {
     this.history = history;
@@ -80,6 +82,16 @@ public final class EtcdGroup {
 
   RaftChecks checks() {
     return checks;
+  }
+
+  void stepped(RaftStep step) {
+    highestTerm = Math.max(highestTerm, step.raft().term());
+    checks.stepped(step);
+  }
+
+  /** Returns the highest term that a member has reached, even if that is off now. */
+  public long highestTerm() {
+    return highestTerm;
   }
 
   /** Lets each member begin with keys that are in its store, and not in its log. */

@@ -471,7 +471,7 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
   public void stepped(Input input, List<Effect> effects) {
     RaftTrace.stepped(infrastructure.trace(), infrastructure.nowNanos(), name, raft(), input);
     var step = new RaftStep(infrastructure.nowNanos(), name, raft(), input, effects);
-    group.checks().stepped(step);
+    group.stepped(step);
     world.events().publish(listener -> listener.stepped(group.history().number(), step));
     if (input instanceof Input.SnapshotTaken taken) {
       raft().evict(MAX_LOG_BYTES, taken.appliedIndex());

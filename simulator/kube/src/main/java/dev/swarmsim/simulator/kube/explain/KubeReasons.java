@@ -20,6 +20,7 @@ import dev.swarmsim.simulator.explain.Quantities;
 import dev.swarmsim.simulator.explain.Reasons;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.scenario.expression.WorkloadName;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -106,6 +107,11 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
           diagnosis.runs(pod) && (goal == Goal.RUNNING || (Pods.isReady(pod) && !pod.isDeleting()));
       if (!counts && (Pods.isActive(pod) || uncreated || active == 0)) {
         reasons.addAll(diagnosis.reasons(pod, workload));
+      } else if (counts
+          && goal != Goal.RUNNING
+          && !cluster.node(Pods.node(pod)).host().isReady(pod.uid())) {
+        // The kubelet has not reported that yet.
+        reasons.add(Kind.NOT_READY.of(workload).quoting("it fails a probe, or has stopped"));
       }
     }
     var causes = new ArrayList<UnitCause>();
@@ -119,6 +125,21 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
             });
     reasons.addAll(UnitCause.reasons(causes, workload, ""));
     return reasons;
+  }
+
+  @Override
+  public boolean awaitsProbes(String workload) {
+    for (Tree pod : new KubeSubjects(cluster).podsNamed(workload).toList()) {
+      boolean probed =
+          Pods.lastingContainers(pod)
+              .anyMatch(one -> one.has("readinessProbe") || one.has("livenessProbe"));
+      Optional<PodHost> host = cluster.network().machine(Pods.node(pod));
+      if (probed
+          && host.filter(own -> own.isReady(pod.uid()) && own.failsProbes(pod.uid())).isPresent()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private Explanation explanation(String subject, ExplanationText text) {

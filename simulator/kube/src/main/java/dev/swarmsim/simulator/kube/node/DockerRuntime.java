@@ -506,4 +506,9 @@ final class DockerRuntime implements PodRuntime {
     host.activity().act(infrastructure.nowNanos());
     host.files().apply(new FileChange(infrastructure.nowNanos(), kind, path, content), null);
   }
+
+  @Override
+  public void setReady(String uid, boolean ready) {
+    host.setReady(uid, ready);
+  }
 }

@@ -20,10 +20,12 @@ import dev.swarmsim.simulator.scenario.expression.WorkloadName;
 import dev.swarmsim.simulator.time.WorldPart;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -59,6 +61,9 @@ public final class PodHost {
       return host.containersOf(pod.uid()).filter(one -> one.container().state().alive()).toList();
     }
   }
+
+  /** The connected pods that the kubelet has found not to be ready; never iterated. */
+  private final Set<String> unready = new HashSet<>();
 
   private final SimMachine machine;
   private final ContainerRuntime containers;
@@ -275,8 +280,28 @@ public final class PodHost {
   }
 
   void disconnect(String uid) {
+    unready.remove(uid);
     Optional.ofNullable(sandboxes.remove(uid)).ifPresent(network::disconnected);
     reportChange();
+  }
+
+  void setReady(String uid, boolean ready) {
+    boolean changed = ready ? unready.remove(uid) : sandboxes.containsKey(uid) && unready.add(uid);
+    if (changed) {
+      reportChange();
+    }
+  }
+
+  /** Returns whether a pod runs here, and was ready when the kubelet last looked. */
+  public boolean isReady(String uid) {
+    return sandbox(uid).filter(Sandbox::runs).isPresent() && !unready.contains(uid);
+  }
+
+  /** Returns whether a fault makes the probes of a pod fail. */
+  public boolean failsProbes(String uid) {
+    return containersOf(uid)
+        .anyMatch(
+            one -> one.container().state().alive() && unhealthy().contains(one.container().id()));
   }
 
   /**

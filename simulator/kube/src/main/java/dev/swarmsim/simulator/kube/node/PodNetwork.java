@@ -263,7 +263,7 @@ public final class PodNetwork {
             .<Supplier<Route>>map(
                 backend -> () -> direct(host, VISITOR, backend.address(), backend.port(), real))
             .toList();
-    return ways.isEmpty() ? List.of(() -> toNode(host, port)) : ways;
+    return ways.isEmpty() ? List.of(() -> unlessHung(toNode(host, port))) : ways;
   }
 
   /** Returns the firewall that closes a port for visitors, or the node port that it stands for. */
@@ -313,7 +313,13 @@ public final class PodNetwork {
     if (!policiesAllow(client.isEmpty() ? from.address() : client, address, port)) {
       return new Route.Silent("a network policy drops the packets to port " + port);
     }
-    return pod == null ? toNode(to.get(), port) : toPod(pod, port);
+    return unlessHung(pod == null ? toNode(to.get(), port) : toPod(pod, port));
+  }
+
+  private static Route unlessHung(Route route) {
+    return route instanceof Route.Open open && open.container().hangs()
+        ? new Route.Silent("the container on " + open.node() + " hangs")
+        : route;
   }
 
   /** Each end is filtered on its own node. A pod is always open to itself and to that node. */

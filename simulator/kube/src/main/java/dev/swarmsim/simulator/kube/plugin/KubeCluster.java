@@ -13,6 +13,7 @@ import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.StoredState;
 import dev.swarmsim.simulator.cluster.diagram.DiagramCanvas;
 import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
+import dev.swarmsim.simulator.cluster.evaluator.ConditionSubjects;
 import dev.swarmsim.simulator.cluster.metrics.Exposition;
 import dev.swarmsim.simulator.cluster.metrics.MemberMetrics;
 import dev.swarmsim.simulator.cluster.reason.Diagnosis;
@@ -228,6 +229,12 @@ public final class KubeCluster implements SimCluster {
               && (change.kind() == ApiKind.POD || change.after().has("spec.template"))) {
             existed.add(change.after().name());
             existed.add(change.after().namespace() + "/" + change.after().name());
+          }
+          if (change.kind() == ApiKind.SERVICE) {
+            change
+                .after()
+                .trees("spec.ports")
+                .forEach(port -> existed.add(ConditionSubjects.portName(port.number("nodePort"))));
           }
         });
     return existed::contains;

@@ -1,15 +1,16 @@
 package dev.swarmsim.simulator.lesson.play;
 
+import dev.swarmsim.simulator.cluster.evaluator.ClaimWatch;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.steps.StepSequence;
 import dev.swarmsim.simulator.lesson.LessonAction;
 import dev.swarmsim.simulator.lesson.experiment.Experiment;
 import dev.swarmsim.simulator.lesson.experiment.ExperimentResult;
+import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Condition;
-import dev.swarmsim.simulator.scenario.expression.Facts;
 import dev.swarmsim.simulator.text.Durations;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,12 +19,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** Runs a lesson's actions as events of the world, and collects their evidence and problems. */
 final class LessonActionRunner {
-  /** The interval at which conditions are tested. */
-  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  /** A lesson continues only at such ticks, on which the times in its stored sessions depend. */
+  private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final SimStage stage;
   private final ScenarioFiles files;
@@ -146,22 +146,26 @@ final class LessonActionRunner {
   }
 
   private void until(LessonAction.Until until, Side side, Runnable done) {
-    Supplier<Facts> facts = () -> stages.of(side.beside()).facts();
+
     Condition condition = until.condition();
     activity = "Waiting for the cluster";
     long startNanos = stage.nowNanos();
+    ClaimWatch watch = ClaimWatch.until(stages.of(side.beside()).cluster(), condition);
     when(
-        orTimeout(() -> condition.holds(facts.get())),
+        orTimeout(
+            () -> {
+              stages.catchUp();
+              return watch.isDecided();
+            }),
         () -> {
           waitedNanos = stage.nowNanos() - startNanos;
-          if (!condition.holds(facts.get())) {
+          CheckResult result = watch.end();
+          if (result.outcome() != CheckResult.Outcome.HELD) {
             problems.accept(
                 new LessonProblem(
                     until.line(),
                     "not true within %s: %s"
-                        .formatted(
-                            Durations.format(LessonAction.MAX_NANOS),
-                            condition.explain(facts.get()))));
+                        .formatted(Durations.format(LessonAction.MAX_NANOS), result.detail())));
           } else if (waitedNanos < until.minNanos() || waitedNanos > until.maxNanos()) {
             problems.accept(
                 new LessonProblem(
@@ -187,7 +191,7 @@ final class LessonActionRunner {
     if (test.getAsBoolean()) {
       callback.run();
     } else {
-      main.steps().after(POLL_NANOS, () -> when(test, callback));
+      main.steps().after(TICK_NANOS, () -> when(test, callback));
     }
   }
 

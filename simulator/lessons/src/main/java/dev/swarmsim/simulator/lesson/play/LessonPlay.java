@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.lesson.play;
 
 import dev.swarmsim.raft.quorum.QuorumRule;
+import dev.swarmsim.simulator.cluster.evaluator.ClaimWatch;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.lesson.LessonAction;
 import dev.swarmsim.simulator.lesson.LessonScript;
@@ -109,7 +110,7 @@ public final class LessonPlay {
     stage.watchedBy(stops);
     this.learner = new LearnerInput(stage, inputs);
     stage.afterEachEvent(stops::check);
-    stage.afterEachEvent(grader::check);
+
     actions.run(lesson.setup(), this::enterNextStep);
   }
 
@@ -311,17 +312,19 @@ public final class LessonPlay {
     stops.countCommands(goal().isEmpty());
     int awaited = stepNumber;
     BooleanSupplier open = () -> phase == Phase.TASK && stepNumber == awaited;
-    goal()
-        .ifPresent(
-            goal ->
-                actions.when(
-                    () -> !open.getAsBoolean() || goal.holds(stage.facts()),
-                    () -> {
-                      if (open.getAsBoolean()) {
-                        learner.taskEnded(true);
-                        showConsequences();
-                      }
-                    }));
+    if (goal().isEmpty()) {
+      return;
+    }
+    ClaimWatch reached = ClaimWatch.until(stage.cluster(), goal().get());
+    actions.when(
+        () -> !open.getAsBoolean() || reached.isDecided(),
+        () -> {
+          reached.end();
+          if (open.getAsBoolean()) {
+            learner.taskEnded(true);
+            showConsequences();
+          }
+        });
   }
 
   private Optional<Condition> goal() {

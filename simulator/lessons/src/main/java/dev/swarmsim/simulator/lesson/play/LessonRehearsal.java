@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.lesson.play;
 
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.WorkloadNames;
+import dev.swarmsim.simulator.cluster.evaluator.ConditionSubjects;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.ScriptStep;
@@ -91,7 +91,7 @@ public final class LessonRehearsal {
    */
   public List<LessonProblem> check() {
     var problems = new TreeMap<Integer, LessonProblem>();
-    var services = new WorkloadNames();
+    var services = new ConditionSubjects();
     var listener =
         new Listener() {
           @Override
@@ -116,7 +116,7 @@ public final class LessonRehearsal {
     }
     for (ScriptStep step : lesson.steps()) {
       step.conditions()
-          .flatMap(that -> services.missingIn(that).stream())
+          .flatMap(that -> services.describeMissing(that).stream())
           .forEach(
               missing ->
                   problems.putIfAbsent(step.line(), new LessonProblem(step.line(), missing)));

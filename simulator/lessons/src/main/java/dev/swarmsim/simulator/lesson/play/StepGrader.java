@@ -35,11 +35,6 @@ final class StepGrader {
     scorecard.watch(step.score());
   }
 
-  /** Tests the criteria that must always hold. Call it between events. */
-  void check() {
-    scorecard.check();
-  }
-
   /**
    * Ends a step.
    *

@@ -10,18 +10,16 @@ public sealed interface Expression {
   /** Returns the type of its value. */
   Type type();
 
-  /** Evaluates the expression. */
-  Value value(Facts facts);
+  /** Evaluates the expression; if that cannot be known, the result is the word "not known". */
+  default Value value(Facts facts) {
+    return new Evaluation(facts).of(this).orElse(Sample.NOT_KNOWN);
+  }
 
   /** Adds the facts that it uses, in source order. */
   void addFacts(Set<Fact> facts);
 
   /** A literal. */
   record Constant(Value constant, Type type, int offset) implements Expression {
-    @Override
-    public Value value(Facts facts) {
-      return constant;
-    }
 
     @Override
     public void addFacts(Set<Fact> facts) {}
@@ -35,11 +33,6 @@ public sealed interface Expression {
     }
 
     @Override
-    public Value value(Facts facts) {
-      return facts.value(fact);
-    }
-
-    @Override
     public void addFacts(Set<Fact> facts) {
       facts.add(fact);
     }
@@ -50,12 +43,6 @@ public sealed interface Expression {
     @Override
     public Type type() {
       return Type.NUMBER;
-    }
-
-    @Override
-    public Value value(Facts facts) {
-      long number = number(voters, facts);
-      return new Value.Count(facts.quorum((int) Math.max(0, Math.min(number, 1_000_000))));
     }
 
     @Override
@@ -77,11 +64,6 @@ public sealed interface Expression {
     }
 
     @Override
-    public Value value(Facts facts) {
-      return new Value.Truth(!node.value(facts).equals(new Value.Word("none")));
-    }
-
-    @Override
     public void addFacts(Set<Fact> facts) {
       node.addFacts(facts);
     }
@@ -92,11 +74,6 @@ public sealed interface Expression {
     @Override
     public Type type() {
       return Type.TRUTH;
-    }
-
-    @Override
-    public Value value(Facts facts) {
-      return new Value.Truth(!truth(operand, facts));
     }
 
     @Override
@@ -115,15 +92,6 @@ public sealed interface Expression {
     @Override
     public Type type() {
       return Type.TRUTH;
-    }
-
-    @Override
-    public Value value(Facts facts) {
-      return new Value.Truth(
-          switch (junction) {
-            case AND -> truth(left, facts) && truth(right, facts);
-            case OR -> truth(left, facts) || truth(right, facts);
-          });
     }
 
     @Override
@@ -146,21 +114,6 @@ public sealed interface Expression {
     }
 
     @Override
-    public Value value(Facts facts) {
-      Value a = left.value(facts);
-      Value b = right.value(facts);
-      return new Value.Truth(
-          switch (relation) {
-            case EQUAL -> a.equals(b);
-            case UNEQUAL -> !a.equals(b);
-            case LESS -> number(a) < number(b);
-            case AT_MOST -> number(a) <= number(b);
-            case MORE -> number(a) > number(b);
-            case AT_LEAST -> number(a) >= number(b);
-          });
-    }
-
-    @Override
     public void addFacts(Set<Fact> facts) {
       left.addFacts(facts);
       right.addFacts(facts);
@@ -177,13 +130,6 @@ public sealed interface Expression {
     @Override
     public Type type() {
       return left.type();
-    }
-
-    @Override
-    public Value value(Facts facts) {
-      long addend = number(right, facts);
-      long sum = number(left, facts) + (minus ? -addend : addend);
-      return type() == Type.DURATION ? new Value.Time(sum) : new Value.Count(sum);
     }
 
     @Override
@@ -222,22 +168,5 @@ public sealed interface Expression {
     public String toString() {
       return sign;
     }
-  }
-
-  private static boolean truth(Expression expression, Facts facts) {
-    return expression.value(facts) instanceof Value.Truth truth && truth.holds();
-  }
-
-  private static long number(Expression expression, Facts facts) {
-    return number(expression.value(facts));
-  }
-
-  private static long number(Value value) {
-    return switch (value) {
-      case Value.Count count -> count.count();
-      case Value.Time time -> time.nanos();
-      case Value.Truth truth -> throw new IllegalStateException(truth + " is not a number");
-      case Value.Word word -> throw new IllegalStateException(word + " is not a number");
-    };
   }
 }

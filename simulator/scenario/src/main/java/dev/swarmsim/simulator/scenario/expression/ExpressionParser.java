@@ -222,9 +222,14 @@ public final class ExpressionParser {
   /** Returns whether a token is a bare word: a node, state, role or typo. */
   private boolean isBareWord(ConditionToken token) {
     return token.kind() == ConditionToken.Kind.WORD
-        && !FactParser.names().contains(token.text())
+        && (!FactParser.names().contains(token.text()) || isStateOrNode(token.text()))
         && !List.of("quorum", "true", "false", "and", "or", "not", "exists").contains(token.text())
         && !tokens.second().is("(");
+  }
+
+  /** Without parentheses, "ready" is a state, and an imported node may be called "updated". */
+  private boolean isStateOrNode(String word) {
+    return word.equals("ready") || (word.equals("updated") && vocabulary.nodes().contains(word));
   }
 
   private static Relation relation(ConditionToken token) {

@@ -13,6 +13,8 @@ public sealed interface Fact {
   default Optional<String> serviceName() {
     return switch (this) {
       case Running running -> running.service();
+      case Ready ready -> Optional.of(ready.service());
+      case Updated updated -> Optional.of(updated.service());
       case Replicas replicas -> Optional.of(replicas.service());
       case Pending pending -> Optional.of(pending.service());
       case New waiting -> Optional.of(waiting.service());
@@ -26,6 +28,8 @@ public sealed interface Fact {
       case Plain plain -> plain.type;
       case Up up -> Type.TRUTH;
       case Running running -> Type.NUMBER;
+      case Ready ready -> Type.NUMBER;
+      case Updated updated -> Type.NUMBER;
       case Replicas replicas -> Type.NUMBER;
       case Pending pending -> Type.NUMBER;
       case New unserved -> Type.NUMBER;
@@ -35,12 +39,14 @@ public sealed interface Fact {
     };
   }
 
-  /** Returns the current value. */
+  /** Returns the current value, which means nothing unless it is {@linkplain Facts#known known}. */
   default Value read(Facts facts) {
     return switch (this) {
       case Plain plain -> plain.read(facts);
       case Up up -> new Value.Truth(facts.up(up.node));
       case Running running -> new Value.Count(facts.running(running.service, running.node));
+      case Ready ready -> new Value.Count(facts.ready(ready.service));
+      case Updated updated -> new Value.Count(facts.updated(updated.service));
       case Replicas replicas -> new Value.Count(facts.replicas(replicas.service));
       case Pending pending -> new Value.Count(facts.pending(pending.service));
       case New unserved -> new Value.Count(facts.unserved(unserved.service));
@@ -115,6 +121,22 @@ public sealed interface Fact {
     public String toString() {
       String where = node.map(name -> "on " + name).orElse("");
       return "running(" + (service.orElse("") + " " + where).strip() + ")";
+    }
+  }
+
+  /** Running replicas that pass their health check: {@code ready(web)}. */
+  record Ready(String service) implements Fact {
+    @Override
+    public String toString() {
+      return "ready(" + service + ")";
+    }
+  }
+
+  /** Ready replicas of the newest specification: {@code updated(web)}. */
+  record Updated(String service) implements Fact {
+    @Override
+    public String toString() {
+      return "updated(" + service + ")";
     }
   }
 

@@ -11,7 +11,8 @@ final class FactParser {
   /** Another name for {@code managers}. */
   static final String CONTROL_PLANES = "control-planes";
 
-  static final List<String> WORKLOAD_FUNCTIONS = List.of("running", "replicas", "pending", "new");
+  static final List<String> WORKLOAD_FUNCTIONS =
+      List.of("running", "ready", "updated", "replicas", "pending", "new");
 
   private static final List<String> PLAIN =
       List.of(
@@ -26,7 +27,17 @@ final class FactParser {
           "writable");
   private static final List<String> FUNCTIONS =
       List.of(
-          "up", "reachable", "running", "replicas", "pending", "new", "answers", "node", "role");
+          "up",
+          "reachable",
+          "running",
+          "ready",
+          "updated",
+          "replicas",
+          "pending",
+          "new",
+          "answers",
+          "node",
+          "role");
 
   private static final int LAST_PORT = 65_535;
 
@@ -118,6 +129,8 @@ final class FactParser {
           case "up" -> up();
           case "reachable" -> reachable();
           case "running" -> running();
+          case "ready" -> new Fact.Ready(service());
+          case "updated" -> new Fact.Updated(service());
           case "replicas" -> new Fact.Replicas(service());
           case "pending" -> new Fact.Pending(service());
           case "new" -> new Fact.New(service());

@@ -1,7 +1,9 @@
 package dev.swarmsim.simulator.scenario.expression;
 
+import java.util.EnumSet;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /** The state that conditions can read. It is a global view of all machines, which no node has. */
 public interface Facts {
@@ -53,6 +55,16 @@ public interface Facts {
    */
   int running(Optional<String> service, Optional<String> node);
 
+  /** Counts the running replicas that pass their health check or readiness probe, or have none. */
+  default int ready(String service) {
+    throw new UnsupportedOperationException("ready replicas");
+  }
+
+  /** Counts the {@link #ready} replicas that have the newest committed specification. */
+  default int updated(String service) {
+    throw new UnsupportedOperationException("updated replicas");
+  }
+
   /**
    * Returns how many tasks a service should have, in the newest committed state; 0 if there is no
    * such service.
@@ -81,14 +93,35 @@ public interface Facts {
   /** Returns a node's role in the newest committed store. */
   Role role(String node);
 
-  /** Returns the present value of a fact. It may be kept until something that it reads changes. */
-  default Value value(Fact fact) {
-    return fact.read(this);
+  /** Returns the states that {@link #node} can return on this orchestrator. */
+  default Set<NodeState> nodeStates() {
+    return EnumSet.allOf(NodeState.class);
   }
 
-  /** Returns a test for repeated use, which may do its work only after one of its facts changes. */
-  default BooleanSupplier watch(Condition condition) {
-    return () -> condition.holds(this);
+  /**
+   * Returns why a fact has no value now; empty if it has one. The methods above assume that it has.
+   */
+  default Optional<String> whyUnknown(Fact fact) {
+    return fact instanceof Fact.Ready || fact instanceof Fact.Updated
+        ? Optional.of("this orchestrator does not report it")
+        : Optional.empty();
+  }
+
+  /** Returns why a workload has no replicas, although it was not scaled to 0; else empty. */
+  default Optional<String> whyNoReplicas(String service) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the present value of a fact; empty if it cannot be known. Conditions read only this.
+   */
+  default Optional<Value> known(Fact fact) {
+    return whyUnknown(fact).isPresent() ? Optional.empty() : Optional.of(fact.read(this));
+  }
+
+  /** Returns a source of samples, which may do its work only after one of the facts changes. */
+  default Supplier<Sample> watch(Condition condition) {
+    return () -> condition.sample(this);
   }
 
   /** Node states, as in {@code docker node ls}. */

@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.scenario.expression.Vocabulary;
 import dev.swarmsim.simulator.scenario.yaml.input.Problems;
 import dev.swarmsim.simulator.scenario.yaml.input.Scalars;
 import dev.swarmsim.simulator.scenario.yaml.input.Section;
+import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.Suggestions;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,7 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 final class ExpectReader {
   private static final String EXPECTATION = "this expectation";
   private static final List<String> KEYS =
-      List.of("always", "never", "at", "eventually", "seen", "sometimes", "history");
+      List.of("always", "never", "at", "eventually", "settles", "seen", "sometimes", "history");
 
   private final Problems problems;
   private final Scalars scalars;
@@ -68,7 +69,20 @@ final class ExpectReader {
     var at = new ArrayList<Moment>();
     items(section.get(), "at").forEach(n -> moment(n).ifPresent(at::add));
     var eventually = new ArrayList<Eventually>();
-    items(section.get(), "eventually").forEach(n -> eventually(n).ifPresent(eventually::add));
+    for (Node item : items(section.get(), "eventually")) {
+      Section.of(item, "eventually", List.of("after", "within", "that"), problems)
+          .flatMap(this::eventually)
+          .ifPresent(eventually::add);
+    }
+    for (Node item : items(section.get(), "settles")) {
+      Optional<Section> keys =
+          Section.of(item, "settles", List.of("after", "within", "to", "that"), problems);
+      Optional<Eventually> wait = keys.flatMap(this::eventually);
+      if (wait.isPresent()) {
+        eventually.add(wait.get());
+        always.add(afterDeadline(wait.get(), keys.orElseThrow()));
+      }
+    }
     items(section.get(), "seen")
         .forEach(
             n ->
@@ -217,20 +231,28 @@ final class ExpectReader {
             });
   }
 
-  private Optional<Eventually> eventually(Node node) {
-    return Section.of(node, "eventually", List.of("after", "within", "that"), problems)
-        .flatMap(
-            section -> {
-              long after = section.get("after").flatMap(n -> moment(n, "after")).orElse(0L);
-              Optional<Long> within =
-                  section
-                      .need("within", EXPECTATION, problems)
-                      .flatMap(n -> scalars.positiveDuration(n, "within"));
-              Optional<Condition> that = that(section);
-              return within.isPresent() && that.isPresent()
-                  ? Optional.of(new Eventually(after, within.get(), that.get(), section.line()))
-                  : Optional.empty();
-            });
+  private Optional<Eventually> eventually(Section section) {
+    long after = section.get("after").flatMap(n -> moment(n, "after")).orElse(0L);
+    Optional<Long> within =
+        section
+            .need("within", EXPECTATION, problems)
+            .flatMap(n -> scalars.positiveDuration(n, "within"));
+    Optional<Condition> that = that(section);
+    return within.isPresent() && that.isPresent()
+        ? Optional.of(new Eventually(after, within.get(), that.get(), section.line()))
+        : Optional.empty();
+  }
+
+  private During afterDeadline(Eventually wait, Section section) {
+    long deadline = wait.afterNanos() + wait.withinNanos();
+    long to = section.get("to").flatMap(n -> moment(n, "to")).orElse(Long.MAX_VALUE);
+    if (to < deadline) {
+      problems.add(
+          section.get("to").orElseThrow(),
+          "to is a time since the start, and must not be before the deadline at "
+              + Durations.format(deadline));
+    }
+    return new During(deadline, to, wait.that(), wait.line());
   }
 
   /** Reads a time since the start, or the id of a step. */

@@ -255,7 +255,9 @@ public final class ScenarioCatalogue {
         new Entry("running(web)", "running containers of a service, known to a manager or not"),
         new Entry("running(web on w1)", "running containers of a service on a node"),
         new Entry("running(on w1)", "running containers on a node"),
-        new Entry("replicas(web)", "how many tasks a service should have"),
+        new Entry("ready(web)", "running replicas that pass their health check or readiness probe"),
+        new Entry("updated(web)", "ready replicas that have the newest specification"),
+        new Entry("replicas(web)", "how many tasks a service should have; 0 if it does not exist"),
         new Entry("pending(web)", "how many tasks of a service wait for a node"),
         new Entry(
             "new(web)",

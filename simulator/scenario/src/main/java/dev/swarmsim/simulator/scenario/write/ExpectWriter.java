@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.scenario.write;
 
+import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.SeenEffect;
@@ -28,9 +29,10 @@ final class ExpectWriter {
   String section(Expectations expect, List<SeenEffect> seen) {
     var text = new StringBuilder();
     text.append(always(expect));
-    list(text, "never", expect.never().stream().map(this::during).toList());
-    list(text, "at", expect.at().stream().map(this::moment).toList());
-    list(text, "eventually", expect.eventually().stream().map(this::eventually).toList());
+    list(text, "never", claims(expect, Claim.Form.NEVER));
+    list(text, "at", claims(expect, Claim.Form.AT));
+    list(text, "eventually", claims(expect, Claim.Form.EVENTUALLY));
+    list(text, "settles", claims(expect, Claim.Form.SETTLES));
     list(text, "seen", seen.stream().map(this::seen).toList());
     list(text, "sometimes", expect.sometimes().stream().map(ExpectWriter::sometimes).toList());
     expect
@@ -58,12 +60,12 @@ final class ExpectWriter {
             .toList();
     String brackets = "  always: [" + String.join(", ", names) + "]\n";
     if (!names.isEmpty()
-        && expect.always().isEmpty()
+        && claims(expect, Claim.Form.ALWAYS).isEmpty()
         && brackets.length() <= YamlScalars.MAX_WIDTH) {
       return brackets;
     }
     var items = new ArrayList<>(names);
-    expect.always().forEach(during -> items.add(during(during)));
+    items.addAll(claims(expect, Claim.Form.ALWAYS));
     var text = new StringBuilder();
     list(text, "always", items);
     return text.toString();
@@ -92,24 +94,30 @@ final class ExpectWriter {
         .orElseGet(() -> YamlScalars.inFlow(sometimes.mark().orElseThrow()));
   }
 
-  private String during(Expectations.During during) {
-    FlowMap map = that(new FlowMap(), during.that());
-    map.unless(during.fromNanos() == 0, "from", time(during.fromNanos()));
-    map.unless(during.toNanos() == Long.MAX_VALUE, "to", time(during.toNanos()));
-    return map.wrapped(ITEM_COLUMN);
+  private List<String> claims(Expectations expect, Claim.Form form) {
+    return expect.claims().stream()
+        .filter(claim -> claim.form() == form)
+        .map(claim -> keys(claim).wrapped(ITEM_COLUMN))
+        .toList();
   }
 
-  private String moment(Expectations.Moment moment) {
-    return that(new FlowMap().put("time", time(moment.timeNanos())), moment.that())
-        .wrapped(ITEM_COLUMN);
-  }
-
-  private String eventually(Expectations.Eventually eventually) {
-    FlowMap map =
-        new FlowMap()
-            .unless(eventually.afterNanos() == 0, "after", time(eventually.afterNanos()))
-            .duration("within", eventually.withinNanos());
-    return that(map, eventually.that()).wrapped(ITEM_COLUMN);
+  private FlowMap keys(Claim claim) {
+    boolean fromStart = claim.fromNanos() == 0;
+    boolean open = claim.toNanos() == Long.MAX_VALUE || claim.form() == Claim.Form.EVENTUALLY;
+    String from = time(claim.fromNanos());
+    String to = time(claim.toNanos());
+    return switch (claim.form()) {
+      case ALWAYS, NEVER ->
+          that(new FlowMap(), claim.that()).unless(fromStart, "from", from).unless(open, "to", to);
+      case AT -> that(new FlowMap().put("time", from), claim.that());
+      case EVENTUALLY, SETTLES ->
+          that(
+              new FlowMap()
+                  .unless(fromStart, "after", from)
+                  .duration("within", claim.deadlineNanos() - claim.fromNanos())
+                  .unless(open, "to", to),
+              claim.that());
+    };
   }
 
   private String seen(SeenEffect effect) {

@@ -39,6 +39,7 @@ final class FormatTables {
             ScenarioKeys.INVARIANT,
             ScenarioKeys.INSTANT,
             ScenarioKeys.DEADLINE,
+            ScenarioKeys.SETTLING,
             ScenarioKeys.EFFECT,
             ScenarioKeys.HISTORY,
             ScenarioKeys.FAILING)

@@ -384,14 +384,24 @@ final class ScenarioKeys {
           required("within", DURATION, "the time that is allowed"),
           required("that", CONDITION, "the condition that must become true"));
 
+  static final KeyTable SETTLING =
+      new KeyTable(
+          "Settling",
+          optional("after", TIME, "the time from which the deadline counts", "the start"),
+          required("within", DURATION, "the time that is allowed"),
+          optional(
+              "to",
+              TIME,
+              "the time until which it must stay true",
+              "the end of the run, which is a minute after the deadline or later unless `ends` is"
+                  + " set"),
+          required("that", CONDITION, "the condition that must be true from the deadline on"));
+
   static final KeyTable EFFECT =
       new KeyTable(
           "Real effect",
           required("time", TIME, "when the condition became true in the real cluster"),
-          required(
-              "that",
-              CONDITION,
-              "the condition that must turn from false to true; it is tested once a second"),
+          required("that", CONDITION, "the condition that must turn from false to true"),
           optional("within", DURATION, "how much earlier or later that may happen", "`30s`"));
 
   static final KeyTable HISTORY =
@@ -430,7 +440,11 @@ final class ScenarioKeys {
           optional(
               "eventually",
               DEADLINE.value().list().as("list of [deadlines](#deadline)"),
-              "conditions that must become true in time"),
+              "conditions that must be true at some instant before a deadline"),
+          optional(
+              "settles",
+              SETTLING.value().list().as("list of [settlings](#settling)"),
+              "conditions that must be true by a deadline, and stay true"),
           optional(
               "seen",
               EFFECT.value().list().as("list of [real effects](#real-effect)"),
@@ -491,7 +505,11 @@ final class ScenarioKeys {
               "when the served cluster booted from which the file was saved. The run then makes the"
                   + " same random choices, and each step waits for the other events of its time"),
           optional(
-              "ends", DURATION, "the length of the run", "10 s after the latest time in the file"),
+              "ends",
+              DURATION,
+              "the length of the run",
+              "10 s after the latest time in the file, or a minute after the deadline of a"
+                  + " `settles`"),
           required("cluster", CLUSTER.value(), "the machines"),
           optional("settings", SETTINGS.value(), "settings of Raft and of the swarm", "Docker's"),
           optional(

@@ -62,10 +62,7 @@ final class StepKeys {
           "the time of the step; with `when`, the time from which the condition is watched",
           "required; with `when`, the time of the previous step");
   private static final KeyRow WHEN =
-      optional(
-          "when",
-          either(CONDITION, TRIGGER.value()),
-          "a condition to wait for, evaluated every 10 ms");
+      optional("when", either(CONDITION, TRIGGER.value()), "a condition to wait for");
   private static final KeyRow ID =
       optional(
           "id",

@@ -10,8 +10,11 @@ import dev.swarmsim.simulator.cluster.reason.Diagnosis;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.cluster.reason.FactReason.Kind;
 import dev.swarmsim.simulator.cluster.reason.UnitCause;
+import dev.swarmsim.simulator.container.ContainerLifecycle;
+import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.Troubles;
+import dev.swarmsim.simulator.world.node.Machine;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -40,6 +43,24 @@ public record SwarmDiagnosis(SimWorld world, Supplier<Optional<StoreView>> liveS
         .orElse(List.of(Kind.NO_WORKLOAD.of(workload)));
   }
 
+  @Override
+  public boolean awaitsProbes(String workload) {
+    return containersOf(workload).stream().anyMatch(ContainerLifecycle::isTurningUnhealthy);
+  }
+
+  private List<ContainerLifecycle> containersOf(String service) {
+    var found = new ArrayList<ContainerLifecycle>();
+    for (Machine machine : world.machines().all()) {
+      for (Container container : machine.containers().tasks().all()) {
+        if (container.state().alive()
+            && container.task().getServiceAnnotations().getName().equals(service)) {
+          machine.containers().withId(container.id()).ifPresent(one -> found.add(one.lifecycle()));
+        }
+      }
+    }
+    return found;
+  }
+
   private List<FactReason> ofService(StoreView store, Service service, Goal goal) {
     var names = new TaskReasons(store);
     var newest = new TreeMap<String, Task>();
@@ -58,9 +79,17 @@ public record SwarmDiagnosis(SimWorld world, Supplier<Optional<StoreView>> liveS
         reasons.addAll(policies.reasons(task));
       }
     }
+    String name = ObjectKind.SERVICE.name(service);
+    // The managers learn of an unhealthy container only once it has been stopped.
+    if (goal != Goal.RUNNING
+        && containersOf(name).stream()
+            .anyMatch(
+                one -> one.container().orElseThrow().health() == Container.Health.UNHEALTHY)) {
+      reasons.add(Kind.NOT_READY.of(name).quoting("it fails its health check"));
+    }
     if (goal == Goal.UPDATED) {
       List<UnitCause> update = UpdateDiagnosis.ofUnfinished(service, now).stream().toList();
-      reasons.addAll(UnitCause.reasons(update, ObjectKind.SERVICE.name(service), ""));
+      reasons.addAll(UnitCause.reasons(update, name, ""));
     }
     return reasons;
   }

@@ -19,6 +19,7 @@ import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.machine.raft.RaftHost;
 import dev.swarmsim.simulator.time.WorldPart;
+import dev.swarmsim.simulator.world.node.CommittedState;
 import dev.swarmsim.simulator.world.node.Environment;
 import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.NodeMessage;
@@ -46,6 +47,8 @@ public final class Manager implements RaftHost.Application, MemberList {
   private boolean leaderKnown;
   private boolean wasMember;
   private boolean committedMember;
+  private int committedVoters;
+  private Optional<CommittedState> groupState = Optional.empty();
   private long leaderlessSinceNanos;
 
   public Manager(ManagerContext daemon, OpenedMember opened) {
@@ -65,6 +68,7 @@ public final class Manager implements RaftHost.Application, MemberList {
             cluster -> machine.updateSaved(saved -> saved.withLockOf(cluster)));
     this.peerTracker = new PeerTracker(machine.saved().map(SavedNode::removed).orElse(List.of()));
     this.wasMember = opened.raft().configuration().member(id).isPresent();
+    this.committedVoters = opened.raft().configuration().voters().size();
   }
 
   /** Returns the Raft ids of all members but this one. */
@@ -86,6 +90,7 @@ public final class Manager implements RaftHost.Application, MemberList {
    */
   private void membershipCommitted(Configuration committed) {
     committedMember |= committed.member(id).isPresent();
+    committedVoters = committed.voters().size();
     List<Long> removed = peerTracker.removed(committed);
     machine.updateSaved(saved -> saved.withRemoved(removed));
   }
@@ -288,8 +293,8 @@ public final class Manager implements RaftHost.Application, MemberList {
       }
       case Effect.Restore(var snapshot) -> {
         replica.restore(snapshot);
-        world.queue().changes().report(WorldPart.OBJECTS);
         membershipCommitted(snapshot.configuration());
+        reportApplied(raft().log().snapshotPosition().index());
       }
       case Effect.Accepted accepted -> leadership.ifPresent(held -> held.accepted(accepted));
       case Effect.Refused rejected -> leadership.ifPresent(held -> held.rejected(rejected));
@@ -310,6 +315,8 @@ public final class Manager implements RaftHost.Application, MemberList {
   }
 
   private void roleChanged(Effect.RoleChanged changed) {
+    groupState.ifPresent(state -> state.reached(raft().term()));
+    world.queue().changes().report(WorldPart.MACHINES);
     if (leaderKnown && changed.leader().isEmpty()) {
       leaderlessSinceNanos = daemon.nowNanos();
     }
@@ -322,6 +329,15 @@ public final class Manager implements RaftHost.Application, MemberList {
   }
 
   // ---- The store
+
+  private void reportApplied(long index) {
+    if (groupState.isEmpty()) {
+      groupState = Optional.of(world.groups().stateFor(machine.hostname(), group));
+    }
+    groupState.get().applied(index, store(), committedVoters);
+    groupState.get().reached(raft().term());
+    world.queue().changes().report(WorldPart.OBJECTS);
+  }
 
   private void publishCommit(Entry entry, List<StoreEvent<?>> events) {
     daemon.applied(store(), events);
@@ -345,7 +361,7 @@ public final class Manager implements RaftHost.Application, MemberList {
     switch (entry.payload()) {
       case Entry.Command(var data) -> {
         List<StoreEvent<?>> events = replica.apply(entry.index(), data);
-        world.queue().changes().report(WorldPart.OBJECTS);
+        reportApplied(entry.index());
         publishCommit(entry, events);
         if (leadership.isPresent()) {
           leadership.get().applied(entry, events);
@@ -353,12 +369,12 @@ public final class Manager implements RaftHost.Application, MemberList {
       }
       case Entry.Membership(var committed) -> {
         membershipCommitted(committed);
+        reportApplied(entry.index());
         leadership.ifPresent(held -> held.applied(entry, List.of()));
       }
       case Entry.Noop() -> {
         // A no-op only establishes the new leader's commit index.
-        // That may make this manager the most up-to-date one.
-        world.queue().changes().report(WorldPart.OBJECTS);
+        reportApplied(entry.index());
       }
     }
   }

@@ -2,12 +2,14 @@ package dev.swarmsim.simulator.world.node;
 
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.scheduler.store.Store;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -27,6 +29,10 @@ public final class RaftGroups {
   private final Set<String> restored = new TreeSet<>();
 
   private Store latestStore;
+  private final Map<String, CommittedState> states = new HashMap<>();
+
+  /** The group in which each machine has last applied an entry. */
+  private final Map<String, String> lastGroups = new TreeMap<>();
 
   public RaftGroups(RandomGenerator memberIds) {
     this.memberIds = memberIds;
@@ -113,5 +119,20 @@ public final class RaftGroups {
   /** Returns the store with the newest commit, even if its manager has stopped since. */
   public Optional<Store> latestStore() {
     return Optional.ofNullable(latestStore);
+  }
+
+  /** Notes that a machine has a manager of a group, and returns the state of that group. */
+  public CommittedState stateFor(String machine, String group) {
+    lastGroups.put(machine, group);
+    return states.computeIfAbsent(group, first -> new CommittedState());
+  }
+
+  /** Returns the state of the newest group of which some machine still has the data. */
+  public Optional<CommittedState> newestState(Predicate<String> isManager) {
+    return lastGroups.keySet().stream()
+        .filter(isManager)
+        .map(lastGroups::get)
+        .max(Comparator.comparingInt(this::age))
+        .map(states::get);
   }
 }

@@ -7,6 +7,7 @@ import dev.swarmsim.scheduler.model.NetworkAttachment;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.placement.HostModePort;
+import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.container.Route;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.host.StandaloneContainer;
@@ -228,11 +229,13 @@ public final class IngressRouter {
   }
 
   static Route to(Machine owner, Container container, int port) {
-    return container.state() == Container.State.PAUSED
-        ? new Route.Silent("%s on %s is paused".formatted(container.name(), owner.hostname()))
-        : new Route.Open(
-            owner.containers().withId(container.id()).orElseThrow().lifecycle(),
-            owner.hostname(),
-            port);
+    ContainerLifecycle lifecycle =
+        owner.containers().withId(container.id()).orElseThrow().lifecycle();
+    boolean paused = container.state() == Container.State.PAUSED;
+    return paused || lifecycle.hangs()
+        ? new Route.Silent(
+            "%s on %s %s"
+                .formatted(container.name(), owner.hostname(), paused ? "is paused" : "hangs"))
+        : new Route.Open(lifecycle, owner.hostname(), port);
   }
 }

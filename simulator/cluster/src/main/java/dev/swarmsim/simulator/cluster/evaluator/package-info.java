@@ -1,0 +1,10 @@
+/**
+ * The one evaluator of conditions over time, for runs, sweeps, lessons and the testkit.
+ *
+ * <p>{@code ConditionWatch} sees every instant at which a fact of a condition changes. {@code
+ * ClaimWatch} judges an expectation from these changes, and {@code FactRanges} keeps its evidence.
+ * {@code ConditionSubjects} finds conditions that had nothing to examine.
+ *
+ * <p>Internal: not a supported API.
+ */
+package dev.swarmsim.simulator.cluster.evaluator;

@@ -1,0 +1,72 @@
+package dev.swarmsim.simulator.scenario;
+
+import dev.swarmsim.simulator.scenario.expression.Condition;
+import dev.swarmsim.simulator.text.Durations;
+import java.util.function.LongUnaryOperator;
+
+/**
+ * An expectation about a condition, in the one shape that all forms have: the condition is awaited
+ * until a deadline, and required from then on.
+ *
+ * @param fromNanos when the wait begins; the deadline if the form has no wait
+ * @param toNanos the last time at which it is required; {@link Long#MAX_VALUE} for the end of the
+ *     run
+ * @param line its line in the file, from 1
+ */
+public record Claim(
+    Form form, long fromNanos, long deadlineNanos, long toNanos, Condition that, int line) {
+  /** How long a condition must stay true by default: longer than a silent node goes unnoticed. */
+  public static final long STAYS_NANOS = 60_000_000_000L;
+
+  /** The keys under {@code expect}. */
+  public enum Form {
+    ALWAYS,
+    NEVER,
+    AT,
+    /** Passes at the first instant at which it is true. */
+    EVENTUALLY,
+    /** Is true by the deadline, and stays true. */
+    SETTLES
+  }
+
+  public static Claim at(long timeNanos, Condition that, int line) {
+    return new Claim(Form.AT, timeNanos, timeNanos, timeNanos, that, line);
+  }
+
+  public static Claim always(long fromNanos, long toNanos, Condition that) {
+    return new Claim(Form.ALWAYS, fromNanos, fromNanos, toNanos, that, 0);
+  }
+
+  public static Claim eventually(long fromNanos, long deadlineNanos, Condition that, int line) {
+    return new Claim(Form.EVENTUALLY, fromNanos, deadlineNanos, deadlineNanos, that, line);
+  }
+
+  /** Returns the name of its check. */
+  public String title() {
+    String wait =
+        "within %s of %s"
+            .formatted(
+                Durations.withDays(deadlineNanos - fromNanos), Durations.withDays(fromNanos));
+    String head =
+        switch (form) {
+          case ALWAYS -> "always";
+          case NEVER -> "never";
+          case AT -> "at " + Durations.withDays(deadlineNanos);
+          case EVENTUALLY -> wait;
+          case SETTLES -> "settles " + wait;
+        };
+    return head + ": " + that.text();
+  }
+
+  /** Returns this claim at other times. An open end stays open. */
+  public Claim moved(LongUnaryOperator time) {
+    long from = time.applyAsLong(fromNanos);
+    long deadline = from + deadlineNanos - fromNanos;
+    long to = toNanos == Long.MAX_VALUE ? toNanos : Math.max(deadline, time.applyAsLong(toNanos));
+    return new Claim(form, from, deadline, to, that, line);
+  }
+
+  public Claim about(Condition other) {
+    return new Claim(form, fromNanos, deadlineNanos, toNanos, other, line);
+  }
+}

@@ -1,0 +1,36 @@
+package dev.swarmsim.simulator.world.node;
+
+import dev.swarmsim.scheduler.store.Store;
+
+/** What a Raft group has committed. It stays known while all its managers are off. */
+public final class CommittedState {
+  private long index = -1;
+  private Store store;
+  private int voters;
+  private long highestTerm;
+
+  /** Notes the state of a member, which counts unless another has applied more. */
+  public void applied(long appliedIndex, Store applied, int committedVoters) {
+    if (appliedIndex > index) {
+      index = appliedIndex;
+      store = applied;
+      voters = committedVoters;
+    }
+  }
+
+  public void reached(long term) {
+    highestTerm = Math.max(highestTerm, term);
+  }
+
+  public Store store() {
+    return store;
+  }
+
+  public int voters() {
+    return voters;
+  }
+
+  public long highestTerm() {
+    return highestTerm;
+  }
+}
