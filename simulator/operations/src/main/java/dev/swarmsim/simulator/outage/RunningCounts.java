@@ -13,7 +13,7 @@ import java.util.TreeSet;
  * a node, and that it had its former number again. Changes may be added in any order.
  */
 public final class RunningCounts {
-  /** A run is sampled once a second, and the time of a crash is uncertain by several. */
+  /** Times are rounded to seconds, and the time of a crash is uncertain by several. */
   private static final long MIN_LOSS_NANOS = 10 * RealEvent.SECOND;
 
   private record Change(long nanos, Runnable apply) {}

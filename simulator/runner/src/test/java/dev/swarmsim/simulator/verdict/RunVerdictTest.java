@@ -157,6 +157,8 @@ class RunVerdictTest {
           swarm      | docker: service rm web                     | ready(web) == replicas(web) | undecided
           swarm      | docker: service rm web                     | ready(web) <= replicas(web) | passed
           swarm      | docker: service rm web                     | replicas(web) == 0          | passed
+          swarm      | docker: service rm web                     | replicas(web) - ready(web) <= 1 | undecided
+          swarm      | docker: service rm web                     | ready(web) - replicas(web) <= 1 | passed
           swarm      | docker: service scale -d web=0             | ready(web) == replicas(web) | passed
           swarm      | docker: service create -d --name all --mode global --constraint node.role==x nginx | ready(all) >= replicas(all) | undecided
           kubernetes | kubectl: delete deployment web             | replicas(web) <= ready(web) | undecided

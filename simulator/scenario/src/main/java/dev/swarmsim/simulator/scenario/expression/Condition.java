@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.scenario.expression;
 
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -41,7 +42,9 @@ public record Condition(String text, Expression expression) {
 
   /** Returns the facts that it reads, in source order. */
   public Set<Fact> facts() {
-    return Evaluation.factsOf(expression);
+    var facts = new LinkedHashSet<Fact>();
+    expression.addFacts(facts);
+    return facts;
   }
 
   /**

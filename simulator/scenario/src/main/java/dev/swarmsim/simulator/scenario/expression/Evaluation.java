@@ -36,8 +36,10 @@ record Evaluation(Facts facts) {
    * does not say whether a workload that is gone is whole. It does say that there is no surplus.
    */
   Optional<String> whyVacuous(Expression.Comparison comparison) {
-    Set<Fact> left = factsOf(comparison.left());
-    Set<Fact> right = factsOf(comparison.right());
+    var left = new LinkedHashSet<Fact>();
+    var right = new LinkedHashSet<Fact>();
+    addTerms(comparison.left(), left, right);
+    addTerms(comparison.right(), right, left);
     return switch (comparison.relation()) {
       case EQUAL, UNEQUAL -> whyVacuous(left, right).or(() -> whyVacuous(right, left));
       case AT_LEAST, LESS -> whyVacuous(left, right);
@@ -60,10 +62,14 @@ record Evaluation(Facts facts) {
     return facts.known(fact).equals(Optional.of(new Value.Count(0)));
   }
 
-  static Set<Fact> factsOf(Expression expression) {
-    var read = new LinkedHashSet<Fact>();
-    expression.addFacts(read);
-    return read;
+  /** A term that is subtracted belongs to the other side of its comparison. */
+  private static void addTerms(Expression term, Set<Fact> own, Set<Fact> other) {
+    if (term instanceof Expression.Sum(var left, boolean minus, var right)) {
+      addTerms(left, own, other);
+      addTerms(right, minus ? other : own, minus ? own : other);
+    } else {
+      term.addFacts(own);
+    }
   }
 
   private Value quorum(Value voters) {
