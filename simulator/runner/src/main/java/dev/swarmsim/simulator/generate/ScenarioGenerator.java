@@ -1,11 +1,12 @@
 package dev.swarmsim.simulator.generate;
 
-import dev.swarmsim.simulator.scenario.Action;
+import static dev.swarmsim.simulator.generate.StepDraws.GRAIN_NANOS;
+import static dev.swarmsim.simulator.generate.StepDraws.grain;
+
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind.Trait;
-import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.SwarmPlan;
@@ -17,22 +18,20 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
  * Expands a scenario's {@code swarm:} section into concrete steps, as a function of the seed.
  *
- * <p>A seed first enables each kind of fault with probability 1/2, because a run with all kinds
- * rarely gets as deep as a run with a few (Groce et al., "Swarm Testing", 2012). It then draws
- * faults f1, f2, ... and commands o1, o2, .... Each has its own random stream, so they are
- * independent. A drawn step may fail: its target may match no node, or its command may be rejected.
+ * <p>A seed first {@linkplain StepDraws#enabled enables} some kinds of faults. It then draws faults
+ * f1, f2, ... and commands o1, o2, .... Each has its own random stream, so they are independent. A
+ * drawn step may fail: its target may match no node, or its command may be rejected.
  *
  * <p>A step is drawn by filling in a text template and parsing it with the normal step reader. A
  * campaign can therefore draw anything that a scenario can express.
  */
 public final class ScenarioGenerator {
-  private static final long GRAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
   private static final int TRIES = 20;
 
   private final ClusterLayout whole;
@@ -99,7 +98,7 @@ public final class ScenarioGenerator {
 
   private List<Step> faults(List<Step> commands) {
     var budget = new FaultBudget(plan.budget(), scenario.cluster(), commands);
-    List<SwarmPlan.Kind> kinds = enabled();
+    List<SwarmPlan.Kind> kinds = StepDraws.enabled(plan.from(), streams.stream("swarm", "kinds"));
     boolean onStreams = scenario.network().datagrams().isEmpty();
     long count = plan.pick().drawWhole(streams.stream("swarm", "pick"));
     var drawn = new ArrayList<Step>();
@@ -112,11 +111,7 @@ public final class ScenarioGenerator {
         kind = kinds.get(random.nextInt(kinds.size()));
         fault = fault(kind, id, drawTime(random), random);
       }
-      var series = new ArrayList<>(List.of(fault));
-      if (kind.again().isPresent()) {
-        series.addAll(restOfSeries(kind, kind.again().get(), fault, random));
-      }
-      for (Step one : series) {
+      for (Step one : series(kind, fault, random)) {
         // The seed's network may have no datagrams.
         boolean happens = !(onStreams && FaultCatalogue.has(one.action(), Trait.NEEDS_DATAGRAMS));
         if (happens && budget.allows(one)) {
@@ -128,27 +123,9 @@ public final class ScenarioGenerator {
     return drawn;
   }
 
-  /** Draws the rest of a series, each fault with its own values. */
-  private List<Step> restOfSeries(
-      SwarmPlan.Kind kind, SwarmPlan.Again again, Step first, RandomGenerator random) {
-    var drawn = new ArrayList<Step>();
-    long times = again.times().drawWhole(random);
-    long at = first.atNanos();
-    for (long i = 2; i <= times; i++) {
-      at += Math.max(GRAIN_NANOS, grain(again.every().drawWhole(random)));
-      if (at >= plan.toNanos()) {
-        break;
-      }
-      drawn.add(fault(kind, first.id().orElseThrow() + "-" + i, at, random));
-    }
-    return drawn;
-  }
-
-  private List<SwarmPlan.Kind> enabled() {
-    RandomGenerator random = streams.stream("swarm", "kinds");
-    List<SwarmPlan.Kind> enabled =
-        plan.from().stream().filter(kind -> random.nextBoolean()).toList();
-    return enabled.isEmpty() ? plan.from() : enabled;
+  private List<Step> series(SwarmPlan.Kind kind, Step first, RandomGenerator random) {
+    return StepDraws.series(
+        kind, first, plan.toNanos(), random, (id, at) -> fault(kind, id, at, random));
   }
 
   private Step fault(SwarmPlan.Kind kind, String id, long at, RandomGenerator random) {
@@ -186,19 +163,8 @@ public final class ScenarioGenerator {
         grain(random.nextLong(plan.fromNanos(), plan.toNanos())), plan.toNanos() - GRAIN_NANOS);
   }
 
-  private static long grain(long nanos) {
-    return nanos / GRAIN_NANOS * GRAIN_NANOS;
-  }
-
   private Step read(String text, String id, long atNanos) {
-    try {
-      Step step = StepCache.read(whole, text);
-      Action action = ActionTargets.mapped(step.action(), this::present);
-      return new Step(Optional.of(id), atNanos, action, step.forNanos(), 0, true);
-    } catch (ScenarioException invalid) {
-      throw new IllegalArgumentException(
-          "drawn from \"random\": " + text + ": " + invalid.problems().getFirst().message(),
-          invalid);
-    }
+    Step step = StepDraws.read(whole, text, id, atNanos);
+    return step.doing(ActionTargets.mapped(step.action(), this::present));
   }
 }
