@@ -5,6 +5,7 @@ import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.Input;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
@@ -12,8 +13,10 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Counts coverage marks: situations that a campaign should reach, listed in {@link
@@ -25,15 +28,32 @@ public final class Marks implements ClusterObserver {
   private final Map<String, Effect.Role> roles = new TreeMap<>();
   private final Map<String, Long> lastIndex = new HashMap<>();
   private boolean formed;
+  private Optional<String> latestCandidate = Optional.empty();
+  private Consumer<String> listener = mark -> {};
 
   /** Returns the count of each mark that has been reached. */
   public SortedMap<String, Long> counts() {
     return Collections.unmodifiableSortedMap(counts);
   }
 
+  /** Returns the node that has started the latest election. */
+  public Optional<String> latestCandidate() {
+    return latestCandidate;
+  }
+
   /** Starts counting manager starts and membership changes, once the initial cluster has formed. */
   void formed() {
     formed = true;
+  }
+
+  /**
+   * Reports each further mark of a cluster that has formed. This must have observed it from its
+   * start.
+   */
+  public void reportTo(SimCluster cluster, Consumer<String> receiver) {
+    formed();
+    listener = receiver;
+    cluster.countMarks(this::marked);
   }
 
   private void markedOnceFormed(String mark) {
@@ -44,6 +64,7 @@ public final class Marks implements ClusterObserver {
 
   void marked(String mark) {
     counts.merge(mark, 1L, Long::sum);
+    listener.accept(mark);
   }
 
   @Override
@@ -90,6 +111,8 @@ public final class Marks implements ClusterObserver {
     switch (role) {
       case LEADER -> marked("election");
       case CANDIDATE -> {
+        latestCandidate = Optional.of(node);
+        markedOnceFormed("candidate");
         if (before == Effect.Role.CANDIDATE) {
           marked("split-vote");
         }

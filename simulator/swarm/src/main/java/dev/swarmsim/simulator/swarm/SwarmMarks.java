@@ -69,7 +69,19 @@ record SwarmMarks(Consumer<String> marks) implements SwarmObserver {
       if (again) {
         marks.accept("task-rescheduled");
       }
+      if (commit
+          .store()
+          .get(ObjectKind.SERVICE, task.getServiceId())
+          .filter(SwarmMarks::isUpdating)
+          .isPresent()) {
+        marks.accept("task-updated");
+      }
     } else if (change.after().isPresent()) {
+      if (isDesired(change.before().get())
+          && !isDesired(task)
+          && isDown(commit.store().get(ObjectKind.NODE, task.getNodeId()))) {
+        marks.accept("eviction");
+      }
       TaskState now = task.getStatus().getState();
       if (now != change.before().get().getStatus().getState()) {
         if (now == TaskState.FAILED || now == TaskState.REJECTED) {
@@ -79,5 +91,13 @@ record SwarmMarks(Consumer<String> marks) implements SwarmObserver {
         }
       }
     }
+  }
+
+  private static boolean isDesired(Task task) {
+    return task.getDesiredState().getNumber() <= TaskState.RUNNING.getNumber();
+  }
+
+  private static boolean isUpdating(Service service) {
+    return service.getUpdateStatus().getState() == UpdateStatus.State.UPDATING;
   }
 }

@@ -216,7 +216,7 @@ public final class KubeCluster implements SimCluster {
 
   @Override
   public void countMarks(Consumer<String> marks) {
-    onCommit(change -> KubeMarks.of(change).ifPresent(marks));
+    onCommit(change -> new KubeMarks(change, marks).report());
   }
 
   @Override

@@ -4,47 +4,61 @@ import dev.swarmsim.kubernetes.object.Conditions;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.kube.plane.CommittedChange;
-import java.util.Optional;
-import java.util.function.Function;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Derives coverage marks from the changes of objects. */
-final class KubeMarks {
-  private KubeMarks() {}
+/** Derives coverage marks from the change of an object. */
+record KubeMarks(CommittedChange change, Consumer<String> marks) {
+  private static final String DISRUPTION = "DisruptionTarget";
 
-  static Optional<String> of(CommittedChange change) {
+  void report() {
+    if (change.kind() == ApiKind.REPLICA_SET && growsForAnUpdate()) {
+      marks.accept("task-updated");
+    }
     if (change.before().isEmpty() || change.after().isEmpty()) {
-      return Optional.empty();
+      return;
     }
-    Predicate<Predicate<Tree>> becomes =
-        test -> !test.test(change.before()) && test.test(change.after());
-    Predicate<Tree> silent =
-        node -> Conditions.find(node, "Ready").text("status").equals("Unknown");
-    Function<String, Predicate<Tree>> progress =
-        reason -> one -> Conditions.find(one, "Progressing").text("reason").equals(reason);
     if (change.kind() == ApiKind.NODE) {
-      return Optional.ofNullable(
-          becomes.test(silent)
-              ? "node-down"
-              : becomes.test(silent.negate()) ? "node-returns" : null);
+      Predicate<Tree> silent =
+          node -> Conditions.find(node, "Ready").text("status").equals("Unknown");
+      ifItBecomes(silent, "node-down");
+      ifItBecomes(silent.negate(), "node-returns");
     } else if (change.kind() == ApiKind.DEPLOYMENT) {
-      return Optional.ofNullable(
-          becomes.test(progress.apply("ProgressDeadlineExceeded"))
-              ? "update-paused"
-              : becomes.test(progress.apply("NewReplicaSetAvailable")) ? "update-completed" : null);
+      ifItBecomes(reason("Progressing", "ProgressDeadlineExceeded"), "update-paused");
+      ifItBecomes(reason("Progressing", "NewReplicaSetAvailable"), "update-completed");
+    } else if (change.kind() == ApiKind.POD) {
+      ifItBecomes(pod -> Conditions.holds(pod, DISRUPTION), "task-rescheduled");
+      ifItBecomes(reason(DISRUPTION, "DeletionByTaintManager"), "eviction");
+      if (restarts(change.after()) > restarts(change.before())) {
+        marks.accept("task-failed");
+      }
     }
-    return Optional.of("task-rescheduled")
-        .filter(
-            mark ->
-                change.kind() == ApiKind.POD
-                    && becomes.test(pod -> Conditions.holds(pod, "DisruptionTarget")))
-        .or(
-            () ->
-                Optional.of("task-failed")
-                    .filter(
-                        mark ->
-                            change.kind() == ApiKind.POD
-                                && restarts(change.after()) > restarts(change.before())));
+  }
+
+  /** A later revision also grows when its deployment is scaled, but then that size changes too. */
+  private boolean growsForAnUpdate() {
+    Tree before = change.before();
+    Tree after = change.after();
+    return after.number("spec.replicas") > before.number("spec.replicas")
+        && !List.of("", "1").contains(annotation(after, "revision"))
+        && (before.isEmpty()
+            || annotation(before, "desired-replicas")
+                .equals(annotation(after, "desired-replicas")));
+  }
+
+  private static String annotation(Tree set, String name) {
+    return set.annotations().value("deployment.kubernetes.io/" + name);
+  }
+
+  private void ifItBecomes(Predicate<Tree> test, String mark) {
+    if (!test.test(change.before()) && test.test(change.after())) {
+      marks.accept(mark);
+    }
+  }
+
+  private static Predicate<Tree> reason(String condition, String reason) {
+    return object -> Conditions.find(object, condition).text("reason").equals(reason);
   }
 
   private static long restarts(Tree pod) {

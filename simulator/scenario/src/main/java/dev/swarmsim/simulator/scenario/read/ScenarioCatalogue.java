@@ -108,6 +108,7 @@ public final class ScenarioCatalogue {
 
   private static final List<Entry> MARKS =
       List.of(
+          new Entry("candidate", "a manager starts an election"),
           new Entry("election", "a manager becomes leader"),
           new Entry("split-vote", "an election has no winner, so a candidate starts another"),
           new Entry("leader-steps-down", "a leader becomes a follower"),
@@ -118,9 +119,11 @@ public final class ScenarioCatalogue {
           new Entry("membership-changed", "the set of managers changes"),
           new Entry("node-down", "a node is marked down"),
           new Entry("node-returns", "a node that was marked down reports again"),
+          new Entry("eviction", "a task or pod is taken from a node that is lost"),
           new Entry("task-failed", "a task fails or is rejected"),
           new Entry("task-orphaned", "a task is orphaned with its node"),
           new Entry("task-rescheduled", "a slot gets another task"),
+          new Entry("task-updated", "an update replaces a task, or a pod of a deployment"),
           new Entry("update-paused", "an update stops because tasks fail"),
           new Entry("update-completed", "an update has reached all tasks"),
           new Entry("rollback", "an update is rolled back"));
