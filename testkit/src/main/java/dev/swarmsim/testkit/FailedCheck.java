@@ -1,10 +1,12 @@
 package dev.swarmsim.testkit;
 
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.NodeView;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Claim;
-import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.commandline.Passwords;
 import java.util.List;
 
 /** What failed in a test, and so must fail in its scenario. */
@@ -19,10 +21,9 @@ sealed interface FailedCheck {
    */
   record Unmet(Claim claim, String values) implements FailedCheck {
     /** A file cannot have a wait without a length. */
-    Expectations expectation() {
+    Claim expectation() {
       boolean instant = claim.toNanos() <= claim.fromNanos();
-      return Expectations.none()
-          .withClaims(List.of(instant ? Claim.at(claim.fromNanos(), claim.that(), 0) : claim));
+      return instant ? Claim.at(claim.fromNanos(), claim.that(), 0) : claim;
     }
 
     @Override
@@ -32,14 +33,36 @@ sealed interface FailedCheck {
   }
 
   /**
-   * The latest command or fault.
+   * A command or fault.
    *
+   * @param index its place in the {@link TestRecording}
    * @param error what it reported; empty for a command that got no response
    */
-  record LastStep(String error) implements FailedCheck {
+  record OfStep(int index, Action action, String error) implements FailedCheck {
+    String text() {
+      return Passwords.hide(action.toString()) + ": " + error;
+    }
+
     @Override
     public boolean matches(CheckResult broken, ScenarioSpec scenario) {
-      return broken.line() == scenario.steps().getLast().line() && broken.detail().contains(error);
+      return broken.detail().contains(error)
+          && scenario.steps().stream()
+              .anyMatch(
+                  step ->
+                      step.line() == broken.line()
+                          && step.action().toString().equals(action.toString()));
+    }
+  }
+
+  /**
+   * An assertion of the test itself, which a scenario cannot hold.
+   *
+   * @param nodes the state that the scenario must reach instead
+   */
+  record Own(List<NodeView> nodes) implements FailedCheck {
+    @Override
+    public boolean matches(CheckResult broken, ScenarioSpec scenario) {
+      return false;
     }
   }
 

@@ -33,13 +33,13 @@ final class FailureFiles {
     Predicate<StackWalker.StackFrame> entry = frame -> ENTRY_POINTS.contains(frame.getClassName());
     return StackWalker.getInstance()
         .walk(frames -> frames.dropWhile(entry.negate()).dropWhile(entry).findFirst())
-        .map(FailureFiles::name)
+        .map(frame -> name(frame.getClassName(), frame.getMethodName()))
         .orElse("test");
   }
 
-  private static String name(StackWalker.StackFrame frame) {
-    String type = frame.getClassName().replaceFirst(".*\\.", "");
-    String method = frame.getMethodName().replaceAll("^lambda\\$|\\$\\d+$", "");
+  static String name(String className, String methodName) {
+    String type = className.replaceFirst(".*\\.", "");
+    String method = methodName.replaceAll("^lambda\\$|\\$\\d+$", "");
     return (type + "." + method).replaceAll("[^\\w.]", "_");
   }
 

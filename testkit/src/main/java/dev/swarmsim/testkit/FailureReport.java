@@ -2,6 +2,7 @@ package dev.swarmsim.testkit;
 
 import dev.swarmsim.simulator.run.BrokenInvariantException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.text.Durations;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,13 +15,22 @@ import java.util.stream.Stream;
  * Saves the scenario of a failed test, and adds its explanation and its file to the test's error.
  */
 final class FailureReport {
-  private final String test = FailureFiles.callingTest();
+  private final String test;
   private final ScenarioSpec recorded;
   private final List<String> omissions;
   private final FailedCheck check;
   private final long failedNanos;
 
   FailureReport(TestRecording recording, FailedCheck check, long failedNanos) {
+    this(
+        PropertyTry.current().map(PropertyTry::test).orElseGet(FailureFiles::callingTest),
+        recording,
+        check,
+        failedNanos);
+  }
+
+  FailureReport(String test, TestRecording recording, FailedCheck check, long failedNanos) {
+    this.test = test;
     this.recorded =
         recording.scenario(check, failedNanos).but().about("A failure of " + test + ".").build();
     this.omissions = recording.omissions();
@@ -30,11 +40,11 @@ final class FailureReport {
 
   /** Returns the error to throw. In a property, the report waits until jqwik has shrunk it. */
   AssertionError attachTo(AssertionError error) {
-    return RunningProperty.defer(error, this) ? error : appendTo(error);
+    return PropertyTry.defer(error, this) ? error : appendTo(error);
   }
 
   BrokenInvariantException attachTo(BrokenInvariantException error) {
-    if (!RunningProperty.defer(error, this)) {
+    if (!PropertyTry.defer(error, this)) {
       suppressIn(error);
     }
     return error;
@@ -48,11 +58,15 @@ final class FailureReport {
     return reported;
   }
 
-  /** Adds this report to an error whose message cannot be changed. */
+  /**
+   * Adds this report to an error whose message cannot be changed, and prints it, as a summary omits
+   * it there.
+   */
   void suppressIn(Throwable error) {
     String text = text();
     if (!text.isEmpty()) {
       error.addSuppressed(new ScenarioHint(text));
+      System.err.println(test + " has failed" + text);
     }
   }
 
@@ -60,7 +74,9 @@ final class FailureReport {
     var lines = new ArrayList<String>();
     try {
       Replay replay = Replay.of(recorded, check, failedNanos);
-      lines.addAll(replay.explanation());
+      if (!isOwn()) {
+        lines.addAll(replay.explanation());
+      }
       Optional<Path> directory = FailureFiles.directory();
       if (directory.isPresent()) {
         lines.addAll(describe(replay, FailureFiles.write(directory.get(), test, replay.yaml())));
@@ -79,9 +95,25 @@ final class FailureReport {
         replay
             .difference()
             .map(difference -> "it does not fail in the same way: " + difference)
-            .orElse("it fails in the same way; open it with swarmsim run, report or step"));
+            .orElse(sameness() + "; open it with swarmsim run, report or step"));
     omissions.forEach(omission -> lines.add("it lacks " + omission));
     return lines;
+  }
+
+  private String sameness() {
+    return isOwn()
+        ? "it reaches the same state at %s, but passes, because it lacks the line of Java that failed"
+            .formatted(Durations.format(failedNanos))
+        : "it fails in the same way";
+  }
+
+  boolean isOwn() {
+    return check instanceof FailedCheck.Own;
+  }
+
+  /** Returns what must stay the same while the failure shrinks. */
+  Object kind() {
+    return check instanceof FailedCheck.Invariant ? check : check.getClass();
   }
 
   private static final class ScenarioHint extends Exception {

@@ -30,11 +30,11 @@ public record FaultSchedule(List<Fault> faults) {
 
   /** Returns the same faults, each with its start time. */
   public FaultTimeline toTimeline() {
-    var entries = new ArrayList<FaultTimeline.Entry>();
+    var entries = new ArrayList<TimelineEntry>();
     Duration end = Duration.ZERO;
     for (Fault fault : faults) {
       Duration start = end.plus(fault.pause());
-      entries.add(new FaultTimeline.Entry(start, fault.action(), fault.length()));
+      entries.add(TimelineEntry.of(start, fault.action(), fault.length()));
       end = start.plus(fault.length());
     }
     return new FaultTimeline(entries);

@@ -1,49 +1,38 @@
 package dev.swarmsim.testkit;
 
 import dev.swarmsim.simulator.scenario.Action;
-import dev.swarmsim.simulator.scenario.Fault;
-import dev.swarmsim.simulator.scenario.Step;
-import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
  * Faults that each have their own start time, and so may overlap. Immutable.
  *
- * <p>A property declares it as {@code @ForAll FaultTimeline}, and gets {@link
- * SwarmArbitraries#timelines()}. On failure it shrinks to fewer, earlier and shorter faults.
+ * <p>{@link Timelines} generates them for a property, also with commands. A plain {@code @ForAll
+ * FaultTimeline} gets the shorter faults of {@link SwarmArbitraries#timelines()}. On failure it
+ * shrinks to fewer, earlier and shorter faults.
  */
 public final class FaultTimeline {
-  private final List<Entry> entries;
+  /** Longer than a swarm takes to start an election after the last fault. */
+  private static final long LAST_MOMENT_NANOS = Duration.ofSeconds(30).toNanos();
 
-  record Entry(Duration start, Action fault, Duration length) {
-    Entry {
-      if (!(fault instanceof Fault)) {
-        throw new IllegalArgumentException("\"" + fault + "\" is not a fault");
-      }
-      if (start.isNegative() || length.isNegative() || (length.isZero() && fault.endsByItself())) {
-        throw new IllegalArgumentException(
-            "\"%s\" needs a start of 0 or more and a positive length, but got %s and %s"
-                .formatted(fault, start, length));
-      }
-    }
+  private final List<TimelineEntry> entries;
+  private final Optional<ClusterLayout> cluster;
 
-    Step step(String id, long originNanos) {
-      return new FaultSchedule.Fault(start, fault, length).step(id, originNanos + start.toNanos());
-    }
-
-    @Override
-    public String toString() {
-      return "at %s %s for %s"
-          .formatted(Durations.format(start.toNanos()), fault, Durations.format(length.toNanos()));
-    }
+  FaultTimeline(List<TimelineEntry> entries) {
+    this(entries, Optional.empty());
   }
 
-  FaultTimeline(List<Entry> entries) {
-    this.entries = entries.stream().sorted(Comparator.comparing(Entry::start)).toList();
+  FaultTimeline(List<TimelineEntry> entries, Optional<ClusterLayout> cluster) {
+    Comparator<TimelineEntry> waitingLast =
+        Comparator.comparing(entry -> entry.moment().isPresent());
+    this.entries =
+        entries.stream().sorted(waitingLast.thenComparingLong(TimelineEntry::startNanos)).toList();
+    this.cluster = cluster;
   }
 
   /**
@@ -53,25 +42,44 @@ public final class FaultTimeline {
    * @param length its duration in virtual time
    */
   public static FaultTimeline of(Duration start, Action fault, Duration length) {
-    return new FaultTimeline(List.of(new Entry(start, fault, length)));
+    return new FaultTimeline(List.of(TimelineEntry.of(start, fault, length)));
   }
 
   /** Returns a copy with one more fault; see {@link #of}. */
   public FaultTimeline and(Duration start, Action fault, Duration length) {
     var more = new ArrayList<>(entries);
-    more.add(new Entry(start, fault, length));
-    return new FaultTimeline(more);
+    more.add(TimelineEntry.of(start, fault, length));
+    return new FaultTimeline(more, cluster);
   }
 
-  /** Returns the time from its start until all faults have ended. */
+  /**
+   * Returns the time from its start until all faults have ended, however late their moments come.
+   */
   public Duration length() {
-    return entries.stream()
-        .map(entry -> entry.start().plus(entry.length()))
-        .max(Comparator.naturalOrder())
-        .orElse(Duration.ZERO);
+    return Duration.ofNanos(
+        entries.stream()
+            .mapToLong(
+                entry -> entry.endNanos() + (entry.moment().isPresent() ? lastMomentNanos() : 0))
+            .max()
+            .orElse(0));
   }
 
-  List<Entry> entries() {
+  /** Returns until when faults wait for their moments. */
+  long lastMomentNanos() {
+    return LAST_MOMENT_NANOS
+        + entries.stream()
+            .filter(entry -> entry.moment().isEmpty())
+            .mapToLong(TimelineEntry::endNanos)
+            .max()
+            .orElse(0);
+  }
+
+  /** Returns the cluster that it was drawn for; empty if it suits any. */
+  Optional<ClusterLayout> cluster() {
+    return cluster;
+  }
+
+  List<TimelineEntry> entries() {
     return entries;
   }
 
@@ -89,6 +97,6 @@ public final class FaultTimeline {
   public String toString() {
     return entries.isEmpty()
         ? "no fault"
-        : entries.stream().map(Entry::toString).collect(Collectors.joining("; "));
+        : entries.stream().map(TimelineEntry::toString).collect(Collectors.joining("; "));
   }
 }

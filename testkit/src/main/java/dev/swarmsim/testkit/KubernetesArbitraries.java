@@ -132,7 +132,7 @@ public final class KubernetesArbitraries {
                 .<Action>map(port -> new SiteFault.Firewall(target, port, Optional.empty())));
   }
 
-  private static boolean isControlPlane(Target target) {
+  static boolean isControlPlane(Target target) {
     return switch (target) {
       case Target.Node(var name) ->
           OrchestratorProfile.KUBERNETES

@@ -1,5 +1,6 @@
 package dev.swarmsim.testkit;
 
+import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
@@ -32,6 +33,18 @@ public final class KubernetesBuilder {
     return this;
   }
 
+  /** Adds machines outside the cluster, named n1, n2, ..., which kubeadm can join to it. */
+  public KubernetesBuilder spare(int count) {
+    machines.spare(count);
+    return this;
+  }
+
+  /** Like {@link SwarmBuilder#quorumRule}, for etcd. */
+  public KubernetesBuilder quorumRule(QuorumRule rule) {
+    machines.quorumRule(rule);
+    return this;
+  }
+
   /** Changes any part of the scenario, such as its machines, network, disks or containers. */
   public KubernetesBuilder with(UnaryOperator<ScenarioBuilder> change) {
     machines.with(change);
@@ -46,7 +59,8 @@ public final class KubernetesBuilder {
 
   /** Boots the machines and forms the cluster. */
   public SimulatedKubernetes start() {
-    return new SimulatedKubernetes(scenario(), machines.options());
+    return new SimulatedKubernetes(
+        machines.stepped(OrchestratorProfile.KUBERNETES), machines.options());
   }
 
   /** Forms the cluster, and serves it to real clients until it is closed. */

@@ -56,7 +56,12 @@ record Replay(String yaml, Optional<ScenarioSpec> scenario, Optional<String> dif
     String yaml = ScenarioWriter.write(recorded);
     try {
       ScenarioSpec read = Orchestrators.parser().read("scenario", yaml);
-      return new Replay(yaml, Optional.of(read), compare(read, check, failedNanos));
+      return new Replay(
+          yaml,
+          Optional.of(read),
+          check instanceof FailedCheck.Own own
+              ? compareState(read, own, failedNanos)
+              : compare(read, check, failedNanos));
     } catch (ScenarioException invalid) {
       return new Replay(
           yaml, Optional.empty(), Optional.of("it is invalid: " + invalid.getMessage()));
@@ -78,7 +83,7 @@ record Replay(String yaml, Optional<ScenarioSpec> scenario, Optional<String> dif
     long brokenNanos = broken.timeNanos().orElseThrow();
     // A run has no timeout for commands, so a step may fail at another time.
     boolean onTime =
-        check instanceof FailedCheck.LastStep
+        check instanceof FailedCheck.OfStep
             || Math.abs(brokenNanos - failedNanos) <= scenario.steps().size();
     if (onTime && check.matches(broken, scenario)) {
       return Optional.empty();
@@ -86,5 +91,18 @@ record Replay(String yaml, Optional<ScenarioSpec> scenario, Optional<String> dif
     return Optional.of(
         "at %s it fails \"%s\" with: %s"
             .formatted(Durations.format(brokenNanos), broken.name(), broken.detail()));
+  }
+
+  private static Optional<String> compareState(
+      ScenarioSpec scenario, FailedCheck.Own own, long failedNanos) {
+    ScenarioRun run =
+        ScenarioRun.open(
+            scenario, RunSettings.DEFAULT.until(failedNanos + scenario.steps().size()));
+    while (run.step()) {
+      // Only the final state matters.
+    }
+    return run.stage().nodes().equals(own.nodes())
+        ? Optional.empty()
+        : Optional.of("its nodes end in another state");
   }
 }

@@ -1,88 +1,153 @@
 package dev.swarmsim.testkit;
 
+import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
+import net.jqwik.api.Assume;
+import net.jqwik.api.lifecycle.PropertyExecutionResult;
+import net.jqwik.api.lifecycle.TryExecutionResult;
+import net.jqwik.api.lifecycle.TryExecutor;
+import org.opentest4j.TestAbortedException;
 
 /**
- * Collects the warnings and failures of all tries of a property. Thread-safe, because jqwik shrinks
- * on another thread. It uses no class of jqwik, which is an optional dependency.
+ * Runs the tries of a property, and keeps their shrinking short.
+ *
+ * <p>jqwik 1.9.3 explores the variants of each candidate that is discarded or fails differently,
+ * and does not stop its thread at its time limit. With runs as costly as ours, that does not end.
+ * So these candidates count as passed, which rejects them.
  */
 final class RunningProperty {
-  private static final ThreadLocal<RunningProperty> CURRENT = new ThreadLocal<>();
-
-  private final String name;
-  private final Runnable discard;
-  private final Map<String, Integer> triesByWarning = new ConcurrentSkipListMap<>();
-  private volatile boolean discarded;
+  private final Method method;
+  private final String test;
+  private final PropertyCoverage coverage;
 
   /** Weak, because shrinking drops most failures. */
   private final Map<Throwable, FailureReport> reports =
       Collections.synchronizedMap(new WeakHashMap<>());
 
+  // jqwik shrinks on another thread.
+  private volatile Optional<Failure> smallest = Optional.empty();
+  private volatile boolean shrinking;
+  private volatile boolean ended;
+
   /**
-   * @param discard throws the exception that discards a try
+   * A failed try with a cluster.
+   *
+   * @param signature equal for the same failure
+   * @param seeds those of its clusters
    */
-  RunningProperty(String name, Runnable discard) {
-    this.name = name;
-    this.discard = discard;
+  private record Failure(
+      List<Object> parameters, List<Object> signature, List<Long> seeds, FailureReport report) {
+    /** A smaller seed is no simpler, and jqwik would try hundreds before it turns to the faults. */
+    boolean hasOtherSeedThan(List<Object> candidate) {
+      for (int i = 0; i < parameters.size(); i++) {
+        if (parameters.get(i) instanceof Long value
+            && seeds.contains(value)
+            && !value.equals(candidate.get(i))) {
+          return true;
+        }
+      }
+      return false;
+    }
   }
 
-  /** Runs a try, during which this is the current property of its thread. */
-  <T> T during(Supplier<T> oneTry) {
-    CURRENT.set(this);
+  RunningProperty(Method method, String label) {
+    this.method = method;
+    this.test = FailureFiles.name(method.getDeclaringClass().getName(), method.getName());
+    this.coverage = new PropertyCoverage(label);
+  }
+
+  TryExecutionResult run(TryExecutor executor, List<Object> parameters) {
+    Optional<Failure> before = smallest;
+    if (ended || (before.isPresent() && before.get().hasOtherSeedThan(parameters))) {
+      return TryExecutionResult.satisfied();
+    }
+    var current = new PropertyTry(test, () -> Assume.that(false));
+    TryExecutionResult result = current.during(() -> execute(current, executor, parameters));
+    if (result.isSatisfied() && current.ignoresItsTimeline(parameters)) {
+      current.warn("its timeline was not played; pass it to inject or alwaysUnder");
+    }
+    if (!shrinking) {
+      coverage.add(current, result.isInvalid());
+    }
+    shrinking |= result.isFalsified();
+    if (!result.isFalsified() || current.clusters().isEmpty()) {
+      return before.isPresent() ? TryExecutionResult.satisfied() : result;
+    }
+
+    FailureReport report = current.report(result.throwable());
+    List<Object> signature =
+        List.of(
+            report.kind(),
+            result.throwable().map(Object::getClass),
+            result.throwable().flatMap(this::line));
+    if (before.isPresent() && !before.get().signature().equals(signature)) {
+      return TryExecutionResult.satisfied();
+    }
+    List<Long> seeds = current.clusters().stream().map(SteppedCluster::seed).toList();
+    smallest = Optional.of(new Failure(new ArrayList<>(parameters), signature, seeds, report));
+    result.throwable().ifPresent(error -> reports.put(error, report));
+    return result;
+  }
+
+  /** jqwik turns an exception into a result only outside its hooks. */
+  private static TryExecutionResult execute(
+      PropertyTry current, TryExecutor executor, List<Object> parameters) {
     try {
-      return oneTry.get();
-    } finally {
-      CURRENT.remove();
+      TryExecutionResult result = executor.execute(parameters);
+      if (result.isSatisfied()) {
+        current.clusters().forEach(SteppedCluster::endTry);
+      }
+      return result;
+    } catch (TestAbortedException discarded) {
+      return TryExecutionResult.invalid(discarded);
+    } catch (AssertionError | Exception failed) {
+      return TryExecutionResult.falsified(failed);
     }
   }
 
-  static Optional<RunningProperty> current() {
-    return Optional.ofNullable(CURRENT.get());
+  /** Returns the property's line in a stack trace, by which jqwik tells failures apart. */
+  private Optional<StackTraceElement> line(Throwable error) {
+    return Stream.of(error.getStackTrace())
+        .filter(
+            frame ->
+                frame.getClassName().equals(method.getDeclaringClass().getName())
+                    && frame.getMethodName().equals(method.getName()))
+        .findFirst();
   }
 
-  /** Keeps a report for {@link #reported}; returns false outside a property. */
-  static boolean defer(Throwable error, FailureReport report) {
-    current().ifPresent(property -> property.reports.put(error, report));
-    return current().isPresent();
-  }
-
-  void warn(String text) {
-    triesByWarning.merge(text, 1, Integer::sum);
-  }
-
-  /** Ends this try as neither passed nor failed. */
-  void discardTry(String reason) {
-    warn("discarded, because " + reason);
-    discarded = true;
-    discard.run();
-  }
-
-  boolean hasDiscarded() {
-    return discarded;
-  }
-
-  /** Returns the property's final error with its report. */
-  Throwable reported(Throwable error) {
-    if (error instanceof AssertionError own && reports.containsKey(own)) {
-      return reports.get(own).appendTo(own);
+  /**
+   * Reports on all tries, and returns the result with its scenario, or failed for what it lacks.
+   */
+  PropertyExecutionResult end(PropertyExecutionResult result) {
+    ended = true;
+    coverage.publish();
+    if (!shrinking) {
+      boolean passed = result.status() == PropertyExecutionResult.Status.SUCCESSFUL;
+      return coverage.shortfall(passed).map(result::mapToFailed).orElse(result);
     }
-    FailureReport report = reports.getOrDefault(error, reports.get(error.getCause()));
-    if (report != null) {
-      report.suppressIn(error);
+    return result
+        .throwable()
+        .map(error -> result.mapTo(result.status(), reported(error)))
+        .orElse(result);
+  }
+
+  private Throwable reported(Throwable error) {
+    Optional<Failure> last = smallest;
+    if (last.isEmpty()) {
+      return error;
     }
+    // At the time limit, jqwik's result may be older than the last failure.
+    FailureReport report = reports.getOrDefault(error, last.get().report());
+    if (error.getClass() == AssertionError.class && error.getCause() == null && !report.isOwn()) {
+      return report.appendTo((AssertionError) error);
+    }
+    report.suppressIn(error);
     return error;
-  }
-
-  /** Prints each warning once. */
-  void printWarnings() {
-    triesByWarning.forEach(
-        (text, tries) ->
-            System.err.printf(
-                "warning: %s, %s %s: %s%n", name, tries, tries == 1 ? "try" : "tries", text));
   }
 }

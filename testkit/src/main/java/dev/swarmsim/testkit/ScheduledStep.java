@@ -1,43 +1,124 @@
 package dev.swarmsim.testkit;
 
 import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.cluster.stage.StageCommands;
 import dev.swarmsim.simulator.cluster.steps.Ledger;
+import dev.swarmsim.simulator.cluster.steps.StepContext;
 import dev.swarmsim.simulator.cluster.steps.StepRunner;
+import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.Injection;
+import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.testkit.CommandResult.Outcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
-/** A fault in a stage's event queue, and the evidence that it happened. */
-final class ScheduledFault {
+/** A fault or command in a stage's event queue, and the evidence of what it did. */
+final class ScheduledStep {
+  private final SimStage stage;
   private final Step step;
-  private Optional<String> skipReason = Optional.empty();
+  private final int number;
+  private final Situations situations;
+  private final Ledger ledger = new Ledger();
   private Optional<Injection> injection = Optional.empty();
+  private Optional<CommandResult> result = Optional.empty();
+  private boolean foundWritable;
 
-  ScheduledFault(SimStage stage, Step step) {
+  /**
+   * Schedules a step.
+   *
+   * @param number see {@link CommandResult#number}
+   * @param problems receives its failure, or an expectation that is not checked
+   */
+  ScheduledStep(
+      SimStage stage, Step step, int number, Situations situations, Consumer<String> problems) {
+    this.stage = stage;
     this.step = step;
-    var runner = new StepRunner(stage.commands().stepContext(), new Ledger());
-    runner.onInjection(this::injected);
-    runner.schedule(List.of(step), (failed, reason) -> skipReason = Optional.of(reason));
-  }
-
-  private void injected(Injection result) {
-    injection = Optional.of(result);
-    if (result.missed()) {
-      skipReason = Optional.of(result.misses().getFirst().reason());
-    }
+    this.number = number;
+    this.situations = situations;
+    var runner =
+        new StepRunner(
+            new StepContext(stage.cluster(), stage.explainer(), WatchedClient::new), ledger);
+    runner.onInjection(injected -> injection = Optional.of(injected));
+    runner.schedule(List.of(step), (failed, problem) -> problems.accept(problem));
   }
 
   Step step() {
     return step;
   }
 
-  /** Returns why it could not be injected, such as a target that matched no node. */
+  /** Returns whether its command has ended, or its fault has begun, or it found no target. */
+  boolean isDone() {
+    return !ledger.open(0);
+  }
+
+  /** Returns why a fault could not be injected, such as a target that matched no node. */
   Optional<String> skipReason() {
-    return skipReason;
+    if (injection.isPresent()) {
+      return injection.filter(Injection::missed).map(one -> one.misses().getFirst().reason());
+    }
+    return isDone() && result.isEmpty()
+        ? Optional.of(ledger.results().getFirst().detail())
+        : Optional.empty();
   }
 
   boolean hadEffect() {
-    return injection.isPresent() && !injection.get().effects().isEmpty();
+    return injection.filter(one -> !one.effects().isEmpty()).isPresent()
+        || result.filter(one -> one.outcome() == Outcome.ACKNOWLEDGED).isPresent();
+  }
+
+  /** Returns whether its command has failed although the cluster was writable when it began. */
+  boolean failedWhileWritable() {
+    return foundWritable && !hadEffect();
+  }
+
+  /** Returns what its command has come to so far. */
+  CommandResult result() {
+    if (result.isPresent()) {
+      return result.get();
+    }
+    return skipReason()
+        .map(reason -> resultOf(Outcome.REFUSED, new CommandClient.Result(1, "", reason)))
+        .orElseGet(
+            () ->
+                resultOf(
+                    Outcome.UNKNOWN,
+                    new CommandClient.Result(StageCommands.TIMED_OUT, "", "still running")));
+  }
+
+  private CommandResult resultOf(Outcome outcome, CommandClient.Result printed) {
+    return new CommandResult(number, ((Action.Command) step.action()).command(), outcome, printed);
+  }
+
+  private final class WatchedClient implements CommandClient {
+    private final CommandClient client;
+
+    WatchedClient(String program) {
+      client = stage.commands().client(program);
+    }
+
+    @Override
+    public String name() {
+      return client.name();
+    }
+
+    @Override
+    public CompletableFuture<Result> run(String machine, String line) {
+      boolean writable = stage.facts().writable();
+      CompletableFuture<Result> running = client.run(machine, line);
+      boolean immediate = running.isDone();
+      return running.thenApply(
+          printed -> {
+            Outcome outcome = CommandOutcomes.of(line, printed, immediate);
+            result = Optional.of(resultOf(outcome, printed));
+            foundWritable = writable;
+            if (step.mayFail()) {
+              situations.report(outcome.mark());
+            }
+            return printed;
+          });
+    }
   }
 }

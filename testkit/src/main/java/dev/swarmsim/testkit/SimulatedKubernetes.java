@@ -19,7 +19,7 @@ public final class SimulatedKubernetes {
   private final SimStage stage;
 
   SimulatedKubernetes(ScenarioSpec scenario, RunOptions options) {
-    this.driver = new SteppedCluster(scenario, options);
+    this.driver = SteppedCluster.start(scenario, options);
     this.stage = driver.stage();
   }
 
@@ -56,8 +56,8 @@ public final class SimulatedKubernetes {
         Stream.concat(stage.facts().leader().stream(), stage.names().stream())
             .filter(stage.cluster()::acceptsCommands)
             .findFirst()
-            .orElseThrow(() -> driver.unreachable("no API server is running", line));
-    return driver.output(node, line);
+            .orElseThrow(() -> driver.unreachable("no API server is running", "kubectl", line));
+    return driver.output("kubectl", node, line);
   }
 
   /**
@@ -66,7 +66,55 @@ public final class SimulatedKubernetes {
    * @return its exit code and output; exit code 124 after a timeout of two minutes of virtual time
    */
   public Stage.Printed kubectlOn(String node, String line) {
-    return driver.command(node, line);
+    return driver.command("kubectl", node, line);
+  }
+
+  /**
+   * Like {@link #kubectl}, for etcdctl. It runs where etcd has its leader or, without one, a
+   * running member.
+   */
+  public String etcdctl(String line) {
+    String node =
+        stage
+            .facts()
+            .leader()
+            .or(() -> stage.view().liveMembers().stream().findFirst())
+            .orElseThrow(() -> driver.unreachable("no member of etcd is running", "etcdctl", line));
+    return driver.output("etcdctl", node, line);
+  }
+
+  /** Like {@link #kubectlOn}, for etcdctl. The command may fail. */
+  public Stage.Printed etcdctlOn(String node, String line) {
+    return driver.command("etcdctl", node, line);
+  }
+
+  /**
+   * Runs a kubeadm command on a machine, and returns its output. It must succeed, as for {@link
+   * #kubectl}.
+   */
+  public String kubeadm(String node, String line) {
+    return driver.output("kubeadm", node, line);
+  }
+
+  /** Like {@link #kubectlOn}, for kubeadm. The command may fail. */
+  public Stage.Printed kubeadmOn(String node, String line) {
+    return driver.command("kubeadm", node, line);
+  }
+
+  /** Like {@link SimulatedSwarm#commands}. */
+  public List<CommandResult> commands() {
+    return driver.commands();
+  }
+
+  /** Like {@link SimulatedSwarm#acknowledged}. */
+  public List<CommandResult> acknowledged() {
+    return driver.acknowledged();
+  }
+
+  /** Like {@link SimulatedSwarm#requireCoverage}. */
+  public SimulatedKubernetes requireCoverage(String situation, int percent) {
+    driver.requireCoverage(situation, percent);
+    return this;
   }
 
   /** Like {@link SimulatedSwarm#inject(String)}. A fault may also name a {@code process}. */
@@ -77,13 +125,13 @@ public final class SimulatedKubernetes {
 
   /** Like {@link SimulatedSwarm#inject(FaultSchedule)}. */
   public SimulatedKubernetes inject(FaultSchedule schedule) {
-    driver.inject(schedule);
+    driver.player().inject(schedule);
     return this;
   }
 
   /** Like {@link SimulatedSwarm#inject(FaultTimeline)}. */
   public SimulatedKubernetes inject(FaultTimeline faults) {
-    driver.inject(faults);
+    driver.player().inject(faults);
     return this;
   }
 

@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.run.Stage;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -25,10 +26,13 @@ public final class SimulatedSwarm {
   private final WorldStage released;
 
   SimulatedSwarm(SwarmBuilder made) {
-    this.driver =
-        new SteppedCluster(made.scenario().runBy(OrchestratorProfile.SWARM), made.options());
+    this.driver = SteppedCluster.start(scenario(made), made.options());
     this.stage = driver.stage();
     this.released = (WorldStage) ClusterStage.of(stage);
+  }
+
+  static ScenarioSpec scenario(SwarmBuilder made) {
+    return made.stepped(OrchestratorProfile.SWARM);
   }
 
   /**
@@ -60,7 +64,7 @@ public final class SimulatedSwarm {
    * @return its standard output
    */
   public String docker(String line) {
-    return driver.output(commandNode(line), line);
+    return driver.output("docker", commandNode(line), line);
   }
 
   /**
@@ -69,7 +73,34 @@ public final class SimulatedSwarm {
    * @return its exit code and output; exit code 124 after a timeout of two minutes of virtual time
    */
   public Stage.Printed dockerOn(String node, String line) {
-    return driver.command(node, line);
+    return driver.command("docker", node, line);
+  }
+
+  /**
+   * Returns the results of the commands of timelines, and of injected ones that may fail, in the
+   * order of their starts. It waits up to two minutes of virtual time for those that still run, and
+   * then for injected ones that must succeed.
+   */
+  public List<CommandResult> commands() {
+    return driver.commands();
+  }
+
+  /** Returns those of {@link #commands} that ended with exit code 0. */
+  public List<CommandResult> acknowledged() {
+    return driver.acknowledged();
+  }
+
+  /**
+   * Fails the running jqwik property unless enough of its tries reach a situation.
+   *
+   * @param situation a mark such as {@code eviction} or {@code quorum-lost}, or a condition, which
+   *     must turn true after this call
+   * @param percent 0 to 100; with 0, the situation is only reported
+   * @throws IllegalStateException outside a property
+   */
+  public SimulatedSwarm requireCoverage(String situation, int percent) {
+    driver.requireCoverage(situation, percent);
+    return this;
   }
 
   private String commandNode(String line) {
@@ -78,7 +109,7 @@ public final class SimulatedSwarm {
         .leader()
         .filter(leader -> stage.engine(leader).isPresent())
         .or(() -> managers().filter(stage::runs).findFirst())
-        .orElseThrow(() -> driver.unreachable("no manager is running", line));
+        .orElseThrow(() -> driver.unreachable("no manager is running", "docker", line));
   }
 
   private java.util.stream.Stream<String> managers() {
@@ -88,6 +119,10 @@ public final class SimulatedSwarm {
   /**
    * Injects a fault, or runs any other scenario step, written without {@code at:}, as in {@code
    * {crash: leader, for: 20s}}. Returns immediately, while the fault remains active.
+   *
+   * <p>A command must succeed unless it has {@code may-fail: true}. This method waits for a step
+   * that tests its output. Another command that must succeed gets 50 ms, and then continues beside
+   * the test, which it fails as soon as it fails itself.
    *
    * @throws IllegalArgumentException if the step is invalid
    */
@@ -102,16 +137,16 @@ public final class SimulatedSwarm {
    * test a condition meanwhile, use {@link #alwaysUnder(FaultSchedule, String)}.
    */
   public SimulatedSwarm inject(FaultSchedule schedule) {
-    driver.inject(schedule);
+    driver.player().inject(schedule);
     return this;
   }
 
   /**
-   * Injects faults that may overlap, and advances time until all have ended. The faults must
-   * happen, as for {@link #alwaysUnder(FaultTimeline, String)}.
+   * Plays the faults and commands of a timeline, and advances time until all have ended. The faults
+   * must happen, as for {@link #alwaysUnder(FaultTimeline, String)}.
    */
   public SimulatedSwarm inject(FaultTimeline faults) {
-    driver.inject(faults);
+    driver.player().inject(faults);
     return this;
   }
 

@@ -4,6 +4,7 @@ import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.evaluator.ClaimWatch;
 import dev.swarmsim.simulator.cluster.evaluator.ConditionSubjects;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
@@ -11,7 +12,9 @@ import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.Stage;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
+import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.ExpressionException;
 import dev.swarmsim.simulator.scenario.expression.ExpressionParser;
@@ -68,7 +71,7 @@ final class StageDriver {
   /** Prints a warning once for this cluster, or once for all tries of a property. */
   void warn(String text) {
     if (warnings.add(text)) {
-      RunningProperty.current()
+      PropertyTry.current()
           .ifPresentOrElse(
               property -> property.warn(text), () -> System.err.println("warning: " + text));
     }
@@ -151,6 +154,15 @@ final class StageDriver {
                   invalid.getMessage(),
                   invalid.suggestion().map(near -> "; did you mean: " + near).orElse("")),
           invalid);
+    }
+  }
+
+  /** Reads a step that is written as in a scenario, without its time. */
+  static Step step(ClusterLayout cluster, String text, String id, long atNanos) {
+    try {
+      return Orchestrators.parser().step(cluster, text, id, atNanos);
+    } catch (ScenarioException invalid) {
+      throw new IllegalArgumentException(invalid.getMessage(), invalid);
     }
   }
 

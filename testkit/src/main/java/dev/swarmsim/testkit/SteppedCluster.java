@@ -1,48 +1,118 @@
 package dev.swarmsim.testkit;
 
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.evaluator.ClaimWatch;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.stage.StageCommands;
+import dev.swarmsim.simulator.cluster.steps.StepVerdict;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
-import dev.swarmsim.simulator.run.BrokenInvariantException;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Claim;
-import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.Fault;
+import dev.swarmsim.simulator.scenario.FaultCatalogue;
+import dev.swarmsim.simulator.scenario.FaultKind;
+import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.scenario.StoreFault;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.verdict.Marks;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Runs and records a test's commands, faults and expectations, on either orchestrator. */
 final class SteppedCluster {
   /** Longer than an election, and than either orchestrator takes to mark a silent node as down. */
   static final Duration AFTER_FAULTS = Duration.ofMinutes(1);
 
-  private static final long COMMAND_TIMEOUT_NANOS = Duration.ofMinutes(2).toNanos();
+  static final long COMMAND_TIMEOUT_NANOS = Duration.ofMinutes(2).toNanos();
 
-  private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
+  /**
+   * Longer than the five minutes for which kubeadm retries, and the ten of a rollout's deadline.
+   */
+  private static final long STEP_TIMEOUT_NANOS = Duration.ofMinutes(15).toNanos();
 
   private final StageDriver driver;
   private final TestRecording recording;
   private final SimStage stage;
-  private int steps;
+  private final Situations situations;
+  private final TestSteps steps;
+  private final CheckedStage test;
+  private final FaultPlayer player;
 
-  /** When the last {@code inject} of several faults returned; -1 before the first. */
-  private long faultsEndedNanos = -1;
+  /**
+   * The injected steps that run beside the test and must succeed, by their index in the recording.
+   */
+  private final Map<Integer, ScheduledStep> required = new TreeMap<>();
 
-  SteppedCluster(ScenarioSpec scenario, RunOptions options) {
+  /** Failures of these, which wait for the end of their event. */
+  private final Deque<FailedCheck.OfStep> failed = new ArrayDeque<>();
+
+  private SteppedCluster(ScenarioSpec scenario, RunOptions options) {
     this.driver = new StageDriver(scenario, options, 0);
     this.recording = new TestRecording(scenario, options);
-    this.stage = Orchestrators.open(scenario, driver.watching(options).watchedBy(recording), 0);
+    var marks = new Marks();
+    RunSettings settings = driver.watching(options).watchedBy(recording).watchedBy(marks);
+    this.stage =
+        SimStage.forTest(Orchestrators.plugin(scenario.orchestrator()), scenario, settings);
+    this.situations = Situations.of(stage, marks);
+    this.steps = new TestSteps(stage, recording, situations);
+    this.test = new CheckedStage(stage, driver, recording);
+    this.player = new FaultPlayer(test, steps);
+  }
+
+  static SteppedCluster start(ScenarioSpec scenario, RunOptions options) {
+    // Like a campaign, a property skips the encoding of messages, which leaves the trace as it is.
+    boolean direct =
+        PropertyTry.current().isPresent() && scenario.network().equals(NetworkModel.standard());
+    NetworkModel network =
+        direct ? scenario.network().over(NetworkModel.Wire.DIRECT) : scenario.network();
+    var cluster = new SteppedCluster(scenario.but().network(network).build(), options);
+    cluster.stage.afterEachEvent(cluster::throwFailedStep);
+    PropertyTry.current()
+        .ifPresent(
+            current -> {
+              cluster.situations.watch(Situations.QUORUM_LOST);
+              current.add(cluster);
+            });
+    return cluster;
+  }
+
+  TestSteps steps() {
+    return steps;
+  }
+
+  FaultPlayer player() {
+    return player;
+  }
+
+  Situations situations() {
+    return situations;
+  }
+
+  void requireCoverage(String situation, int percent) {
+    if (percent < 0 || percent > 100) {
+      throw new IllegalArgumentException(
+          "requireCoverage needs 0 to 100 percent, but got " + percent);
+    }
+    situations.watch(situation);
+    PropertyTry.current()
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    "requireCoverage counts the tries of a jqwik property; in another test, use"
+                        + " eventually"))
+        .require(situation, percent);
   }
 
   SimStage stage() {
@@ -60,126 +130,121 @@ final class SteppedCluster {
   // ---- Commands
 
   /** Runs a command that may fail. */
-  Stage.Printed command(String node, String line) {
-    String client = stage.orchestrator().client();
-    recording.addCommand(stage.nowNanos() + StageCommands.STARTS_NANOS, stage.nodeName(node), line);
+  Stage.Printed command(String program, String node, String line) {
+    recording.addCommand(
+        stage.nowNanos() + StageCommands.STARTS_NANOS, program, stage.nodeName(node), line);
     Stage.Printed printed =
-        checked(() -> stage.commands().run(client, node, line, COMMAND_TIMEOUT_NANOS));
+        test.checked(() -> stage.commands().run(program, node, line, COMMAND_TIMEOUT_NANOS));
     if (printed.exitCode() == StageCommands.TIMED_OUT) {
-      recording.omit("the timeout of \"%s %s\"".formatted(client, Passwords.hide(line)));
+      recording.omit("the timeout of \"%s %s\"".formatted(program, Passwords.hide(line)));
     }
     return printed;
   }
 
   /** Runs a command that must succeed, and returns its standard output. */
-  String output(String node, String line) {
-    Stage.Printed printed = command(node, line);
+  String output(String program, String node, String line) {
+    int index = recording.size();
+    Stage.Printed printed = command(program, node, line);
     if (printed.exitCode() != 0) {
-      String command = stage.orchestrator().client() + " " + line;
       String error = printed.exitCode() == StageCommands.TIMED_OUT ? "" : printed.stderr().strip();
-      throw failure(StageDriver.exitText(command, printed), new FailedCheck.LastStep(error));
+      throw test.failure(
+          StageDriver.exitText(program + " " + line, printed), recording.failureOf(index, error));
     }
-    recording.requireLastStep();
+    recording.require(index);
     return printed.stdout();
   }
 
-  // ---- Faults
+  /** Waits for the commands that run beside the test, and returns their results. */
+  List<CommandResult> commands() {
+    test.runUntil(
+        stage.nowNanos() + COMMAND_TIMEOUT_NANOS,
+        () -> steps.commands().stream().allMatch(ScheduledStep::isDone));
+    finishSteps();
+    return steps.commands().stream().map(ScheduledStep::result).toList();
+  }
+
+  List<CommandResult> acknowledged() {
+    return commands().stream()
+        .filter(command -> command.outcome() == CommandResult.Outcome.ACKNOWLEDGED)
+        .toList();
+  }
+
+  /** Waits for the injected steps that must succeed. */
+  private void finishSteps() {
+    required.forEach(this::finish);
+  }
+
+  private void finish(int index, ScheduledStep step) {
+    test.runUntil(stage.nowNanos() + STEP_TIMEOUT_NANOS, step::isDone);
+    if (!step.isDone()) {
+      FailedCheck.OfStep check = recording.failureOf(index, "still unfinished");
+      throw test.failure(check.text() + " after " + Durations.format(STEP_TIMEOUT_NANOS), check);
+    }
+  }
+
+  /** Ends a try of a property that has passed so far. */
+  void endTry() {
+    finishSteps();
+    situations.conditions().forEach(that -> driver.missingName(that).ifPresent(driver::warn));
+  }
+
+  // ---- Single steps
 
   /** Runs a step that is written as in a scenario. */
   void inject(String text) {
-    Step step = parse(text);
-    recording.add(stage.renamed(step));
-    Optional<String> error = checked(() -> stage.act(step));
-    if (error.isPresent()) {
-      throw failure(step.action() + ": " + error.get(), new FailedCheck.LastStep(error.get()));
-    }
-  }
-
-  void inject(FaultSchedule schedule) {
-    for (FaultSchedule.Fault fault : schedule.faults()) {
-      runFor(fault.pause());
-      ScheduledFault scheduled = schedule(fault.step(nextId(), stage.nowNanos()));
-      runFor(fault.length());
-      warnIfSkipped(scheduled);
-      faultsEndedNanos = stage.nowNanos();
-    }
-  }
-
-  void inject(FaultTimeline timeline) {
-    long originNanos = nextSecondNanos();
-    List<ScheduledFault> faults = schedule(timeline, originNanos);
-    runTo(originNanos + timeline.length().toNanos());
-    requireEvidence(faults);
-    faultsEndedNanos = stage.nowNanos();
-  }
-
-  private Step parse(String text) {
-    try {
-      return Orchestrators.parser()
-          .step(stage.scenario().cluster(), text, nextId(), stage.nowNanos());
-    } catch (ScenarioException invalid) {
-      throw new IllegalArgumentException(invalid.getMessage(), invalid);
-    }
-  }
-
-  /** The id seeds the choice of a random target. */
-  private String nextId() {
-    return "step-" + ++steps;
-  }
-
-  /** A timeline starts at a whole second, so that its scenario has readable times. */
-  private long nextSecondNanos() {
-    return (stage.nowNanos() / SECOND_NANOS + 1) * SECOND_NANOS;
-  }
-
-  private List<ScheduledFault> schedule(FaultTimeline timeline, long originNanos) {
-    var faults = new ArrayList<ScheduledFault>();
-    for (FaultTimeline.Entry entry : timeline.entries()) {
-      faults.add(schedule(entry.step(nextId(), originNanos)));
-    }
-    return faults;
-  }
-
-  private ScheduledFault schedule(Step step) {
-    Step renamed = stage.renamed(step);
-    recording.add(renamed);
-    return new ScheduledFault(stage, renamed);
-  }
-
-  private void warnIfSkipped(ScheduledFault fault) {
-    fault.skipReason().ifPresent(reason -> driver.warn("a fault was skipped: " + reason));
-  }
-
-  /** Random faults cannot all fit the cluster's state, so a property may skip some, but not all. */
-  private void requireEvidence(List<ScheduledFault> faults) {
-    Optional<RunningProperty> property = RunningProperty.current();
-    for (ScheduledFault fault : faults) {
-      if (property.isEmpty() && fault.skipReason().isPresent()) {
-        throw untested(
-            "\"%s\" could not be injected: %s"
-                .formatted(fault.step().action(), fault.skipReason().get()));
+    Step step =
+        StageDriver.step(stage.scenario().cluster(), text, steps.nextId(), stage.nowNanos());
+    int index = recording.size();
+    ScheduledStep scheduled = steps.schedule(step, problem -> stepFailed(index, problem));
+    test.runTo(stage.nowNanos());
+    if (step.action() instanceof Fault) {
+      scheduled
+          .skipReason()
+          .filter(reason -> !step.mayFail())
+          .ifPresent(reason -> missed(step.action(), reason));
+    } else if (StepVerdict.expectsOutput(step) || !(step.action() instanceof Action.Command)) {
+      finish(index, scheduled);
+    } else if (!step.mayFail()) {
+      // A JUnit test may end with this call, and then nothing would see a later failure.
+      test.runUntil(stage.nowNanos() + StageCommands.STARTS_NANOS, scheduled::isDone);
+      required.put(index, scheduled);
+      if (!scheduled.isDone() && PropertyTry.current().isEmpty()) {
+        driver.warn(
+            "\"%s\" is still running; its failure is seen only if the test lasts until then, so end it with commands()"
+                .formatted(Passwords.hide(step.action().toString())));
       }
-      warnIfSkipped(fault);
     }
-    if (faults.stream().noneMatch(ScheduledFault::hadEffect)) {
-      property.ifPresent(running -> running.discardTry("no fault had an effect"));
-      throw untested("no fault had an effect");
+  }
+
+  /** Three commands of etcdctl are faults in a scenario. A recovery often has nothing to undo. */
+  private void missed(Action fault, String reason) {
+    if (fault instanceof StoreFault.Maintain) {
+      throw driver.failure(stage, fault + ": " + reason);
+    } else if (!FaultCatalogue.has(fault, FaultKind.Trait.RECOVERY)) {
+      player.warnOfSkip(reason);
+    }
+  }
+
+  private void stepFailed(int index, String problem) {
+    FailedCheck.OfStep failure = recording.failureOf(index, problem);
+    if (problem.startsWith(RunResult.NOT_CHECKED)) {
+      driver.warn(failure.text());
+    } else {
+      failed.add(failure);
+    }
+  }
+
+  private void throwFailedStep() {
+    if (!failed.isEmpty()) {
+      FailedCheck.OfStep first = failed.remove();
+      throw test.failure(first.text(), first);
     }
   }
 
   // ---- Time and conditions
 
   void runFor(Duration time) {
-    runTo(stage.nowNanos() + time.toNanos());
-  }
-
-  private void runTo(long timeNanos) {
-    var unused =
-        checked(
-            () -> {
-              stage.runTo(timeNanos);
-              return true;
-            });
+    test.runFor(time);
   }
 
   boolean holds(String condition) {
@@ -208,7 +273,7 @@ final class SteppedCluster {
     Condition that = driver.read(condition);
     long fromNanos = stage.nowNanos();
     long toNanos = fromNanos + time.toNanos();
-    if (fromNanos == faultsEndedNanos) {
+    if (player.hasJustEnded()) {
       driver.warn(
           "always tests \""
               + condition
@@ -230,14 +295,15 @@ final class SteppedCluster {
       driver.requireNames(stage, that);
     }
     requireHeld(before, first, " before the first fault (wait for it with eventually)");
-    long originNanos = nextSecondNanos();
-    long toNanos = originNanos + timeline.length().plus(after).toNanos();
-    List<ScheduledFault> faults = schedule(timeline, originNanos);
-    Claim claim = Claim.always(fromNanos, toNanos, that);
-    CheckResult result = judge(claim);
+    long plannedNanos = player.nextSecondNanos() + timeline.length().plus(after).toNanos();
+    ClaimWatch watch = driver.watch(stage, Claim.always(fromNanos, Long.MAX_VALUE, that));
+    List<TestSteps.Played> faults = player.play(timeline, watch::isDecided);
+    test.runUntil(stage.nowNanos() + after.toNanos(), watch::isDecided);
+    Claim claim = Claim.always(fromNanos, Math.max(plannedNanos, player.nextSecondNanos()), that);
+    CheckResult result = watch.end();
     driver.requireNames(stage, that);
     requireHeld(claim, result, "");
-    requireEvidence(faults);
+    player.requireEvidence(faults);
   }
 
   private void require(Claim claim, String when) {
@@ -249,24 +315,18 @@ final class SteppedCluster {
   /** Advances time until a claim is decided. */
   private CheckResult judge(Claim claim) {
     ClaimWatch watch = driver.watch(stage, claim);
-    runWhileOpen(watch, claim.deadlineNanos());
+    test.runUntil(claim.deadlineNanos(), watch::isDecided);
     watch.deadline();
-    runWhileOpen(watch, claim.toNanos());
+    test.runUntil(claim.toNanos(), watch::isDecided);
     if (claim.form() == Claim.Form.EVENTUALLY && stage.nowNanos() == claim.fromNanos()) {
       warnIfItTurnsFalse(claim, watch);
     }
     return watch.end();
   }
 
-  private void runWhileOpen(ClaimWatch watch, long toNanos) {
-    while (stage.nowNanos() < toNanos && !watch.isDecided()) {
-      runTo(Math.min(toNanos, stage.nextNanos()));
-    }
-  }
-
   /** After a further fault, the test may well expect the condition to be false. */
   private void warnIfItTurnsFalse(Claim claim, ClaimWatch watch) {
-    int stepsBefore = steps;
+    int stepsBefore = steps.version();
     stage
         .cluster()
         .infrastructure()
@@ -275,7 +335,7 @@ final class SteppedCluster {
         .atEndOf(
             claim.deadlineNanos(),
             () -> {
-              if (steps == stepsBefore && watch.passedTooEarly()) {
+              if (steps.version() == stepsBefore && watch.passedTooEarly()) {
                 driver.warn(
                     "eventually: "
                         + claim.that().text()
@@ -287,40 +347,25 @@ final class SteppedCluster {
 
   // ---- Failures
 
-  /** Runs a task that advances time, and reports an invariant that it violates. */
-  private <T> T checked(Supplier<T> task) {
-    try {
-      return task.get();
-    } catch (BrokenInvariantException broken) {
-      var check = new FailedCheck.Invariant(broken.violation().check());
-      throw new FailureReport(recording, check, stage.nowNanos()).attachTo(broken);
-    }
-  }
-
   /** Returns the failure of a command for which no node is running. */
-  AssertionError unreachable(String text, String line) {
-    recording.addCommand(stage.nowNanos(), stage.names().getFirst(), line);
-    return failure(text, new FailedCheck.LastStep(""));
+  AssertionError unreachable(String text, String program, String line) {
+    recording.addCommand(stage.nowNanos(), program, stage.names().getFirst(), line);
+    return test.failure(text, recording.failureOf(recording.size() - 1, ""));
   }
 
-  /** Returns a failure for lack of evidence. It has no scenario, because a run would pass. */
-  private AssertionError untested(String text) {
-    return driver.failure(stage, RunResult.NOT_CHECKED + text);
+  /** Returns the report for a test that has failed by itself. */
+  FailureReport ownFailure(String name) {
+    return new FailureReport(name, recording, new FailedCheck.Own(stage.nodes()), stage.nowNanos());
   }
 
   private void requireHeld(Claim claim, CheckResult result, String when) {
     switch (result.outcome()) {
       case HELD -> {}
-      case UNDECIDED -> throw untested(result.detail());
+      case UNDECIDED -> throw test.untested(result.detail());
       case BROKEN ->
-          throw failure(
+          throw test.failure(
               "condition not met" + when + ": " + result.detail(),
               new FailedCheck.Unmet(claim, result.detail()));
     }
-  }
-
-  private AssertionError failure(String text, FailedCheck check) {
-    return new FailureReport(recording, check, stage.nowNanos())
-        .attachTo(driver.failure(stage, text));
   }
 }

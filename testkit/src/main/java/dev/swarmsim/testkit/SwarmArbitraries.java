@@ -77,10 +77,10 @@ public final class SwarmArbitraries {
 
   /** Generates timelines of the given faults, for either orchestrator. */
   public static Arbitrary<FaultTimeline> timelinesOf(Arbitrary<? extends Action> faults) {
-    Arbitrary<FaultTimeline.Entry> entries =
+    Arbitrary<TimelineEntry> entries =
         Combinators.combine(
                 seconds(0, MAX_TIMELINE_SECONDS), faults, seconds(1, MAX_TIMELINE_SECONDS))
-            .as(FaultTimeline.Entry::new);
+            .as(TimelineEntry::of);
     return entries.list().ofMinSize(1).ofMaxSize(MAX_FAULTS).map(FaultTimeline::new);
   }
 

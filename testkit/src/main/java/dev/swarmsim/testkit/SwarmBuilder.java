@@ -1,16 +1,22 @@
 package dev.swarmsim.testkit;
 
+import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.simulator.check.CustomCheck;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.NodeGroup;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioBuilder;
+import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Settings;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -18,6 +24,7 @@ import java.util.function.UnaryOperator;
 public final class SwarmBuilder {
   private ScenarioSpec scenario;
   private RunOptions options = RunOptions.DEFAULT;
+  private List<Expectations.NamedCheck> checksOnly = List.of();
   private final List<Supplier<? extends CustomCheck>> checks = new ArrayList<>();
 
   SwarmBuilder(int managers, int workers) {
@@ -52,6 +59,27 @@ public final class SwarmBuilder {
   /** Overrides Docker's default settings. */
   public SwarmBuilder settings(Settings settings) {
     return with(change -> change.settings(settings));
+  }
+
+  /** Adds machines outside the swarm, named n1, n2, ..., which can join it later. */
+  public SwarmBuilder spare(int count) {
+    return cluster(scenario.cluster().withSpares(NodeGroup.of(count)));
+  }
+
+  /**
+   * Sets how many managers form a quorum. An unsafe rule such as {@link QuorumRule#HALF} shows
+   * whether a test notices a split brain. The built-in checks would fail before it, at the first
+   * commit, so {@link #start} then runs only monotonic-state.
+   */
+  public SwarmBuilder quorumRule(QuorumRule rule) {
+    Settings old = scenario.settings();
+    checksOnly = List.of(new Expectations.NamedCheck("monotonic-state", 0));
+    return settings(
+        new Settings(
+            old.raft().withQuorumRule(rule),
+            old.snapshotEvery(),
+            old.heartbeatNanos(),
+            old.taskHistory()));
   }
 
   /** Changes any other part of the scenario, such as its network, disks or containers. */
@@ -90,6 +118,21 @@ public final class SwarmBuilder {
 
   ScenarioSpec scenario() {
     return scenario;
+  }
+
+  /** Returns the scenario of a stepped cluster, whose expectations name its built-in checks. */
+  ScenarioSpec stepped(OrchestratorProfile orchestrator) {
+    var files =
+        new ScenarioFiles(
+            scenario.files().inline(),
+            scenario.files().directory().or(() -> Optional.of(Path.of("").toAbsolutePath())));
+    boolean safe = scenario.settings().raft().quorumRule().equals(QuorumRule.MAJORITY);
+    return scenario
+        .runBy(orchestrator)
+        .but()
+        .files(files)
+        .expect(Expectations.ofChecks(safe ? List.of() : checksOnly))
+        .build();
   }
 
   RunOptions options() {

@@ -68,15 +68,28 @@ final class TestRecording implements ClusterObserver {
     steps.add(copy(step, step.forNanos(), true));
   }
 
-  /** Adds a command of the orchestrator's client that may fail. */
-  void addCommand(long atNanos, String node, String line) {
-    var command = Action.Command.of(setup.orchestrator().client(), new Target.Node(node), line);
+  /** Adds a command that may fail. */
+  void addCommand(long atNanos, String program, String node, String line) {
+    var command = Action.Command.of(program, new Target.Node(node), line);
     add(new Step(Optional.empty(), atNanos, command, Optional.empty(), 0));
   }
 
-  /** Requires the latest step to succeed. */
-  void requireLastStep() {
-    requireLast(steps);
+  /** Returns the index of the next step. */
+  int size() {
+    return steps.size();
+  }
+
+  /** Requires a step to succeed. */
+  void require(int index) {
+    require(steps, index);
+  }
+
+  private static void require(List<Step> steps, int index) {
+    steps.set(index, copy(steps.get(index), steps.get(index).forNanos(), false));
+  }
+
+  FailedCheck.OfStep failureOf(int index, String error) {
+    return new FailedCheck.OfStep(index, steps.get(index).action(), error);
   }
 
   /** Adds the steps that do what {@link SimulatedSwarm#heal} does. */
@@ -122,8 +135,8 @@ final class TestRecording implements ClusterObserver {
   /** Returns the scenario up to a failure, with the failed check as its only expectation. */
   ScenarioSpec scenario(FailedCheck check, long failedNanos) {
     var played = new ArrayList<>(steps);
-    if (check instanceof FailedCheck.LastStep) {
-      requireLast(played);
+    if (check instanceof FailedCheck.OfStep failed) {
+      require(played, failed.index());
     }
     played.sort(Comparator.comparingLong(Step::atNanos));
     ScenarioSpec scenario =
@@ -132,16 +145,13 @@ final class TestRecording implements ClusterObserver {
             .files(new ScenarioFiles(files, Optional.empty()))
             .steps(played)
             .expect(
-                check instanceof FailedCheck.Unmet unmet
-                    ? unmet.expectation()
-                    : Expectations.none())
+                Expectations.ofChecks(setup.expect().checks())
+                    .withClaims(
+                        check instanceof FailedCheck.Unmet unmet
+                            ? List.of(unmet.expectation())
+                            : List.of()))
             .build();
     return scenario.but().endsNanos(Math.max(failedNanos, scenario.standardEndNanos())).build();
-  }
-
-  private static void requireLast(List<Step> steps) {
-    Step last = steps.removeLast();
-    steps.add(copy(last, last.forNanos(), false));
   }
 
   private static Step copy(Step step, Optional<Long> forNanos, boolean mayFail) {

@@ -13,6 +13,7 @@ import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.LinkFault;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.Target;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -144,5 +145,18 @@ class AlwaysUnderTest {
       assertContains("\"a\"", warnings(() -> served.expect("running(a) == 0")));
       assertContains("\"b\"", warnings(() -> served.await(ofSeconds(60), "running(b) == 0")));
     }
+  }
+
+  @Test
+  void orderlyStopLastsUntilItsContainersHaveUsedTheirGracePeriod() {
+    var reboot =
+        FaultTimeline.of(
+            Duration.ZERO, new NodeFault.Shutdown(new Target.Node("w1")), Duration.ofSeconds(1));
+    SimulatedSwarm swarm = SimulatedSwarm.of(1, 1).start();
+    swarm.docker(
+        "service create --name web --mode global --stop-grace-period 90s alpine sleep 9999");
+    swarm.inject(reboot).expect("up(w1)").runFor(Duration.ofMinutes(1));
+    Failures.assertReproduces(
+        Failures.message(() -> swarm.alwaysUnder(reboot, "running(web on w1) == 1")));
   }
 }

@@ -37,8 +37,13 @@ public record Expectations(
 
   /** Returns empty expectations. */
   public static Expectations none() {
+    return ofChecks(List.of());
+  }
+
+  /** Returns expectations that only select the built-in checks; an empty list selects all. */
+  public static Expectations ofChecks(List<NamedCheck> checks) {
     return new Expectations(
-        List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), Optional.empty());
+        checks, List.of(), List.of(), List.of(), List.of(), List.of(), Optional.empty());
   }
 
   /** Returns the latest time mentioned, in virtual nanoseconds from the start; 0 if none. */

@@ -118,11 +118,14 @@ public final class SimStage implements Stage {
       List<NodePlan> machines,
       RunSettings settings,
       long beginsNanos) {
-    var stage =
-        new SimStage(
-            plugin,
-            new ClusterSetup(
-                scenario, machines, settings, List.of(), true, beginsNanos, new ClusterEvents()));
+    return off(
+        plugin,
+        new ClusterSetup(
+            scenario, machines, settings, List.of(), true, beginsNanos, new ClusterEvents()));
+  }
+
+  private static SimStage off(OrchestratorPlugin plugin, ClusterSetup setup) {
+    var stage = new SimStage(plugin, setup);
     stage.infrastructure.listen(
         new InfrastructureListener() {
           @Override
@@ -142,18 +145,36 @@ public final class SimStage implements Stage {
     boolean explains =
         explainer(settings).isPresent()
             || scenario.steps().stream().anyMatch(step -> step.action() instanceof Action.Explain);
-    List<String> checks =
-        scenario.expect().checks().stream().map(Expectations.NamedCheck::name).toList();
+
     return new SimStage(
         plugin,
         new ClusterSetup(
             scenario,
             scenario.cluster().nodes(),
             settings,
-            checks,
+            namedChecks(scenario),
             explains,
             0,
             new ClusterEvents()));
+  }
+
+  /** Like {@link #open}, but if the scenario names checks, only those run. */
+  public static SimStage forTest(
+      OrchestratorPlugin plugin, ScenarioSpec scenario, RunSettings settings) {
+    var setup =
+        new ClusterSetup(
+            scenario,
+            scenario.cluster().nodes(),
+            settings,
+            namedChecks(scenario),
+            true,
+            0,
+            new ClusterEvents());
+    return off(plugin, setup).form();
+  }
+
+  private static List<String> namedChecks(ScenarioSpec scenario) {
+    return scenario.expect().checks().stream().map(Expectations.NamedCheck::name).toList();
   }
 
   /**

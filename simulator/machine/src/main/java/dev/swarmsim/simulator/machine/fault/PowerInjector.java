@@ -155,6 +155,13 @@ public final class PowerInjector {
   }
 
   /**
+   * Returns whether a machine is to start again, but its orderly stop still waits for containers.
+   */
+  public boolean delaysARestart() {
+    return stops.values().stream().anyMatch(stop -> stop.restartRequested && !stop.finished);
+  }
+
+  /**
    * Starts machines that are off, programs that do not run, and their parts that have failed. A
    * machine in an orderly stop starts when its containers have ended.
    */

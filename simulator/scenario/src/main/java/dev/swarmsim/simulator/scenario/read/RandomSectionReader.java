@@ -180,7 +180,7 @@ final class RandomSectionReader {
     return kinds;
   }
 
-  private Optional<SwarmPlan.Kind> fault(Node item) {
+  Optional<SwarmPlan.Kind> fault(Node item) {
     Optional<SwarmPlan.Kind> kind =
         item instanceof MappingNode
             ? step(item, "a kind of fault")

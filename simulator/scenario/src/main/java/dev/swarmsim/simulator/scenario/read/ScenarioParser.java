@@ -223,7 +223,21 @@ public final class ScenarioParser {
       throw problems.exception();
     }
     Step read = step.get();
-    return new Step(Optional.of(id), atNanos, read.action(), read.forNanos(), 0);
+    return new Step(Optional.of(id), atNanos, read.action(), read.forNanos(), 0, read.mayFail());
+  }
+
+  /**
+   * Reads one item of the list {@code random: from:}, such as {@code crash} or a step with ranges.
+   */
+  public SwarmPlan.Kind randomKind(ClusterLayout cluster, String text) throws ScenarioException {
+    var problems = new Problems("this kind of fault", text);
+    Optional<SwarmPlan.Kind> kind =
+        YamlTree.compose("this kind of fault", text, problems)
+            .flatMap(new RandomSectionReader(cluster, this, problems)::fault);
+    if (kind.isEmpty() || !problems.none()) {
+      throw problems.exception();
+    }
+    return kind.get();
   }
 
   ScenarioSpec scenario(Section top, Optional<Path> directory, Problems problems) {

@@ -1,0 +1,166 @@
+package dev.swarmsim.testkit;
+
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.scenario.Action;
+import dev.swarmsim.simulator.scenario.ActionTargets;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
+import dev.swarmsim.simulator.scenario.Fault;
+import dev.swarmsim.simulator.scenario.FaultCatalogue;
+import dev.swarmsim.simulator.scenario.FaultKind;
+import dev.swarmsim.simulator.scenario.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/**
+ * Schedules and records the faults and commands of a test that run beside it, and keeps their
+ * results.
+ */
+final class TestSteps {
+  private final SimStage stage;
+  private final TestRecording recording;
+  private final Situations situations;
+  private final List<ScheduledStep> faults = new ArrayList<>();
+  private final List<ScheduledStep> commands = new ArrayList<>();
+  private final List<Played> played = new ArrayList<>();
+  private int ids;
+  private int timelines;
+
+  /** An entry of a timeline, and its step, which a fault lacks until its moment has come. */
+  static final class Played {
+    final TimelineEntry entry;
+    Optional<ScheduledStep> step = Optional.empty();
+
+    Played(TimelineEntry entry) {
+      this.entry = entry;
+    }
+
+    boolean hadEffect() {
+      return step.filter(ScheduledStep::hadEffect).isPresent();
+    }
+  }
+
+  TestSteps(SimStage stage, TestRecording recording, Situations situations) {
+    this.stage = stage;
+    this.recording = recording;
+    this.situations = situations;
+  }
+
+  /** The id seeds the choice of a random target. */
+  String nextId() {
+    return "step-" + ++ids;
+  }
+
+  /** Returns a number that grows with each further step or timeline. */
+  int version() {
+    return ids + timelines;
+  }
+
+  /** Schedules a single step; see {@link ScheduledStep}. */
+  ScheduledStep schedule(Step step, Consumer<String> problems) {
+    ScheduledStep scheduled = start(step, 0, problems);
+    if (step.action() instanceof Action.Command && step.mayFail()) {
+      commands.add(scheduled);
+    } else if (step.action() instanceof Fault
+        && !FaultCatalogue.has(step.action(), FaultKind.Trait.RECOVERY)) {
+      faults.add(scheduled);
+    }
+    return scheduled;
+  }
+
+  /** Schedules the entries of a timeline that starts at a time. */
+  List<Played> schedule(FaultTimeline timeline, long originNanos) {
+    timeline.cluster().ifPresent(this::requireSameNodes);
+    String prefix = ++timelines == 1 ? "" : "t" + timelines + "-";
+    long lastMomentNanos = originNanos + timeline.lastMomentNanos();
+    var entries = new ArrayList<Played>();
+    for (TimelineEntry entry : timeline.entries()) {
+      String id = entry.origin().map(origin -> prefix + origin.id()).orElseGet(this::nextId);
+      var one = new Played(entry);
+      entries.add(one);
+      if (entry.moment().isEmpty() && entry.hitsAnyWorkload()) {
+        stage
+            .cluster()
+            .infrastructure()
+            .queue()
+            .at(originNanos + entry.startNanos(), () -> play(one, id, originNanos));
+      } else if (entry.moment().isEmpty()) {
+        play(one, id, originNanos);
+      } else {
+        situations.await(entry.moment().get(), () -> momentCame(one, id, lastMomentNanos));
+      }
+    }
+    played.addAll(entries);
+    return entries;
+  }
+
+  private void requireSameNodes(ClusterLayout drawnFor) {
+    ClusterLayout own = stage.scenario().cluster();
+    if (!own.orchestrator().equals(drawnFor.orchestrator())
+        || !own.names().equals(drawnFor.names())) {
+      throw new IllegalArgumentException(
+          "the timeline is for %s on %s, but this is %s on %s; give Timelines.on a builder with the same nodes"
+              .formatted(
+                  drawnFor.orchestrator().title(),
+                  drawnFor.names(),
+                  own.orchestrator().title(),
+                  own.names()));
+    }
+  }
+
+  private void momentCame(Played fault, String id, long lastMomentNanos) {
+    if (stage.nowNanos() < lastMomentNanos) {
+      // The saved scenario has a fixed time, at which a step would precede the moment's own event.
+      play(fault, id, stage.nowNanos() + 1);
+    }
+  }
+
+  /** Replaces the placeholders of an entry, which no scenario has, and schedules it. */
+  private void play(Played one, String id, long fromNanos) {
+    TimelineEntry entry = one.entry;
+    if (entry.hitsAnyWorkload()) {
+      List<String> running = List.copyOf(stage.view().placement().keySet());
+      if (running.isEmpty()) {
+        return;
+      }
+      RandomGenerator random = stage.cluster().infrastructure().streams().stream("workload", id);
+      entry = entry.onWorkload(running.get(random.nextInt(running.size())));
+    }
+    Action action =
+        ActionTargets.mapped(
+            entry.action(),
+            target ->
+                target.equals(TimelineEntry.CANDIDATE) ? situations.latestCandidate() : target);
+    int number = entry.origin().map(TimelineEntry.Origin::number).orElse(0);
+    ScheduledStep scheduled = start(entry.doing(action).step(id, fromNanos), number, problem -> {});
+    if (entry.isCommand()) {
+      commands.add(scheduled);
+    }
+    one.step = Optional.of(scheduled);
+  }
+
+  private ScheduledStep start(Step step, int number, Consumer<String> problems) {
+    Step renamed = stage.renamed(step);
+    recording.add(renamed);
+    return new ScheduledStep(stage, renamed, number, situations, problems);
+  }
+
+  /** With a timeline, single faults are the test's setup, and do not count. */
+  boolean anyFaultHadEffect() {
+    return played.isEmpty()
+        ? faults.stream().anyMatch(ScheduledStep::hadEffect)
+        : played.stream().anyMatch(one -> !one.entry.isCommand() && one.hadEffect());
+  }
+
+  /** Returns the commands that may fail, in the order of their starts. */
+  List<ScheduledStep> commands() {
+    return commands;
+  }
+
+  /** Returns the entries of all timelines. */
+  List<Played> played() {
+    return played;
+  }
+}
