@@ -452,7 +452,8 @@ public final class ServedCluster implements AutoCloseable {
   /**
    * Stops the cluster, and deletes the journal unless it is to be kept.
    *
-   * @throws AssertionError if an invariant was violated, or a client fault has met no request
+   * @throws AssertionError if an invariant was violated, an injected command has failed, or a
+   *     client fault has met no request
    */
   @Override
   public void close() {
@@ -475,6 +476,7 @@ public final class ServedCluster implements AutoCloseable {
                     .map(failure -> "the simulation has stopped: " + failure),
                 live.violations().firstOfEach().values().stream()
                     .map(failure -> failure.check() + " is broken: " + failure.text()),
+                driver.lateFailure().stream(),
                 server.network().unused().stream()
                     .map(fault -> "no request has met the fault for \"" + fault + "\""))
             .flatMap(Function.identity())

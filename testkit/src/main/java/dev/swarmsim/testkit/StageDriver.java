@@ -4,6 +4,7 @@ import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.evaluator.ClaimWatch;
 import dev.swarmsim.simulator.cluster.evaluator.ConditionSubjects;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.cluster.steps.StageSteps;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunLogLine;
@@ -42,6 +43,9 @@ final class StageDriver {
   private final ConditionSubjects names = new ConditionSubjects();
   private final Set<String> warnings = new HashSet<>();
 
+  /** A served cluster logs on its own thread. */
+  private volatile Optional<String> lateFailure = Optional.empty();
+
   StageDriver(ScenarioSpec scenario, RunOptions options, long beganNanos) {
     this.beganNanos = beganNanos;
     this.seed = options.seed().orElse(scenario.seed());
@@ -62,10 +66,18 @@ final class StageDriver {
     if (line.text().startsWith(WorkloadName.AMBIGUOUS)) {
       System.err.println(line.text());
     }
+    if (lateFailure.isEmpty() && StageSteps.isLateFailure(line)) {
+      lateFailure = Optional.of(line.text());
+    }
     log.addLast(line);
     if (log.size() > LAST_LINES) {
       log.removeFirst();
     }
+  }
+
+  /** Returns the first failure of a step that the control port had already accepted. */
+  Optional<String> lateFailure() {
+    return lateFailure;
   }
 
   /** Prints a warning once for this cluster, or once for all tries of a property. */

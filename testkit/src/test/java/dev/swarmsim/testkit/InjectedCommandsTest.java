@@ -8,6 +8,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.testkit.CommandResult.Outcome;
 import java.util.List;
 import java.util.Set;
@@ -98,5 +99,16 @@ class InjectedCommandsTest {
     assertEquals(
         Set.of("pom.xml"),
         assertReproduces(message(() -> swarm.expect("not writable"))).files().inline().keySet());
+  }
+
+  @Test
+  void servedClusterFailsForItsCommandWhenItIsClosed() {
+    var cluster = new ServedCluster(SimulatedSwarm.of(2, 0).scenario(), RunOptions.DEFAULT, true);
+    cluster
+        .inject("{crash: m2}")
+        .inject("{on: m1, docker: network create -d overlay other, may-fail: true}")
+        .runFor(ofSeconds(1));
+    cluster.inject(CREATE.formatted("")).runFor(ofMinutes(1));
+    assertContains("web nginx failed", message(cluster::close));
   }
 }

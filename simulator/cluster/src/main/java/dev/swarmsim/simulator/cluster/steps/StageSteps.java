@@ -15,6 +15,8 @@ import java.util.stream.Collectors;
 
 /** Runs scenario steps on a {@link Stage}. */
 public final class StageSteps {
+  private static final String FAILED = " failed: ";
+
   private final StepContext context;
 
   public StageSteps(StepContext context) {
@@ -79,7 +81,14 @@ public final class StageSteps {
 
   private void logFailure(Step step, String error) {
     context.log(
-        RunLogLine.Kind.CHECK, "", Passwords.hide(step.action().toString()) + " failed: " + error);
+        RunLogLine.Kind.CHECK, "", Passwords.hide(step.action().toString()) + FAILED + error);
+  }
+
+  /** Returns whether a line of the log reports a step that has failed after its start. */
+  public static boolean isLateFailure(RunLogLine line) {
+    return line.kind() == RunLogLine.Kind.CHECK
+        && line.text().contains(FAILED)
+        && !line.text().contains(FAILED + Ledger.NOT_CHECKED);
   }
 
   private static Optional<String> error(Ledger ledger, int number) {
