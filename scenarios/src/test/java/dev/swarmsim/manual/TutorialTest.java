@@ -80,6 +80,7 @@ class TutorialTest {
             "shop.swarm",
             "shop.cluster",
             "shop-manifests.yaml",
+            "shop-stack.yml",
             "shop-events.txt")) {
       Files.copy(EXAMPLES.resolve(file), examples.resolve(file));
     }
@@ -90,14 +91,14 @@ class TutorialTest {
       List<String> lines = block.group(2).lines().toList();
       switch (block.group(1)) {
         case "yaml" -> edited = Files.write(directory.resolve("first.yaml"), lines);
-        case "diff" ->
-            Files.writeString(
-                edited,
-                Files.readString(edited)
-                    .replace(
-                        lines.get(0).substring(1),
-                        String.join("\n", lines.subList(1, lines.size()))
-                            .replaceAll("(?m)^\\+", "")));
+        case "diff" -> {
+          String old = lines.getFirst().substring(1);
+          Path file =
+              Files.readString(edited).contains(old) ? edited : examples.resolve("shop-stack.yml");
+          String added =
+              String.join("\n", lines.subList(1, lines.size())).replaceAll("(?m)^\\+", "");
+          Files.writeString(file, Files.readString(file).replace(old, added));
+        }
         default -> {
           for (String transcript : block.group(2).split("(?m)^(?=\\$ )", -1)) {
             check(transcript.lines().toList());

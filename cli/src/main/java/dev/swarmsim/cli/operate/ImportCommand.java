@@ -118,10 +118,11 @@ public final class ImportCommand extends CliCommand {
       paramLabel = "FILE|DIR",
       description =
           "Write a scenario that replays these events: kubectl get events as JSON or YAML, a dump,"
-              + " or docker events. Also name an import of the cluster, unless the dump has it. Can"
-              + " be repeated.")
+              + " docker events, or any JSON around them. Also name an import of the cluster,"
+              + " unless the dump has it. Can be repeated.")
   private List<Path> events = new ArrayList<>();
 
+  @Mixin private OutageWindow window;
   @Mixin private DockerHostOptions engine;
   @Mixin private KubeImportOptions kubectl;
 
@@ -138,6 +139,10 @@ public final class ImportCommand extends CliCommand {
 
   @Override
   public Integer call() {
+    Optional<String> problem = window.problem(!events.isEmpty());
+    if (problem.isPresent()) {
+      throw usage(problem.get());
+    }
     if (withValues && forgetKey) {
       throw usage("use either --with-values or --forget-key, not both");
     }
@@ -167,7 +172,9 @@ public final class ImportCommand extends CliCommand {
       report(file, result, isStandardOutput(file) ? this::printError : this::print);
       return ExitCode.SUCCESS;
     } catch (ImportException | BrokenInvariantException failed) {
-      throw new UserErrorException(ExitCode.INVALID_SCENARIO, failed.getMessage());
+      throw new UserErrorException(
+          ExitCode.INVALID_SCENARIO,
+          failed.getMessage() + (events.isEmpty() ? "" : OutageImport.BY_HAND));
     } catch (CancellationException interrupted) {
       return ExitCode.INTERRUPTED;
     }
@@ -202,7 +209,7 @@ public final class ImportCommand extends CliCommand {
 
     OutageImport outage;
     try (var files = new SavedInput(events, context)) {
-      outage = new OutageImport(files, importers);
+      outage = new OutageImport(files, importers, window);
     }
     if (orchestrator.isPresent()
         && !named(importers, orchestrator.get()).equals(outage.importer())) {

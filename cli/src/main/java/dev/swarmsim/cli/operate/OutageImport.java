@@ -17,11 +17,19 @@ import java.util.function.BooleanSupplier;
 
 /** {@code import --events}: reads events, and writes them with their cluster as a scenario. */
 final class OutageImport {
+  /** Ends every refusal. */
+  static final String BY_HAND =
+      "\n"
+          + "  without events, write the outage's timeline as steps: see \"From a timeline\" in"
+          + " docs/guides/replay.md";
+
   private static final String SAVE =
-      "save them with \"kubectl get events -A -o json\", or on a manager with \"docker events\"";
+      "it reads the JSON of \"kubectl get events -A -o json\", which has the last hour, and"
+          + " \"docker events\", also from a log store";
 
   private final EventRecord record = new EventRecord();
   private final List<Importer> importers;
+  private final OutageWindow window;
   private Optional<Importer> importer = Optional.empty();
   private boolean hasTable;
 
@@ -30,7 +38,8 @@ final class OutageImport {
    *
    * @throws ImportException if there are none
    */
-  OutageImport(SavedInput files, List<Importer> importers) {
+  OutageImport(SavedInput files, List<Importer> importers, OutageWindow window) {
+    this.window = window;
     this.importers = importers;
     var unused =
         files.anyMatch(
@@ -54,20 +63,23 @@ final class OutageImport {
         importers.stream().filter(one -> one.events().recognizes(text.head())).findFirst();
     if (found.isEmpty()) {
       hasTable |= KubeEventImport.isTable(text.head());
-      if (text.named()) {
-        record.note(
-            "left out: " + text.name() + ", which has no events in a form that can be read");
+      if (!text.named()) {
+        return;
       }
-      return;
     }
+    // In a log of many programs, the first event may come late. Such logs are those of Kubernetes.
+    Importer reader = found.orElse(importers.getLast());
     int before = record.size();
-    found.get().events().read(text.name(), text.content(), record);
+    reader.events().read(text.name(), text.head(), text.content(), record);
+    if (record.size() == before && found.isEmpty()) {
+      record.note("left out: " + text.name() + ", which has no events in a form that can be read");
+    }
     if (record.size() > before) {
-      if (importer.isPresent() && !importer.equals(found)) {
+      if (importer.isPresent() && !importer.get().equals(reader)) {
         throw new ImportException(
             text.name() + " has the events of another orchestrator than the files before it");
       }
-      importer = found;
+      importer = Optional.of(reader);
     }
   }
 
@@ -79,8 +91,8 @@ final class OutageImport {
   /** Returns the error for events that come without a cluster. */
   ImportException lacksCluster() {
     return new ImportException(
-        "events do not describe nodes and workloads; also name an import of the cluster, such as my%s, at best from before the outage\n  the events are: %s"
-            .formatted(importer().extension(), Prose.oneLine(record.countsWithout(List.of()))));
+        "events do not describe nodes and workloads; also name an import of the cluster, such as my%s, at best from before the outage"
+            .formatted(importer().extension()));
   }
 
   /**
@@ -94,6 +106,7 @@ final class OutageImport {
           "the events are from %s, but the import is from %s"
               .formatted(importer().orchestrator(), orchestrator.name()));
     }
-    return new OutageScenario(importer().events(), record, cluster).write(path, cancelled);
+    return new OutageScenario(importer().events(), record, cluster, window.since, window.until)
+        .write(path, cancelled);
   }
 }

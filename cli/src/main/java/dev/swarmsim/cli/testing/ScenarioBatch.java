@@ -17,8 +17,8 @@ import dev.swarmsim.cli.text.ShellQuoting;
 import dev.swarmsim.simulator.cause.FailureExplainer;
 import dev.swarmsim.simulator.cause.FailureExplanation;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.OutageComparison;
 import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.RunTable;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioException;
@@ -145,13 +145,18 @@ final class ScenarioBatch {
     RunSettings viewed = views.on(options, scenario, paint, lines);
     RunSettings watched = printed.map(open -> open.on(viewed)).orElse(viewed);
     var tables = new ArrayList<List<List<String>>>();
-    if (printsLog && !scenario.seen().isEmpty()) {
+    if (printsLog) {
       watched =
           watched.watchedBy(
               new ClusterObserver() {
                 @Override
-                public void compared(OutageComparison comparison) {
-                  tables.addAll(comparison.tables());
+                public boolean showsTables() {
+                  return true;
+                }
+
+                @Override
+                public void tabulated(RunTable table) {
+                  tables.add(table.rows());
                 }
               });
     }

@@ -134,7 +134,7 @@ final class Prober {
     Timers timers = container.timers();
     long dueNanos = timers.monotonicNanos() + period(probe);
     Tree handler = probe.put("kind", kind);
-    boolean annotated = annotatedNanos().isPresent();
+    boolean annotated = annotatedNanos(handler).isPresent();
     perform(
         handler,
         (health, text) -> {
@@ -173,8 +173,9 @@ final class Prober {
                     again));
   }
 
-  private Optional<Long> annotatedNanos() {
-    return SimAnnotations.passesForNanos(container.pod(), container.name(), ageNanos());
+  private Optional<Long> annotatedNanos(Tree probe) {
+    return SimAnnotations.passesForNanos(
+        container.pod(), container.name(), probe.value("kind"), ageNanos());
   }
 
   /**
@@ -187,12 +188,12 @@ final class Prober {
             : container
                 .runtime()
                 .passesFor(run.id(), probe, Times.seconds(probe.number("timeoutSeconds")));
-    return () -> stopped ? Long.MAX_VALUE : annotatedNanos().orElseGet(own::getAsLong);
+    return () -> stopped ? Long.MAX_VALUE : annotatedNanos(probe).orElseGet(own::getAsLong);
   }
 
   private void perform(Tree probe, BiConsumer<PodRuntime.Health, String> done) {
     Optional<Boolean> annotated =
-        SimAnnotations.passes(container.pod(), container.name(), ageNanos());
+        SimAnnotations.passes(container.pod(), container.name(), probe.value("kind"), ageNanos());
     if (annotated.isPresent()) {
       done.accept(
           annotated.get() ? PodRuntime.Health.PASSED : PodRuntime.Health.FAILED,

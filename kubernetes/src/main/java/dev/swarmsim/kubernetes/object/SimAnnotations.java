@@ -32,7 +32,7 @@ public final class SimAnnotations {
       Pattern.compile("never|(25[0-5]|2[0-4][0-9]|1?[0-9]{1,2})(?: after " + TIME + ")?");
   private static final Pattern DURATION = Pattern.compile("(" + TIME + ")");
   private static final Pattern PROBES =
-      Pattern.compile("passes|fails|(passes|fails) after " + TIME);
+      Pattern.compile("(?:(?:readiness|liveness|startup) )?(passes|fails)(?: after " + TIME + ")?");
 
   /**
    * How a container ends.
@@ -67,21 +67,22 @@ public final class SimAnnotations {
   }
 
   /** Returns whether the probes of a container of some age pass, if the pod prescribes that. */
-  public static Optional<Boolean> passes(Tree pod, String container, long ageNanos) {
-    Matcher parts = PROBES.matcher(value(pod, HEALTH, container));
+  public static Optional<Boolean> passes(Tree pod, String container, String probe, long ageNanos) {
+    Matcher parts = health(pod, container, probe);
     return parts.matches()
-        ? Optional.of(parts.group().startsWith("passes") == (ageNanos >= nanos(parts)))
+        ? Optional.of(parts.group(1).equals("passes") == (ageNanos >= nanos(parts)))
         : Optional.empty();
   }
 
   /**
    * Returns for how long the probes of a container of some age pass, if the pod prescribes that.
    */
-  public static Optional<Long> passesForNanos(Tree pod, String container, long ageNanos) {
-    Matcher parts = PROBES.matcher(value(pod, HEALTH, container));
+  public static Optional<Long> passesForNanos(
+      Tree pod, String container, String probe, long ageNanos) {
+    Matcher parts = health(pod, container, probe);
     if (!parts.matches()) {
       return Optional.empty();
-    } else if (parts.group().startsWith("passes")) {
+    } else if (parts.group(1).equals("passes")) {
       return Optional.of(ageNanos >= nanos(parts) ? Long.MAX_VALUE : 0);
     }
     return Optional.of(Math.max(0, nanos(parts) - ageNanos));
@@ -97,6 +98,14 @@ public final class SimAnnotations {
                   case "m" -> 60;
                   default -> 1;
                 });
+  }
+
+  /** Returns a matcher that fails if the annotation names another kind of probe. */
+  private static Matcher health(Tree pod, String container, String probe) {
+    String value = value(pod, HEALTH, container);
+    boolean applies =
+        value.startsWith(probe) || value.startsWith("passes") || value.startsWith("fails");
+    return PROBES.matcher(applies ? value : "");
   }
 
   /** Returns the load in an annotation of an object; empty if there is no valid one. */
@@ -168,7 +177,9 @@ public final class SimAnnotations {
     return name[0].equals("exits")
         ? Optional.of("write never, an exit code, or a code and a time as in '1 after 30s'")
             .filter(text -> !EXIT.matcher(value).matches())
-        : Optional.of("write passes or fails, or with a time as in 'passes after 30s'")
+        : Optional.of(
+                "write passes or fails, also with a probe or a time, as in 'readiness passes after"
+                    + " 30s'")
             .filter(text -> !PROBES.matcher(value).matches());
   }
 }

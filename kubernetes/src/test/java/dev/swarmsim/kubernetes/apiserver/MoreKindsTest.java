@@ -247,7 +247,9 @@ class MoreKindsTest {
             .withAnnotation(SimAnnotations.HEALTH, "fails after 2m");
 
     assertEquals(2, server.call(ApiRequest.create(ApiKind.POD, pod)).warnings().size());
-    assertEquals(Optional.of(true), SimAnnotations.passes(pod, "c", 119 * Times.SECOND));
-    assertEquals(Optional.of(false), SimAnnotations.passes(pod, "c", 120 * Times.SECOND));
+    assertEquals(
+        Optional.of(true), SimAnnotations.passes(pod, "c", "liveness", 119 * Times.SECOND));
+    assertEquals(
+        Optional.of(false), SimAnnotations.passes(pod, "c", "liveness", 120 * Times.SECOND));
   }
 }

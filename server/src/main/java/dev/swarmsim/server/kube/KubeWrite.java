@@ -4,6 +4,7 @@ import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.object.TreeJson;
+import dev.swarmsim.kubernetes.patch.PatchForms;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.schema.TreeDecoder;
 import dev.swarmsim.server.observed.ClientCommand;

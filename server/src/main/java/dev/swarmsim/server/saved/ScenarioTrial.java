@@ -3,8 +3,10 @@ package dev.swarmsim.server.saved;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.machine.check.CheckFailure;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.text.Prose;
@@ -63,6 +65,15 @@ final class ScenarioTrial {
   /** Returns the number of steps and expectations that fail in the run. */
   int failures() {
     return failures;
+  }
+
+  /** Returns whether it has faults, and no expectation that depends on them. */
+  boolean passesWithoutFaults() {
+    List<Step> others =
+        scenario.steps().stream().filter(step -> !(step.action() instanceof Fault)).toList();
+    return others.size() < scenario.steps().size()
+        && session.violation.isEmpty()
+        && ScenarioRun.run(scenario.but().steps(others).build(), RunSettings.DEFAULT).held();
   }
 
   private void run(long endNanos) {

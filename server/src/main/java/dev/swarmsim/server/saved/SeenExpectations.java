@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.Vocabulary;
 import dev.swarmsim.simulator.scenario.read.Vocabularies;
+import dev.swarmsim.simulator.verdict.DowntimeMeter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,15 +14,21 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Derives expectations from a session: when writes were blocked, that they came back, and how many
- * units ran at the end. Leaders and placement are not among them, because a campaign would then
- * report every other seed as a failure.
+ * Derives expectations from a session: when writes were blocked, that they came back, when
+ * workloads had too few ready, and how many units ran at the end. Leaders and placement are not
+ * among them, because a campaign would then report every other seed as a failure.
  */
 final class SeenExpectations {
   private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** Leaves time for a few split votes. */
   private static final long RECOVERY_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+  /** A healthy replica starts in less time. */
+  private static final long MIN_SHORTAGE_SECONDS = 5;
+
+  /** Covers the periods of heartbeats and probes, by which a shortage moves with the seed. */
+  private static final long MAX_MARGIN_SECONDS = 15;
 
   private SeenExpectations() {}
 
@@ -64,6 +71,31 @@ final class SeenExpectations {
       }
     }
     return new Expectations(
-        List.of(), List.of(), never, at, eventually, List.of(), Optional.empty());
+        List.of(),
+        shortages(session, names, endNanos),
+        never,
+        at,
+        eventually,
+        List.of(),
+        Optional.empty());
+  }
+
+  private static List<Expectations.During> shortages(
+      StageHistory session, Vocabulary names, long endNanos) {
+    var always = new ArrayList<Expectations.During>();
+    for (DowntimeMeter.Period period : session.shortages(endNanos)) {
+      long seconds = (Math.min(endNanos, period.toNanos()) - period.fromNanos()) / SECOND_NANOS;
+      if (seconds < MIN_SHORTAGE_SECONDS) {
+        continue;
+      }
+      long margin = Math.min(MAX_MARGIN_SECONDS, (seconds + 1) / 3);
+      long fromNanos = period.fromNanos() + margin * SECOND_NANOS;
+      long toNanos = period.fromNanos() + (seconds - margin) * SECOND_NANOS;
+      String name = period.workload();
+      names
+          .condition("ready(" + name + ") " + (period.none() ? "== 0" : "< replicas(" + name + ")"))
+          .ifPresent(that -> always.add(new Expectations.During(fromNanos, toNanos, that, 0)));
+    }
+    return always;
   }
 }

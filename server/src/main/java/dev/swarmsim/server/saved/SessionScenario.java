@@ -37,6 +37,8 @@ import java.util.function.Function;
 /** Receives the replay of a session as its journal, and then saves that as a scenario. */
 public final class SessionScenario implements Journal {
   private static final int FIRST_ERROR = 400;
+  private static final String UNTESTED =
+      "it also passes without its faults, so it has tested nothing of what they did";
 
   /** The translators of an API, and the built-in client whose commands they write. */
   private record Api(String program, ClientCommands whole, ClientCommands masked) {}
@@ -168,6 +170,12 @@ public final class SessionScenario implements Journal {
     var notes = new ArrayList<>(omissions.notes());
     notes.replaceAll(repeated::hideInNote);
     best.differences().forEach(difference -> notes.add("differs: " + difference));
+    ScenarioSpec saved = best.scenario();
+    if (rounds && best.passesWithoutFaults()) {
+      notes.add("note: " + UNTESTED);
+      // A run prints this text, and no comment.
+      saved = saved.but().about(Prose.capitalized(UNTESTED) + ".").build();
+    }
     history.violation.ifPresent(
         failure ->
             notes.add(
@@ -211,9 +219,7 @@ public final class SessionScenario implements Journal {
     notes.replaceAll(Prose::oneLine);
     head.addAll(notes);
     return new SavedScenario(
-        ScenarioWriter.write(
-            best.scenario(), new ScenarioComments(head, Map.of()), Optional.empty()),
-        notes);
+        ScenarioWriter.write(saved, new ScenarioComments(head, Map.of()), Optional.empty()), notes);
   }
 
   private List<String> privacyNotes(RepeatedValues repeated) {

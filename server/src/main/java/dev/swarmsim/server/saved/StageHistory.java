@@ -14,7 +14,9 @@ import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.expression.Facts;
+import dev.swarmsim.simulator.verdict.DowntimeMeter;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Observes a session or a run: its input, its leaders, and when it could not write. Times count
@@ -46,9 +49,13 @@ final class StageHistory implements ClusterObserver {
   /** A sample costs more than an event, so only the last event in each such period is sampled. */
   private static final long SAMPLE_NANOS = 50_000_000;
 
+  private static final int MAX_SHORTAGES = 100;
+
   private final SimStage stage;
   private final long bootNanos;
   private final long startNanos;
+  private final DowntimeMeter downtime;
+  private final List<DowntimeMeter.Period> shortages = new ArrayList<>();
   private long activeNanos;
 
   final List<SessionInput> inputs = new ArrayList<>();
@@ -65,6 +72,7 @@ final class StageHistory implements ClusterObserver {
     this.bootNanos = stage.bootNanos();
     this.startNanos = nowNanos();
     this.activeNanos = startNanos;
+    this.downtime = new DowntimeMeter(stage, this::addShortage);
     sample();
     stage.watchedBy(this);
     stage.afterEachEvent(
@@ -116,6 +124,23 @@ final class StageHistory implements ClusterObserver {
               ? Writes.AWAIT_ELECTION
               : Writes.BLOCKED);
     }
+  }
+
+  private void addShortage(DowntimeMeter.Period period) {
+    shortages.add(period);
+    if (shortages.size() > MAX_SHORTAGES) {
+      shortages.remove(
+          Collections.min(shortages, Comparator.comparingLong(DowntimeMeter.Period::nanos)));
+    }
+  }
+
+  /**
+   * Returns the longest periods in which a workload had too few ready, and those that still last.
+   */
+  List<DowntimeMeter.Period> shortages(long endNanos) {
+    return Stream.concat(shortages.stream(), downtime.lasting(endNanos).stream())
+        .sorted(Comparator.comparingLong(DowntimeMeter.Period::fromNanos))
+        .toList();
   }
 
   /** Of several values in one period, only the last counts. */

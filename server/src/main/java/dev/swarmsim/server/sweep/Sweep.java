@@ -68,6 +68,7 @@ public final class Sweep {
     reject(!(scenario.verdict() instanceof ExpectedVerdict.Holds), "verdict");
     reject(!scenario.expect().sometimes().isEmpty(), "sometimes");
     reject(!scenario.seen().isEmpty(), "seen");
+    reject(scenario.replay().isPresent(), "replay");
     reject(scenario.expect().history().isPresent(), "history");
     reject(scenario.steps().stream().anyMatch(step -> step.when().isPresent()), "when");
     reject(

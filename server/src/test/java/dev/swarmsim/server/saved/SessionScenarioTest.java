@@ -159,4 +159,19 @@ docker TAG=1 stack deploy -c - shop <<< 'services:
     assertHas("left out: the step at 0:20.001, because", saved.text());
     assertTrue(passes(saved.text()));
   }
+
+  @Test
+  void shortageOfReplicasBecomesAnExpectation() throws ScenarioException {
+    String text = swarm().type(WEB, PAUSE).type("{crash: workers}", 6 * PAUSE).save(false).text();
+
+    assertHas("ready(web)", text);
+    assertTrue(passes(text));
+    assertFalse(passes(text.replaceFirst(".*crash:.*\n", "")));
+    assertFalse(text.contains("tested nothing"), text);
+  }
+
+  @Test
+  void experimentThatPassesWithoutItsFaultsSaysSo() throws ScenarioException {
+    assertHas("it has tested nothing", swarm().type("{crash: w1}", PAUSE).save(false).text());
+  }
 }

@@ -105,6 +105,14 @@ public final class ClusterEvents {
     all.forEach(observer -> observer.compared(comparison));
   }
 
+  public boolean showsTables() {
+    return all.stream().anyMatch(ClusterObserver::showsTables);
+  }
+
+  public void tabulated(RunTable table) {
+    all.forEach(observer -> observer.tabulated(table));
+  }
+
   /** See {@link ClusterObserver#errorAccepted}. */
   public void errorAccepted(long timeNanos, String node, boolean expected) {
     all.forEach(observer -> observer.errorAccepted(timeNanos, node, expected));

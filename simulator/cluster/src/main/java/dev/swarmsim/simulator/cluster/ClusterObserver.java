@@ -98,6 +98,14 @@ public interface ClusterObserver {
   /** Called at the end of a run whose scenario has expectations from a real cluster. */
   default void compared(OutageComparison comparison) {}
 
+  /** Returns whether the run of any imported cluster should measure downtime, as a replay does. */
+  default boolean showsTables() {
+    return false;
+  }
+
+  /** Called at the end of a run, with what was seen and then with the downtime. */
+  default void tabulated(RunTable table) {}
+
   /** Called for each line of the run's log. */
   default void logged(RunLogLine line) {}
 

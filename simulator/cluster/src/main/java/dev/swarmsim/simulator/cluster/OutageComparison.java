@@ -33,7 +33,7 @@ public record OutageComparison(List<Row> rows, List<Shortage> shortages) {
   }
 
   /**
-   * How long a workload of the run had too few running units, and how long it had none.
+   * How long a workload of the run had too few ready units, and how long it had none.
    *
    * @param lasts whether it still had too few at the end
    */
@@ -52,7 +52,8 @@ public record OutageComparison(List<Row> rows, List<Shortage> shortages) {
               row.difference()));
     }
     var workloads = new ArrayList<List<String>>();
-    workloads.add(List.of("in the simulation", "too few ran for", "none ran for", "at the end"));
+    workloads.add(
+        List.of("in the simulation", "too few ready for", "none ready for", "at the end"));
     for (Shortage one : shortages) {
       workloads.add(
           List.of(

@@ -20,6 +20,8 @@ import dev.swarmsim.simulator.scenario.expression.Facts;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -100,6 +102,19 @@ public interface SimCluster {
 
   /** Starts to report those of {@link ScenarioCatalogue#marks} that are not about Raft. */
   default void countMarks(Consumer<String> marks) {}
+
+  /** Reports the future events of workloads that have replicas. */
+  default void trackEvents(Consumer<WorkloadEvent> events) {}
+
+  /** Counts the replicas of all workloads in one pass, by the names that conditions use. */
+  default SortedMap<String, ReplicaCount> replicaCounts() {
+    return new TreeMap<>();
+  }
+
+  /** Returns the settings of a workload that {@link #replicaCounts} names. */
+  default Optional<WorkloadSetup> setupOf(String workload) {
+    return Optional.empty();
+  }
 
   /**
    * Starts to collect the names of workloads and published ports (":8080"), and returns whether one

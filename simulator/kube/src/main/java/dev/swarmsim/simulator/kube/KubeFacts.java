@@ -31,8 +31,7 @@ import java.util.stream.Stream;
  */
 final class KubeFacts extends KeptFacts {
 
-  private static final List<ApiKind> WITH_ROLLOUTS =
-      List.of(ApiKind.DEPLOYMENT, ApiKind.STATEFUL_SET, ApiKind.DAEMON_SET);
+  private static final List<ApiKind> WITH_ROLLOUTS = KubeReplicas.KINDS;
   private static final List<ApiKind> WITH_ONLY_REPLICAS =
       List.of(ApiKind.REPLICA_SET, ApiKind.REPLICATION_CONTROLLER);
   private static final List<ApiKind> WITHOUT_REPLICAS =
@@ -273,22 +272,12 @@ final class KubeFacts extends KeptFacts {
 
   /** The stored status is not enough: a node that is off, or has no API, cannot correct it. */
   private Stream<Tree> readyPods(String workload) {
-    return pods(workload)
-        .filter(Pods::isReady)
-        .filter(
-            pod ->
-                cluster
-                    .network()
-                    .machine(Pods.node(pod))
-                    .filter(host -> host.isReady(pod.uid()))
-                    .isPresent());
+    return pods(workload).filter(new KubeReplicas(cluster)::isReady);
   }
 
   @Override
   public int replicas(String service) {
-    return withReplicas(service)
-        .mapToInt(one -> one.count("spec.replicas") + one.count("status.desiredNumberScheduled"))
-        .sum();
+    return withReplicas(service).mapToInt(KubeReplicas::desired).sum();
   }
 
   @Override

@@ -12,7 +12,7 @@ public interface EventImport {
   boolean recognizes(String head);
 
   /** Reads a text as a stream. A part that is damaged or cut off becomes a note. */
-  void read(String source, Reader text, EventRecord into);
+  void read(String source, String head, Reader text, EventRecord into);
 
   /** Returns when a cluster was imported, in nanoseconds since 1970. */
   long capturedNanos(ImportedCluster cluster);
@@ -23,11 +23,12 @@ public interface EventImport {
   /**
    * Reconstructs the state before an outage from an import that was made after it.
    *
+   * @param sinceNanos earlier events belong to other outages
    * @param assumptions receives each part of the result that is not as it was imported
    * @return empty if the events show no outage
    */
   Optional<Start> rewind(
-      ImportedCluster later, List<RealEvent> events, Consumer<String> assumptions);
+      ImportedCluster later, List<RealEvent> events, long sinceNanos, Consumer<String> assumptions);
 
   /** The state of a cluster at a time, in nanoseconds since 1970. */
   record Start(ImportedCluster cluster, long nanos) {}

@@ -1,16 +1,15 @@
 package dev.swarmsim.simulator.outage;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
-import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.scenario.Action;
-import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ContainerBehaviours;
 import dev.swarmsim.simulator.scenario.ImportedCluster;
+import dev.swarmsim.simulator.scenario.ReplayPlan;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.SeenEffect;
+import dev.swarmsim.simulator.scenario.SeenEvent;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Vocabulary;
 import dev.swarmsim.simulator.scenario.read.EmbeddedSwarm;
@@ -18,13 +17,14 @@ import dev.swarmsim.simulator.scenario.read.Vocabularies;
 import dev.swarmsim.simulator.scenario.write.ScenarioComments;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.text.Prose;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -38,18 +38,15 @@ public final class OutageScenario {
 
   private static final long QUIET_NANOS = 30 * 60 * SECOND;
   private static final int MAX_STEPS = 5_000;
-  private static final int MAX_EFFECTS = 100;
-
-  /** Limits the search for the order of equally good nodes, in runs and in their events. */
-  private static final int MAX_ORDERS = 8;
-
-  private static final long MAX_SEARCH_EVENTS = 3_000_000;
+  private static final int MAX_EFFECTS = 200;
 
   private final EventImport orchestrator;
   private final EventRecord record;
   private final List<String> notes = new ArrayList<>();
   private final Map<Step, List<String>> comments = new LinkedHashMap<>();
   private final ImportedCluster imported;
+  private final long sinceNanos;
+  private final Optional<Long> untilNanos;
   private ImportedCluster start;
   private OutageTimeline outage;
   private long zeroNanos;
@@ -61,7 +58,15 @@ public final class OutageScenario {
    */
   public record Written(String text, List<String> report) {}
 
-  public OutageScenario(EventImport orchestrator, EventRecord record, ImportedCluster imported) {
+  /** The two times select one outage among the events. */
+  public OutageScenario(
+      EventImport orchestrator,
+      EventRecord record,
+      ImportedCluster imported,
+      Optional<Instant> since,
+      Optional<Instant> until) {
+    this.sinceNanos = since.map(RealEvent::nanosOf).orElse(0L);
+    this.untilNanos = until.map(RealEvent::nanosOf);
     this.orchestrator = orchestrator;
     this.record = record;
     this.imported = imported;
@@ -77,11 +82,10 @@ public final class OutageScenario {
   public Written write(Optional<String> clusterPath, BooleanSupplier cancelled) {
     notes.addAll(record.notes());
     findCauses();
-    notes.addAll(outage.notes);
-    String unused = record.countsWithout(outage.used);
-    if (!unused.isEmpty()) {
-      notes.add("events that were not used: " + unused);
+    if (record.isDamaged()) {
+      outage.doubt("a part of the events is damaged or cut off, so steps may be missing");
     }
+    notes.addAll(outage.notes);
     notes.replaceAll(Prose::oneLine);
     requireReplayable();
 
@@ -93,7 +97,10 @@ public final class OutageScenario {
               throw new ImportException(
                   "these events give no valid scenario: " + Prose.oneLine(problem));
             });
-    ScenarioSpec scenario = withBestOrder(draft, cancelled);
+    ScenarioSpec scenario = new OutageTrials(notes::add, cancelled).best(draft);
+    comments.putIfAbsent(
+        scenario.steps().getFirst(),
+        List.of("guess: with these random choices, the run comes closest to what was seen"));
     String text =
         ScenarioWriter.write(
             scenario,
@@ -104,67 +111,93 @@ public final class OutageScenario {
             .formatted(
                 Prose.count(record.size(), "event"),
                 Prose.count(outage.causes.size(), "cause"),
-                Prose.count(scenario.seen().size(), "effect")));
+                Prose.count(scenario.seen().size() + scenario.seenEvents().size(), "effect")));
     return new Written(text, notes);
   }
 
   /** The import is from before the outage if any cause follows it. */
   private void findCauses() {
     long capturedNanos = orchestrator.capturedNanos(imported);
-    interpret(new EventImport.Start(imported, capturedNanos));
-    long firstNanos = record.events().isEmpty() ? 0 : record.events().getFirst().nanos();
-    if (firstNanos - capturedNanos > QUIET_NANOS) {
+    List<RealEvent> all = record.events();
+    long endNanos =
+        untilNanos.orElse(Math.max(capturedNanos, all.isEmpty() ? 0 : all.getLast().nanos()));
+    start = imported;
+    outage = interpret(Math.max(sinceNanos, capturedNanos), endNanos);
+    if (!interpret(capturedNanos, sinceNanos).causes.isEmpty()) {
+      outage.doubt(
+          "the cluster changed between its import and --since; use an import from just before the"
+              + " outage, or from after it");
+    } else if (!all.isEmpty() && all.getFirst().nanos() - capturedNanos > QUIET_NANOS) {
       notes.add(
           "assumed: nothing changed between the import at %s and %s"
-              .formatted(RealEvent.date(capturedNanos), RealEvent.date(firstNanos)));
+              .formatted(RealEvent.date(capturedNanos), RealEvent.date(all.getFirst().nanos())));
     }
+
     var assumptions = new ArrayList<String>();
-    List<RealEvent> earlier =
-        record.events().stream().filter(event -> event.nanos() < capturedNanos).toList();
-    Optional<EventImport.Start> rewound = orchestrator.rewind(imported, earlier, assumptions::add);
-    if (rewound.isEmpty()) {
-      if (outage.causes.isEmpty()) {
-        // The events may be about nodes and workloads that the import lacks.
-        var whole = new OutageTimeline(ClusterLayout.of(imported));
-        orchestrator.interpret(imported, record.events(), whole);
-        whole.finish();
-        outage.notes.addAll(whole.notes);
-      }
-      return;
-    }
-    if (outage.causes.isEmpty()) {
-      interpret(rewound.get());
+    List<RealEvent> earlier = all.stream().filter(event -> event.nanos() < capturedNanos).toList();
+    Optional<EventImport.Start> rewound =
+        orchestrator.rewind(imported, earlier, sinceNanos, assumptions::add);
+    // Harm after the import is an outage too, so an earlier one must not take its place.
+    boolean warned = sinceNanos == 0 && !harm().isEmpty();
+    if (rewound.isPresent() && outage.causes.isEmpty() && !warned) {
+      start = rewound.get().cluster();
+      outage = interpret(Math.max(sinceNanos, rewound.get().nanos()), endNanos);
       notes.add(
           "assumed: the cluster started as it was imported later, at "
               + RealEvent.date(capturedNanos)
               + (assumptions.isEmpty() ? "" : ", except that " + String.join("; ", assumptions)));
-    } else {
+    } else if (rewound.isPresent()) {
       notes.add(
-          "left out: the causes between %s and the import at %s; to replay them, use an import from before or after all events"
+          "left out: the causes between %s and the import at %s; to replay them, select them with --since and --until"
               .formatted(RealEvent.date(rewound.get().nanos()), RealEvent.date(capturedNanos)));
+    } else if (outage.causes.isEmpty()) {
+      // The events may be about nodes and workloads that the import lacks.
+      outage.notes.addAll(interpret(sinceNanos, endNanos).notes);
     }
   }
 
-  private void interpret(EventImport.Start from) {
-    start = from.cluster();
-    outage = new OutageTimeline(ClusterLayout.of(start));
+  private OutageTimeline interpret(long fromNanos, long toNanos) {
+    List<RealEvent> all = record.events();
+    var timeline =
+        new OutageTimeline(
+            ClusterLayout.of(start), new OutageTimeline.Span(fromNanos, toNanos, all));
     orchestrator.interpret(
         start,
-        record.events().stream().filter(event -> event.nanos() >= from.nanos()).toList(),
-        outage);
-    outage.finish();
+        all.stream()
+            .filter(event -> event.nanos() >= fromNanos && event.nanos() <= toNanos)
+            .toList(),
+        timeline);
+    timeline.finish();
+    return timeline;
+  }
+
+  private List<String> harm() {
+    return outage.seenEvents(nanos -> nanos).stream()
+        .filter(event -> !event.reason().matches("Started|start"))
+        .map(SeenEvent::text)
+        .distinct()
+        .toList();
   }
 
   private void requireReplayable() {
     if (outage.causes.isEmpty()) {
+      List<RealEvent> all = record.events();
+      if (!harm().isEmpty()) {
+        notes.addFirst("events without a known cause: " + Prose.oneLine(Prose.list(harm())));
+      } else if (!all.isEmpty()) {
+        notes.addFirst(
+            "the events are from %s to %s"
+                .formatted(
+                    RealEvent.date(all.getFirst().nanos()), RealEvent.date(all.getLast().nanos())));
+      }
       notes.addFirst(
-          "the events show nothing that can be replayed in this cluster: no node that failed,"
-              + " returned or was drained, no scaling and no new image");
+          "the events show nothing that can be replayed in this cluster and time, such as a failed"
+              + " node, a drain or a release");
       throw new ImportException(String.join("\n  ", notes));
     } else if (outage.causes.size() > MAX_STEPS) {
       throw new ImportException(
-          "the events have more than 5,000 causes, swarmsim's limit; save only the time of the"
-              + " outage");
+          "the events have more than 5,000 causes, swarmsim's limit; select the outage with --since"
+              + " and --until");
     } else if (!EmbeddedSwarm.fits(start.text())) {
       throw new ImportException(EmbeddedSwarm.TOO_LARGE);
     }
@@ -175,22 +208,18 @@ public final class OutageScenario {
   }
 
   private ScenarioSpec draft() {
-    var images = new TreeMap<String, Behaviour>();
-    Behaviour usual = Behaviour.standard();
-    for (String image : outage.missingImages) {
-      images.put(
-          image,
-          new Behaviour(
-              new Behaviour.Image(true, usual.image().pull(), usual.image().pulling()),
-              usual.creation(),
-              usual.start(),
-              usual.starting(),
-              usual.stop(),
-              usual.exits(),
-              usual.memory(),
-              usual.health(),
-              usual.logs()));
-    }
+    // Without their cause, the starts and stops before the first step cannot be expected.
+    List<SeenEvent> events =
+        outage.seenEvents(this::timeOf).stream()
+            .filter(event -> event.warning() || event.lastNanos() > LEAD_NANOS)
+            .toList();
+    var workloads = new TreeSet<String>();
+    var listed = new ArrayList<SeenEvent>();
+    var others = new ArrayList<SeenEvent>();
+    events.forEach(
+        event -> (workloads.add(event.workload()) || event.warning() ? listed : others).add(event));
+    listed.addAll(spread(others));
+    listed.sort(Comparator.comparingLong(SeenEvent::timeNanos));
     ScenarioSpec scenario =
         start
             .spec("outage")
@@ -199,13 +228,16 @@ public final class OutageScenario {
                 "A real outage, replayed from its events. The time 0s is "
                     + RealEvent.date(zeroNanos)
                     + ".")
-            .containers(ContainerBehaviours.standard().but().images(images).build())
+            .containers(ContainerBehaviours.standard().but().images(outage.images).build())
             .steps(steps())
-            .seen(effects())
+            .seen(spread(effects()))
+            .replay(Optional.of(new ReplayPlan(listed, List.copyOf(outage.doubts))))
             .build();
     long endNanos =
         Math.max(scenario.standardEndNanos(), scenario.steps().getLast().atNanos() + LEAD_NANOS);
-    return scenario.but().endsNanos(endNanos).build();
+    // An outage that nobody has ended lasts as long as the selected time.
+    long selectedNanos = Math.min(timeOf(untilNanos.orElse(0L)), endNanos + QUIET_NANOS);
+    return scenario.but().endsNanos(Math.max(endNanos, selectedNanos)).build();
   }
 
   private List<Step> steps() {
@@ -230,7 +262,7 @@ public final class OutageScenario {
       }
       steps.add(
           new Step(
-              Optional.empty(), atNanos, cause.action(), Optional.empty(), 0, cause.mayFail()));
+              Optional.empty(), atNanos, cause.action(), cause.forNanos(), 0, cause.mayFail()));
       comments.put(steps.getLast(), cause.comments());
     }
     return steps;
@@ -254,6 +286,10 @@ public final class OutageScenario {
               + Prose.count(outage.effects.size() - effects.size(), "effect")
               + " with a name that a condition cannot have");
     }
+    return effects;
+  }
+
+  private <T> List<T> spread(List<T> effects) {
     if (effects.size() <= MAX_EFFECTS) {
       return effects;
     }
@@ -264,62 +300,5 @@ public final class OutageScenario {
     return IntStream.range(0, MAX_EFFECTS)
         .mapToObj(i -> effects.get(i * (effects.size() - 1) / (MAX_EFFECTS - 1)))
         .toList();
-  }
-
-  /**
-   * A real scheduler chooses at random among equally good nodes, and a later failure hits what it
-   * has chosen. So several orders are run, and the one that misses the fewest effects is kept.
-   */
-  private ScenarioSpec withBestOrder(ScenarioSpec draft, BooleanSupplier cancelled) {
-    ScenarioSpec best = draft;
-    Optional<List<String>> misses = Optional.empty();
-    long events = 0;
-    for (int order = 0;
-        order < MAX_ORDERS && !misses.equals(Optional.of(List.<String>of()));
-        order++) {
-      ScenarioSpec candidate = order == 0 ? draft : shuffled(draft, order);
-      ScenarioRun run = ScenarioRun.open(candidate, RunSettings.DEFAULT);
-      while (events < MAX_SEARCH_EVENTS && run.step()) {
-        events++;
-        if (cancelled.getAsBoolean()) {
-          throw new CancellationException();
-        }
-      }
-      if (events == MAX_SEARCH_EVENTS) {
-        break;
-      }
-      List<String> failed =
-          run.end().checks().stream()
-              .filter(check -> check.outcome() != CheckResult.Outcome.HELD)
-              .map(CheckResult::name)
-              .toList();
-      if (misses.isEmpty() || failed.size() < misses.get().size()) {
-        best = candidate;
-        misses = Optional.of(failed);
-      }
-    }
-    if (misses.isEmpty()) {
-      notes.add("note: the run is long, so the import has not tried it");
-    } else if (!misses.get().isEmpty()) {
-      notes.add(
-          "differs: the run fails at "
-              + Prose.list(misses.get().stream().map(name -> '"' + name + '"').toList()));
-    }
-    if (draft.seen().isEmpty()) {
-      notes.add(
-          "note: the events show no effect that can be checked, so a pass says only that the steps"
-              + " ran");
-    }
-    return best;
-  }
-
-  private ScenarioSpec shuffled(ScenarioSpec draft, int order) {
-    var steps = new ArrayList<>(draft.steps());
-    steps.addFirst(
-        new Step(Optional.empty(), 5 * SECOND, new Action.Shuffle(order), Optional.empty(), 0));
-    comments.put(
-        steps.getFirst(),
-        List.of("guess: with these random choices, the run comes closest to what was seen"));
-    return draft.but().steps(steps).build();
   }
 }

@@ -1,8 +1,13 @@
 package dev.swarmsim.simulator.outage;
 
+import static dev.swarmsim.simulator.scenario.SeenEffect.USUAL_WITHIN_NANOS;
+
 import dev.swarmsim.simulator.scenario.Action;
+import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
+import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.NodeFault;
+import dev.swarmsim.simulator.scenario.SeenEvent;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.text.Prose;
@@ -11,9 +16,12 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongUnaryOperator;
 
 /** The causes and effects of an outage. All times are in nanoseconds since 1970. */
 public final class OutageTimeline {
@@ -22,34 +30,52 @@ public final class OutageTimeline {
    *
    * @param comments its evidence, and what is guessed
    */
-  record Reason(long nanos, Action action, boolean mayFail, List<String> comments) {}
+  record Reason(
+      long nanos, Action action, Optional<Long> forNanos, boolean mayFail, List<String> comments) {}
 
   /** A condition that became true. */
   record Consequence(long nanos, String condition) {}
 
+  /** Events of one kind within this time become one entry. */
+  private static final long BURST_NANOS = 10 * RealEvent.SECOND;
+
   final List<Reason> causes = new ArrayList<>();
   final List<Consequence> effects = new ArrayList<>();
-  final Set<String> missingImages = new TreeSet<>();
+  final SortedMap<String, Behaviour> images = new TreeMap<>();
   final Set<String> notes = new LinkedHashSet<>();
-  final Set<RealEvent> used = new TreeSet<>(RealEvent.ORDER);
+  final Set<String> doubts = new LinkedHashSet<>();
+
+  /** By workload and reason. Each is about one replica, or is not counted. */
+  private final Map<String, List<SeenEvent>> events = new TreeMap<>();
 
   private final Map<String, Set<String>> omitted = new TreeMap<>();
-  private final Map<String, Long> restartedNanos = new TreeMap<>();
-  private final Map<String, Long> crashedNanos = new TreeMap<>();
-  private final RunningCounts counts = new RunningCounts();
+  private final Map<String, Long> changedNanos = new TreeMap<>();
   private final String client;
+  private final Span span;
 
-  OutageTimeline(ClusterLayout cluster) {
+  /**
+   * The time that is replayed.
+   *
+   * @param toNanos the latest time at which an event would have been recorded
+   * @param all the events, also of other times
+   */
+  public record Span(long fromNanos, long toNanos, List<RealEvent> all) {}
+
+  OutageTimeline(ClusterLayout cluster, Span span) {
     this.client = cluster.orchestrator().client();
+    this.span = span;
   }
 
-  public RunningCounts counts() {
-    return counts;
+  public Span span() {
+    return span;
   }
 
-  /** Notes an event that contributes to a step or an expectation. */
-  public void use(RealEvent event) {
-    used.add(event);
+  /** Adds a fault or a repair, no earlier than the previous one of its node or replica. */
+  public void fault(
+      long nanos, String subject, Fault fault, RealEvent event, String evidence, String... more) {
+    long atNanos =
+        changedNanos.merge(subject, nanos, (last, next) -> Math.max(next, last + RealEvent.SECOND));
+    add(atNanos, fault, false, event, evidence, more);
   }
 
   /**
@@ -58,13 +84,10 @@ public final class OutageTimeline {
    * @param timing how its time follows from the evidence
    */
   public void crash(long nanos, String node, RealEvent event, String evidence, String timing) {
-    long atNanos = Math.max(nanos, restartedNanos.getOrDefault(node, 0L) + RealEvent.SECOND);
-    crashedNanos.put(node, atNanos);
-    counts.crashed(atNanos, node);
-    add(
-        atNanos,
-        new NodeFault.Crash(new Target.Node(node), NodeFault.Losing.UNSYNCED),
-        false,
+    fault(
+        nanos,
+        node,
+        new NodeFault.Crash(new Target.Node(node)),
         event,
         evidence,
         timing,
@@ -73,9 +96,21 @@ public final class OutageTimeline {
 
   /** Adds the return of a node, no earlier than its failure. */
   public void restart(long nanos, String node, RealEvent event, String evidence, String... more) {
-    long atNanos = Math.max(nanos, crashedNanos.getOrDefault(node, 0L) + RealEvent.SECOND);
-    restartedNanos.put(node, atNanos);
-    add(atNanos, new NodeFault.Restart(new Target.Node(node)), false, event, evidence, more);
+    fault(nanos, node, new NodeFault.Restart(new Target.Node(node)), event, evidence, more);
+  }
+
+  /** Lets the fault that was added last end by itself, at the time of an event. */
+  public void endLastFault(RealEvent event, String evidence) {
+    Reason last = causes.removeLast();
+    long seconds = Math.max(1, Prose.seconds(event.nanos() - last.nanos()));
+    last.comments().add(RealEvent.date(event.nanos()) + " " + evidence);
+    causes.add(
+        new Reason(
+            last.nanos(),
+            last.action(),
+            Optional.of(seconds * RealEvent.SECOND),
+            false,
+            last.comments()));
   }
 
   /** Adds a user's command, whose words may be any text without a line break. */
@@ -103,19 +138,79 @@ public final class OutageTimeline {
       String... more) {
     var comments = new ArrayList<>(List.of(more));
     comments.addFirst(RealEvent.date(event.nanos()) + " " + evidence);
-    causes.add(new Reason(nanos, action, mayFail, comments));
-    use(event);
+    causes.add(new Reason(nanos, action, Optional.empty(), mayFail, comments));
   }
 
   /** Adds a condition that became true with an event. */
   public void effect(RealEvent event, String condition) {
     effects.add(new Consequence(event.nanos(), condition));
-    use(event);
   }
 
-  /** Lets every pull of an image fail. */
-  public void missingImage(String image) {
-    missingImages.add(image);
+  /** Adds an event of a workload; see {@link SeenEvent}. */
+  public void seen(
+      RealEvent event,
+      String workload,
+      String reason,
+      boolean warning,
+      boolean counted,
+      Optional<Long> untilNanos) {
+    Optional<Integer> one = counted ? Optional.of(1) : Optional.empty();
+    events
+        .computeIfAbsent(workload + " " + reason, key -> new ArrayList<>())
+        .add(new SeenEvent(event.nanos(), 0, workload, reason, warning, one, untilNanos, 0));
+  }
+
+  /** Returns the events of workloads in order, with the times of a scenario. */
+  List<SeenEvent> seenEvents(LongUnaryOperator timeOf) {
+    var bursts = new ArrayList<SeenEvent>();
+    for (List<SeenEvent> all : events.values()) {
+      all.sort(Comparator.comparingLong(SeenEvent::timeNanos));
+      long chainNanos = 0;
+      int next = 0;
+      while (next < all.size()) {
+        int index = next;
+        SeenEvent first = all.get(index);
+        while (next < all.size() && belongTogether(first, all.get(next))) {
+          next++;
+        }
+        if (index == 0 || first.timeNanos() - all.get(index - 1).timeNanos() > USUAL_WITHIN_NANOS) {
+          chainNanos = first.timeNanos();
+        }
+        // Each replica of a rollout waits for the previous one, so the errors of their times add
+        // up.
+        long withinNanos =
+            Math.max(
+                USUAL_WITHIN_NANOS, (first.timeNanos() - chainNanos) / BURST_NANOS * BURST_NANOS);
+        int count = next - index;
+        bursts.add(
+            new SeenEvent(
+                timeOf.applyAsLong(first.timeNanos()),
+                withinNanos,
+                first.workload(),
+                first.reason(),
+                first.warning(),
+                first.replicas().map(one -> count),
+                first.untilNanos().map(timeOf::applyAsLong),
+                0));
+      }
+    }
+    bursts.sort(Comparator.comparingLong(SeenEvent::timeNanos));
+    return bursts;
+  }
+
+  private static boolean belongTogether(SeenEvent first, SeenEvent other) {
+    return other.timeNanos() - first.timeNanos() < BURST_NANOS
+        && Math.abs(other.untilNanos().orElse(0L) - first.untilNanos().orElse(0L)) < BURST_NANOS;
+  }
+
+  /** Gives a behaviour to all containers of an image. */
+  public void image(String image, Behaviour behaviour) {
+    images.put(image, behaviour);
+  }
+
+  /** Adds a question that leaves the run undecided, until the user has answered it. */
+  public void doubt(String text) {
+    doubts.add(Prose.oneLine(text));
   }
 
   public void note(String text) {
@@ -129,18 +224,6 @@ public final class OutageTimeline {
 
   /** Adds what follows from all events together, and sorts by time. */
   void finish() {
-    List<Consequence> ofWorkloads = counts.effects();
-    if (!ofWorkloads.isEmpty()) {
-      notes.add(
-          "note: no event has a number of running replicas; those are counted from the import, and"
-              + " from later starts and stops");
-    }
-    if (causes.stream().anyMatch(cause -> cause.action() instanceof Action.Command)) {
-      notes.add(
-          "note: the outcome of a rollout or of scaling is not checked; to check it, add an"
-              + " expectation");
-    }
-    effects.addAll(ofWorkloads);
     causes.sort(Comparator.comparingLong(Reason::nanos));
     effects.sort(Comparator.comparingLong(Consequence::nanos));
     omitted.forEach((sort, names) -> notes.add("left out: " + sort + ": " + Prose.list(names)));

@@ -13,8 +13,11 @@ import java.util.regex.Pattern;
  * @param kind the type of its object and its reason or action, as in {@code Node NodeNotReady}
  * @param object the name or id of that object
  * @param values depend on the kind
+ * @param count which occurrence it is, from 1
+ * @param sinceNanos the time of the first occurrence
  */
-public record RealEvent(long nanos, String kind, String object, List<String> values) {
+public record RealEvent(
+    long nanos, String kind, String object, List<String> values, int count, long sinceNanos) {
   public static final long SECOND = 1_000_000_000;
 
   /** By time. The order of the input never matters. */
@@ -22,7 +25,9 @@ public record RealEvent(long nanos, String kind, String object, List<String> val
       Comparator.comparingLong(RealEvent::nanos)
           .thenComparing(RealEvent::kind)
           .thenComparing(RealEvent::object)
-          .thenComparing(event -> event.values().toString());
+          .thenComparing(event -> event.values().toString())
+          .thenComparingInt(RealEvent::count)
+          .thenComparingLong(RealEvent::sinceNanos);
 
   private static final Pattern IMAGE = Pattern.compile("\\w[\\w./:@-]*+");
 

@@ -4,7 +4,8 @@
  *
  * <p>An orchestrator's {@code EventImport} reads its events into an {@code EventRecord}, and
  * interprets them as an {@code OutageTimeline}: causes, which become steps, and effects, which the
- * simulation must produce by itself. {@code RunningCounts} derives the effects on workloads.
+ * simulation must produce by itself. An effect is only what an event says. {@code OutageTrials}
+ * runs the result.
  *
  * <p>Internal: not a supported API.
  */

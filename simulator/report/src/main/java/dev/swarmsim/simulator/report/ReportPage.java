@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.report;
 import dev.swarmsim.simulator.cause.Cause;
 import dev.swarmsim.simulator.cause.FailureExplanation;
 import dev.swarmsim.simulator.cluster.NodeStates;
-import dev.swarmsim.simulator.cluster.OutageComparison;
+import dev.swarmsim.simulator.cluster.RunTable;
 import dev.swarmsim.simulator.cluster.steps.FailureText;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.Failure;
@@ -69,7 +69,7 @@ public final class ReportPage {
             + tested().warnings().stream()
                 .map(ReportPage::paragraph)
                 .collect(Collectors.joining()));
-    parts.put("comparison", report.recorder().comparison().map(ReportPage::comparison).orElse(""));
+    parts.put("comparison", comparison(report.recorder().tables()));
     parts.put("checks", checks());
     parts.put("checksSummary", Html.text(tested().summary()));
     parts.put(
@@ -136,18 +136,19 @@ public final class ReportPage {
     return text.isBlank() ? "" : "<p class=\"about\">" + Html.text(text) + "</p>";
   }
 
-  private static String comparison(OutageComparison comparison) {
+  private static String comparison(List<RunTable> tables) {
+    if (tables.isEmpty()) {
+      return "";
+    }
     var html =
         new StringBuilder(
             "<section class=\"comparison\" aria-label=\"The real outage and the simulation\""
                 + " tabindex=\"0\">");
-    List<List<List<String>>> tables = comparison.tables();
-    for (int table = 0; table < tables.size(); table++) {
+    for (RunTable table : tables) {
       html.append("<table>");
-      for (int row = 0; row < tables.get(table).size(); row++) {
-        boolean differs = table == 0 && row > 0 && !comparison.rows().get(row - 1).agrees();
-        html.append(differs ? "<tr class=\"failed\">" : "<tr>");
-        for (String cell : tables.get(table).get(row)) {
+      for (int row = 0; row < table.rows().size(); row++) {
+        html.append(table.marked().contains(row) ? "<tr class=\"failed\">" : "<tr>");
+        for (String cell : table.rows().get(row)) {
           html.append(row == 0 ? "<th>" : "<td>").append(Html.text(cell));
         }
       }

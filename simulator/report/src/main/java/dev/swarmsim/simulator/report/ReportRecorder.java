@@ -2,8 +2,8 @@ package dev.swarmsim.simulator.report;
 
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.Explainer;
-import dev.swarmsim.simulator.cluster.OutageComparison;
 import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.RunTable;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
 import dev.swarmsim.simulator.history.ClientOperation;
@@ -11,9 +11,9 @@ import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -42,7 +42,7 @@ public final class ReportRecorder implements ClusterObserver {
   private final Map<String, NodePlan> planned = new TreeMap<>();
   private final OrchestratorProfile orchestrator;
   private List<String> names = List.of();
-  private Optional<OutageComparison> comparison = Optional.empty();
+  private final List<RunTable> tables = new ArrayList<>();
 
   /** Creates a recorder for a world that starts at virtual time 0. */
   public ReportRecorder(ScenarioSpec scenario) {
@@ -125,12 +125,12 @@ public final class ReportRecorder implements ClusterObserver {
   }
 
   @Override
-  public void compared(OutageComparison result) {
-    comparison = Optional.of(result);
+  public void tabulated(RunTable table) {
+    tables.add(table);
   }
 
-  Optional<OutageComparison> comparison() {
-    return comparison;
+  List<RunTable> tables() {
+    return tables;
   }
 
   OrchestratorProfile orchestrator() {

@@ -18,6 +18,7 @@ import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import dev.swarmsim.simulator.scenario.expression.Sample;
+import dev.swarmsim.simulator.verdict.RunVerdict;
 import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -53,12 +55,11 @@ public final class FailureExplainer implements ClusterObserver {
   public static List<FailureExplanation> explain(
       ScenarioSpec given, RunSettings settings, RunResult result) {
     // Taking a step away says nothing about why a run differs from a real cluster.
+    Set<String> seen = RunVerdict.seenTitles(given);
     boolean onlyDiffers =
         result.checks().stream()
             .filter(check -> check.outcome() == CheckResult.Outcome.BROKEN)
-            .allMatch(
-                check ->
-                    given.seen().stream().anyMatch(effect -> effect.title().equals(check.name())));
+            .allMatch(check -> seen.contains(check.name()));
     if (onlyDiffers) {
       return List.of();
     }

@@ -69,6 +69,7 @@ public record RunVerdict(
 
   public static RunVerdict of(ScenarioSpec scenario, RunResult result) {
     Set<String> expected = expectedTitles(scenario);
+    expected.addAll(List.of(ReplayVerdict.OUTAGE, RemedyVerdict.TITLE));
     var entries = new ArrayList<Entry>();
     for (CheckResult check : result.checks()) {
       Kind kind = expected.contains(check.name()) ? Kind.EXPECTATION : Kind.STEP;
@@ -85,10 +86,9 @@ public record RunVerdict(
   }
 
   /** Returns the names of the checks that are the user's expectations. */
-  private static Set<String> expectedTitles(ScenarioSpec scenario) {
-    var titles = new HashSet<String>();
+  static Set<String> expectedTitles(ScenarioSpec scenario) {
+    Set<String> titles = seenTitles(scenario);
     scenario.expect().claims().forEach(claim -> titles.add(claim.title()));
-    scenario.seen().forEach(effect -> titles.add(effect.title()));
     scenario.liveness().ifPresent(plan -> titles.add(ExpectedVerdict.LIVENESS));
     HistoryWatch.expected(scenario).map(HistoryWatch::title).ifPresent(titles::add);
     for (Step step : scenario.steps()) {
@@ -98,6 +98,14 @@ public record RunVerdict(
             StepVerdict.title(step.doing(scenario.orchestrator().words().spelled(step.action()))));
       }
     }
+    return titles;
+  }
+
+  /** Returns the names of the checks under {@code seen}. */
+  public static Set<String> seenTitles(ScenarioSpec scenario) {
+    var titles = new HashSet<String>();
+    scenario.seen().forEach(effect -> titles.add(effect.title()));
+    scenario.seenEvents().forEach(event -> titles.add(event.title()));
     return titles;
   }
 

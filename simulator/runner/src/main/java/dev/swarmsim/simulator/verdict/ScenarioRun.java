@@ -35,7 +35,8 @@ public final class ScenarioRun {
   private ExpectationWatch expectations;
   private Optional<HistoryWatch> history = Optional.empty();
   private Optional<LivenessWatch> liveness = Optional.empty();
-  private Optional<SeenWatch> seen = Optional.empty();
+  private Runnable closeReplay = () -> {};
+  private Optional<SeenWatch.Observed> observed = Optional.empty();
 
   private ScenarioRun(ScenarioSpec given, RunSettings settings) {
     this.scenario = ScenarioGenerator.concrete(given, settings.seed().orElse(given.seed()));
@@ -54,11 +55,7 @@ public final class ScenarioRun {
 
   /** Runs a scenario. */
   public static RunResult run(ScenarioSpec scenario, RunSettings settings) {
-    ScenarioRun run = open(scenario, settings);
-    while (run.step()) {
-      // Events schedule their successors.
-    }
-    return run.end();
+    return open(scenario, settings).finish();
   }
 
   /** Opens a run that the caller advances with {@link #step}. */
@@ -77,8 +74,10 @@ public final class ScenarioRun {
     }
     expectations = new ExpectationWatch(stage.cluster(), loop.ledger());
     scenario.expect().sometimes().forEach(goal -> goal.that().ifPresent(this::markWhenTrue));
-    if (!scenario.seen().isEmpty()) {
-      seen = Optional.of(new SeenWatch(stage, loop.ledger()));
+    if (isReplay()
+        || (scenario.cluster().imported().isPresent()
+            && stage.cluster().setup().events().showsTables())) {
+      watchReplay(settings);
     }
 
     history = HistoryWatch.start(stage.cluster(), loop.ledger());
@@ -90,6 +89,32 @@ public final class ScenarioRun {
                 infrastructure
                     .queue()
                     .at(other.atNanos(), () -> infrastructure.streams().reroll(other.salt())));
+  }
+
+  RunResult finish() {
+    while (step()) {
+      // Events schedule their successors.
+    }
+    return end();
+  }
+
+  private boolean isReplay() {
+    return scenario.replay().isPresent() || !scenario.seen().isEmpty();
+  }
+
+  private void watchReplay(RunSettings settings) {
+    var watch = new SeenWatch(stage);
+    var verdict = new ReplayVerdict(scenario, stage, loop.ledger());
+    closeReplay =
+        () -> {
+          observed = Optional.of(watch.close());
+          verdict.close(observed.get(), settings);
+        };
+  }
+
+  /** Returns what a replay has shown; empty unless it has reached its end. */
+  Optional<SeenWatch.Observed> observed() {
+    return observed;
   }
 
   private void markWhenTrue(Condition that) {
@@ -146,7 +171,7 @@ public final class ScenarioRun {
    */
   private boolean settled() {
     return liveness.isPresent()
-        && seen.isEmpty()
+        && !isReplay()
         && liveness.get().decided()
         && expectations.isDone()
         && stage.nowNanos() >= lastExpectationNanos;
@@ -173,7 +198,7 @@ public final class ScenarioRun {
           expectations.forEachHeld(review::review);
           review.reviewEnd();
           review.reviewImages();
-          seen.ifPresent(SeenWatch::close);
+          closeReplay.run();
         });
     history.ifPresent(watch -> watch.check(!loop.broken()));
     reached.stream().filter(review::hadItsSubjects).forEach(that -> marks.marked(that.text()));

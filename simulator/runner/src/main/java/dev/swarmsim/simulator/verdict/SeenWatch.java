@@ -1,48 +1,56 @@
 package dev.swarmsim.simulator.verdict;
 
 import dev.swarmsim.simulator.cluster.OutageComparison;
+import dev.swarmsim.simulator.cluster.WorkloadEvent;
 import dev.swarmsim.simulator.cluster.evaluator.ConditionWatch;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
-import dev.swarmsim.simulator.cluster.steps.Ledger;
-import dev.swarmsim.simulator.run.CheckResult;
-import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.SeenEffect;
-import dev.swarmsim.simulator.scenario.expression.Fact;
 import dev.swarmsim.simulator.scenario.expression.Sample;
-import dev.swarmsim.simulator.scenario.expression.Value;
-import dev.swarmsim.simulator.text.Durations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides the expectations under {@code seen}, and measures the shortages of workloads. Its times
- * are rounded up to whole seconds, like those of real events.
+ * Observes what a run has of the entries under {@code seen}, and its downtime. Its times are
+ * rounded up to whole seconds, like those of real events. {@link ReplayVerdict} judges the result.
  */
 final class SeenWatch {
   private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final SimStage stage;
-  private final Ledger ledger;
   private final List<Watched> effects = new ArrayList<>();
-  private final Map<String, Tally> workloads = new TreeMap<>();
-  private long sampledNanos;
+  private final Map<String, OutageComparison.Shortage> shortages = new TreeMap<>();
+  private final Set<String> failingAtStart = new TreeSet<>();
+  private final DowntimeMeter downtime;
+  private final SeenEventWatch events;
+  private final FaultAim aim;
+
+  /**
+   * What a whole run has shown.
+   *
+   * @param surplus its events that the real cluster did not have
+   */
+  record Observed(
+      OutageComparison comparison,
+      List<SeenEventWatch.Match> events,
+      List<WorkloadEvent> surplus,
+      FaultAim aim) {}
 
   private static final class Watched {
     private final SeenEffect real;
-    private final int number;
 
     /** A condition that holds from the start has not turned true. */
     private boolean held = true;
 
     private Optional<Long> nearestNanos = Optional.empty();
 
-    Watched(SeenEffect real, int number) {
+    Watched(SeenEffect real) {
       this.real = real;
-      this.number = number;
     }
 
     boolean saw(Sample sample, long nowNanos) {
@@ -61,22 +69,16 @@ final class SeenWatch {
     }
   }
 
-  private static final class Tally {
-    private int running;
-    private int desired;
-    private long shortNanos;
-    private long downNanos;
-  }
-
-  SeenWatch(SimStage stage, Ledger ledger) {
+  SeenWatch(SimStage stage) {
     this.stage = stage;
-    this.ledger = ledger;
-    for (SeenEffect real : stage.scenario().seen()) {
-      effects.add(new Watched(real, ledger.enter(real.title(), real.line())));
+    this.downtime = new DowntimeMeter(stage, period -> count(period, false));
+    this.events = new SeenEventWatch(stage.cluster(), stage.scenario().seenEvents());
+    this.aim = new FaultAim(stage);
+    stage.scenario().seen().forEach(real -> effects.add(new Watched(real)));
+    if (!effects.isEmpty()) {
+      // In the first second, an imported cluster only takes up its state.
+      stage.cluster().infrastructure().queue().instants().atEndOf(SECOND_NANOS, this::start);
     }
-    // In the first second, an imported cluster only takes up its state.
-    stage.cluster().infrastructure().queue().instants().atEndOf(SECOND_NANOS, this::start);
-    stage.afterEachEvent(this::sample);
   }
 
   private void start() {
@@ -86,74 +88,36 @@ final class SeenWatch {
     }
   }
 
-  /** The state before an event is that of the whole time since the previous one. */
-  private void sample() {
-    long dueNanos =
-        Math.max(
-            sampledNanos + SECOND_NANOS,
-            Math.ceilDiv(stage.nowNanos(), SECOND_NANOS) * SECOND_NANOS);
-    if (stage.nextNanos() <= dueNanos) {
-      return;
+  private void count(DowntimeMeter.Period period, boolean lasts) {
+    String name = period.workload();
+    OutageComparison.Shortage sum =
+        shortages.getOrDefault(name, new OutageComparison.Shortage(name, 0, 0, false));
+    shortages.put(
+        name,
+        new OutageComparison.Shortage(
+            name,
+            sum.shortNanos() + period.nanos(),
+            sum.downNanos() + (period.none() ? period.nanos() : 0),
+            lasts));
+    if (period.fromNanos() == SECOND_NANOS) {
+      failingAtStart.add(name);
     }
-    countShortages(dueNanos - sampledNanos);
-    sampledNanos = dueNanos;
   }
 
-  private void countShortages(long elapsedNanos) {
-    Map<String, List<String>> placement = stage.view().placement();
-    placement.keySet().forEach(name -> workloads.computeIfAbsent(name, unknown -> new Tally()));
-    workloads.forEach(
-        (name, tally) -> {
-          if (tally.running < tally.desired) {
-            tally.shortNanos += elapsedNanos;
-            tally.downNanos += tally.running == 0 ? elapsedNanos : 0;
-          }
-          tally.running = placement.getOrDefault(name, List.of()).size();
-          tally.desired =
-              stage
-                  .facts()
-                  .known(new Fact.Replicas(qualified(name)))
-                  .map(desired -> (int) ((Value.Count) desired).count())
-                  .orElse(tally.desired);
-        });
-  }
-
-  /** In a fact, a name without a namespace would mean all namespaces. */
-  private String qualified(String name) {
-    return stage.orchestrator().has(Capability.NAMESPACES) && !name.contains("/")
-        ? "default/" + name
-        : name;
-  }
-
-  /** Decides the expectations of a run that has reached its end. */
-  void close() {
-    var rows = new ArrayList<OutageComparison.Row>();
-    for (Watched effect : effects) {
-      var row = new OutageComparison.Row(effect.real, effect.nearestNanos);
-      rows.add(row);
-      if (row.agrees()) {
-        ledger.decide(
-            effect.number,
-            CheckResult.Outcome.HELD,
-            effect.nearestNanos.orElseThrow(),
-            "it turned true at " + Durations.withDays(effect.nearestNanos.get()));
-      } else {
-        String detail =
-            effect.nearestNanos.isEmpty()
-                ? "in the simulation it never turned true"
-                : "in the simulation it turned true " + row.difference();
-        ledger.decide(effect.number, CheckResult.Outcome.BROKEN, effect.real.lastNanos(), detail);
-      }
-    }
-    var shortages = new ArrayList<OutageComparison.Shortage>();
-    workloads.forEach(
-        (name, tally) -> {
-          if (tally.shortNanos > 0) {
-            shortages.add(
-                new OutageComparison.Shortage(
-                    name, tally.shortNanos, tally.downNanos, tally.running < tally.desired));
-          }
-        });
-    stage.cluster().setup().events().compared(new OutageComparison(rows, shortages));
+  /** Call it once, when the run has reached its end. */
+  Observed close() {
+    downtime.lasting(stage.nowNanos()).forEach(period -> count(period, true));
+    List<OutageComparison.Row> rows =
+        effects.stream()
+            .map(effect -> new OutageComparison.Row(effect.real, effect.nearestNanos))
+            .toList();
+    List<SeenEventWatch.Match> matches = events.matches();
+    return new Observed(
+        new OutageComparison(rows, List.copyOf(shortages.values())),
+        matches,
+        events.surplus().stream()
+            .filter(event -> !failingAtStart.contains(event.workload()))
+            .toList(),
+        aim);
   }
 }

@@ -178,7 +178,7 @@ class RunVerdictTest {
   @Test
   void faultThatNeverHappenedIsAWarning() throws ScenarioException {
     RunVerdict verdict =
-        run("swarm", "{at: 20s, full: w1, for: 1s}, {when: leaders > 3, crash: m1}", "");
+        run("swarm", "{at: 20s, stall: w1, for: 1s}, {when: leaders > 3, crash: m1}", "");
 
     assertEquals(2, verdict.warnings().size(), verdict.warnings()::toString);
   }

@@ -50,6 +50,37 @@ public record Behaviour(
         List.of());
   }
 
+  /** Returns the standard behaviour, for an image that no registry has. */
+  public static Behaviour missing() {
+    return standard().with(true, List.of(), Optional.empty());
+  }
+
+  /**
+   * Returns the standard behaviour, for a container that always exits some time after its start.
+   */
+  public static Behaviour exiting(long afterNanos, int code) {
+    var exit = new Exit(new Distribution.Fixed(afterNanos), code, 1, Long.MAX_VALUE);
+    return standard().with(false, List.of(exit), Optional.empty());
+  }
+
+  /** Returns the standard behaviour, for a container whose health checks always fail. */
+  public static Behaviour unhealthy() {
+    return standard().with(false, List.of(), Optional.of(Health.bad()));
+  }
+
+  private Behaviour with(boolean missing, List<Exit> ends, Optional<Health> probes) {
+    return new Behaviour(
+        new Image(missing, image.pull(), image.pulling()),
+        creation,
+        start,
+        starting,
+        stop,
+        ends,
+        memory,
+        probes,
+        logs);
+  }
+
   /**
    * Pull behaviour of an image. Each node pulls it once, for its first container.
    *

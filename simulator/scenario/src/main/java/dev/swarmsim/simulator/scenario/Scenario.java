@@ -115,9 +115,10 @@ public record Scenario(
    *     or {@code served}
    */
   public static Scenario of(ScenarioSpec spec) {
-    if (!spec.seen().isEmpty() || spec.servedNanos().isPresent()) {
+    if (!spec.seen().isEmpty() || spec.replay().isPresent() || spec.servedNanos().isPresent()) {
       throw new IllegalArgumentException(
-          "a Scenario cannot hold the keys seen and served; read the file as a ScenarioSpec");
+          "a Scenario cannot hold the keys replay, seen and served; read the file as a"
+              + " ScenarioSpec");
     }
     return new Scenario(
         spec.name(),

@@ -32,6 +32,7 @@ public final class ScenarioSpec {
   private final Optional<LivenessPlan> liveness;
   private final Expectations expect;
   private final List<SeenEffect> seen;
+  private final Optional<ReplayPlan> replay;
   private final ExpectedVerdict verdict;
   private final Limits limits;
 
@@ -55,6 +56,7 @@ public final class ScenarioSpec {
     liveness = from.liveness;
     expect = from.expect;
     seen = from.seen;
+    replay = from.replay;
     verdict = from.verdict;
     limits = from.limits;
   }
@@ -197,6 +199,24 @@ public final class ScenarioSpec {
   }
 
   /**
+   * Returns what is known of the outage that it replays; empty without {@code replay: true}.
+   *
+   * <p>Internal: not a supported API.
+   */
+  public Optional<ReplayPlan> replay() {
+    return replay;
+  }
+
+  /**
+   * Returns the entries of {@code seen} that are events.
+   *
+   * <p>Internal: not a supported API.
+   */
+  public List<SeenEvent> seenEvents() {
+    return replay.map(ReplayPlan::events).orElse(List.of());
+  }
+
+  /**
    * Returns the expected outcome.
    *
    * <p>Internal: not a supported API.
@@ -258,6 +278,7 @@ public final class ScenarioSpec {
     last = Math.max(last, swarm.map(SwarmPlan::toNanos).orElse(0L));
     last = Math.max(last, liveness.map(LivenessPlan::endNanos).orElse(0L));
     last = Math.max(last, seen.stream().mapToLong(SeenEffect::lastNanos).max().orElse(0));
+    last = Math.max(last, seenEvents().stream().mapToLong(SeenEvent::lastNanos).max().orElse(0));
     return Math.max(last, expect.lastNanos());
   }
 
@@ -293,6 +314,7 @@ public final class ScenarioSpec {
         liveness,
         expect,
         seen,
+        replay,
         verdict,
         limits);
   }
@@ -333,6 +355,7 @@ public final class ScenarioSpec {
     private Optional<LivenessPlan> liveness = Optional.empty();
     private Expectations expect = Expectations.none();
     private List<SeenEffect> seen = List.of();
+    private Optional<ReplayPlan> replay = Optional.empty();
     private ExpectedVerdict verdict = new ExpectedVerdict.Holds();
     private Limits limits = Limits.STANDARD;
 
@@ -358,6 +381,7 @@ public final class ScenarioSpec {
       liveness = from.liveness;
       expect = from.expect;
       seen = from.seen;
+      replay = from.replay;
       verdict = from.verdict;
       limits = from.limits;
     }
@@ -501,6 +525,7 @@ public final class ScenarioSpec {
     public Builder expect(Expectations value) {
       expect = value;
       seen = List.of();
+      replay = Optional.empty();
       return this;
     }
 
@@ -511,6 +536,16 @@ public final class ScenarioSpec {
      */
     public Builder seen(List<SeenEffect> value) {
       seen = List.copyOf(value);
+      return this;
+    }
+
+    /**
+     * Call it after {@link #expect}, which removes it.
+     *
+     * <p>Internal: not a supported API.
+     */
+    public Builder replay(Optional<ReplayPlan> value) {
+      replay = value;
       return this;
     }
 

@@ -11,10 +11,13 @@ import dev.swarmsim.simulator.cluster.ClusterContainers;
 import dev.swarmsim.simulator.cluster.ClusterSetup;
 import dev.swarmsim.simulator.cluster.ClusterView;
 import dev.swarmsim.simulator.cluster.LivenessGoal;
+import dev.swarmsim.simulator.cluster.ReplicaCount;
 import dev.swarmsim.simulator.cluster.ScenarioWorkspace;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.SimulatedClients;
 import dev.swarmsim.simulator.cluster.StoredState;
+import dev.swarmsim.simulator.cluster.WorkloadEvent;
+import dev.swarmsim.simulator.cluster.WorkloadSetup;
 import dev.swarmsim.simulator.cluster.WorkloadStatus;
 import dev.swarmsim.simulator.cluster.diagram.DiagramCanvas;
 import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
@@ -47,6 +50,7 @@ import dev.swarmsim.simulator.world.WorldPlan;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -58,7 +62,7 @@ public final class SwarmCluster implements SimCluster {
   private final Checks checks;
   private final SimWorld world;
   private final SwarmView view;
-  private final Facts facts;
+  private final WorldFacts facts;
   private final WorldRelay events;
   private final SwarmReasons reasons = new SwarmReasons();
 
@@ -224,6 +228,21 @@ public final class SwarmCluster implements SimCluster {
   @Override
   public void countMarks(Consumer<String> marks) {
     watchedBy(new SwarmMarks(marks));
+  }
+
+  @Override
+  public void trackEvents(Consumer<WorkloadEvent> listener) {
+    watchedBy(new ServiceEventRelay(listener));
+  }
+
+  @Override
+  public SortedMap<String, ReplicaCount> replicaCounts() {
+    return facts.replicaCounts();
+  }
+
+  @Override
+  public Optional<WorkloadSetup> setupOf(String workload) {
+    return facts.setupOf(workload);
   }
 
   @Override

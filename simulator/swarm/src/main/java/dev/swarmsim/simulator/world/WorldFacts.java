@@ -11,6 +11,8 @@ import dev.swarmsim.scheduler.orchestrator.Outdated;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.Store;
 import dev.swarmsim.simulator.cluster.KeptFacts;
+import dev.swarmsim.simulator.cluster.ReplicaCount;
+import dev.swarmsim.simulator.cluster.WorkloadSetup;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.host.RunningTasks;
 import dev.swarmsim.simulator.scenario.expression.Fact;
@@ -23,6 +25,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Supplies the facts for a scenario's conditions.
@@ -228,6 +232,31 @@ public final class WorldFacts extends KeptFacts {
     return service.getSpec().hasReplicated()
         ? (int) service.getSpec().getReplicated().getReplicas()
         : counts(service).desired();
+  }
+
+  /** Counts the replicas of each service that is not a job. */
+  public SortedMap<String, ReplicaCount> replicaCounts() {
+    var all = new TreeMap<String, ReplicaCount>();
+    for (Service service : store().map(store -> store.all(ObjectKind.SERVICE)).orElse(List.of())) {
+      if (service.getSpec().hasReplicated() || service.getSpec().hasGlobal()) {
+        String name = ObjectKind.SERVICE.name(service);
+        all.put(name, new ReplicaCount(ready(name), desired(service)));
+      }
+    }
+    return all;
+  }
+
+  public Optional<WorkloadSetup> setupOf(String name) {
+    return service(name)
+        .map(
+            service -> {
+              List<String> test =
+                  service.getSpec().getTask().getContainer().getHealthCheck().getTestList();
+              return new WorkloadSetup(
+                  "service update --detach --force " + name,
+                  test.isEmpty() || test.getFirst().equals("NONE") ? 0 : 1,
+                  false);
+            });
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.world;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.run.CheckResult;
@@ -168,7 +169,9 @@ final class DiskFaultTest {
   void diskFaultOnAWorkerHasNoEffect() {
     var run = FaultRun.of("{at: 20s, id: worker, full: w1, for: 5s}");
 
-    assertEquals(1, run.result().findings().size(), run.toString());
+    assertLinesMatch(
+        List.of("a full disk is not simulated on w1.*", ".* had no effect"),
+        run.result().findings());
   }
 
   @Test

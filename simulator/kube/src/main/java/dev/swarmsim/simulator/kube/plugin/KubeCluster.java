@@ -9,8 +9,11 @@ import dev.swarmsim.simulator.cluster.ClusterSetup;
 import dev.swarmsim.simulator.cluster.ClusterView;
 import dev.swarmsim.simulator.cluster.LivenessGoal;
 import dev.swarmsim.simulator.cluster.RaftGroupEvents;
+import dev.swarmsim.simulator.cluster.ReplicaCount;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.StoredState;
+import dev.swarmsim.simulator.cluster.WorkloadEvent;
+import dev.swarmsim.simulator.cluster.WorkloadSetup;
 import dev.swarmsim.simulator.cluster.diagram.DiagramCanvas;
 import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
 import dev.swarmsim.simulator.cluster.evaluator.ConditionSubjects;
@@ -20,6 +23,7 @@ import dev.swarmsim.simulator.cluster.reason.Diagnosis;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.explain.Reasons;
 import dev.swarmsim.simulator.host.ScenarioBehaviours;
+import dev.swarmsim.simulator.kube.KubeReplicas;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.check.KubeRule;
 import dev.swarmsim.simulator.kube.diagram.KubeDrawing;
@@ -43,6 +47,7 @@ import dev.swarmsim.simulator.scenario.expression.Facts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -217,6 +222,21 @@ public final class KubeCluster implements SimCluster {
   @Override
   public void countMarks(Consumer<String> marks) {
     onCommit(change -> new KubeMarks(change, marks).report());
+  }
+
+  @Override
+  public void trackEvents(Consumer<WorkloadEvent> events) {
+    onCommit(change -> new KubeReplicas(software).eventOf(change).ifPresent(events));
+  }
+
+  @Override
+  public SortedMap<String, ReplicaCount> replicaCounts() {
+    return new KubeReplicas(software).counts();
+  }
+
+  @Override
+  public Optional<WorkloadSetup> setupOf(String workload) {
+    return new KubeReplicas(software).setupOf(workload);
   }
 
   @Override

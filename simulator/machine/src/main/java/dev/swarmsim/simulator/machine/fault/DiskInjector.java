@@ -119,6 +119,13 @@ public final class DiskInjector {
 
   /** Fills the disks. */
   public Injection fill(List<String> names) {
+    for (String name : names) {
+      if (infrastructure.node(name).logDirectory().isEmpty()) {
+        infrastructure.addFinding(
+            "a full disk is not simulated on %s, which has no Raft log; on a real node, pulls and containers would fail, and a kubelet would evict pods"
+                .formatted(name));
+      }
+    }
     return each(
         names,
         "is full",

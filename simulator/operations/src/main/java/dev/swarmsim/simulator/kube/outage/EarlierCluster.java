@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.kube.outage;
 
+import static dev.swarmsim.simulator.kube.outage.KubeEventKind.SCALED;
+
 import dev.swarmsim.kubernetes.object.Conditions;
 import dev.swarmsim.kubernetes.object.Names;
 import dev.swarmsim.kubernetes.object.Nodes;
@@ -10,6 +12,7 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.kube.imported.ClusterCapture;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
+import dev.swarmsim.simulator.kube.imported.ObservedPrograms;
 import dev.swarmsim.simulator.outage.EventImport;
 import dev.swarmsim.simulator.outage.RealEvent;
 import dev.swarmsim.simulator.text.Prose;
@@ -30,6 +33,7 @@ final class EarlierCluster {
   private static final long CREATION_NANOS = 5 * RealEvent.SECOND;
 
   private final ClusterCapture later;
+  private final ObservedPrograms programs;
   private final List<RealEvent> events;
   private final WorkloadEvents workloads;
   private final Consumer<String> assumptions;
@@ -37,8 +41,9 @@ final class EarlierCluster {
   private final NavigableMap<Long, String> lostNodes = new TreeMap<>();
   private long startNanos = Long.MAX_VALUE;
 
-  EarlierCluster(ClusterCapture later, List<RealEvent> events, Consumer<String> assumptions) {
-    this.later = later;
+  EarlierCluster(ClusterFile file, List<RealEvent> events, Consumer<String> assumptions) {
+    this.later = file.capture();
+    this.programs = file.programs();
     this.events = events;
     this.workloads = new WorkloadEvents(later, events);
     this.assumptions = assumptions;
@@ -54,23 +59,27 @@ final class EarlierCluster {
     return Times.parse(object.text("metadata.creationTimestamp"));
   }
 
-  Optional<EventImport.Start> start() {
-    rewindNodes();
+  Optional<EventImport.Start> start(long sinceNanos) {
+    rewindNodes(sinceNanos);
     for (Tree workload : workloads.all()) {
       for (RealEvent event : workloads.events(workload)) {
         KubeEventKind kind = KubeEventKind.of(event);
-        if ((kind == KubeEventKind.SCALED || kind == KubeEventKind.POD_DELETED)
-            && event.nanos() > createdNanos(workload) + CREATION_NANOS) {
+        // The first events of a new workload are no outage, but all that the user selects are.
+        if ((sinceNanos > 0
+                || kind == SCALED
+                || kind == KubeEventKind.POD_DELETED
+                || event.nanos() > createdNanos(workload) + Times.MINUTE)
+            && event.nanos() > Math.max(sinceNanos, createdNanos(workload) + CREATION_NANOS)) {
+          long nanos = KubeEventKind.isWarning(event) ? event.sinceNanos() : event.nanos();
           startNanos =
-              Math.min(
-                  startNanos,
-                  event.nanos() / RealEvent.SECOND * RealEvent.SECOND - RealEvent.SECOND);
+              Math.min(startNanos, nanos / RealEvent.SECOND * RealEvent.SECOND - RealEvent.SECOND);
         }
       }
     }
     if (startNanos == Long.MAX_VALUE) {
       return Optional.empty();
     }
+    startNanos = Math.max(startNanos, sinceNanos);
     workloads.all().forEach(this::rewindWorkload);
     assumptions.accept(
         "the pods ran where events show them, or else where the scheduler puts them");
@@ -92,12 +101,13 @@ final class EarlierCluster {
   }
 
   /** The first event of each sort shows the state that a node had before it. */
-  private void rewindNodes() {
+  private void rewindNodes(long sinceNanos) {
     var cordons = new TreeSet<String>();
     for (RealEvent event : events) {
       Tree node = objects.get(ApiKind.NODE).get("/" + event.object());
       KubeEventKind kind = KubeEventKind.of(event);
-      if (node == null || event.nanos() < createdNanos(node) + CREATION_NANOS) {
+      if (node == null
+          || event.nanos() < Math.max(sinceNanos, createdNanos(node) + CREATION_NANOS)) {
         continue;
       }
       if (kind == KubeEventKind.NODE_NOT_READY || kind == KubeEventKind.REBOOTED) {
@@ -145,16 +155,9 @@ final class EarlierCluster {
       return;
     }
     Map<String, String> nodes = earlierNodes(workload);
-    Tree template =
-        revision.get().has("data")
-            ? revision.get().tree("data.spec.template").put("$patch", null)
-            : revision.get().tree("spec.template");
+    Tree template = WorkloadEvents.templateOf(revision.get());
     Tree earlier =
-        workload
-            .without("status")
-            .with(
-                "spec.template",
-                template.with("metadata.labels", template.labels().put("pod-template-hash", null)));
+        workload.without("status").with("spec.template", WorkloadEvents.withoutHash(template));
     if (!earlier.tree("spec.template.spec").equals(workload.tree("spec.template.spec"))) {
       assumptions.accept(workload.key() + " had the template of " + revision.get().name());
     }
@@ -181,7 +184,7 @@ final class EarlierCluster {
         .filter(one -> createdNanos(one) <= startNanos)
         .forEach(one -> older.put(one.name(), one));
     for (RealEvent event : changes) {
-      if (KubeEventKind.of(event) == KubeEventKind.SCALED
+      if (SCALED.has(event)
           && older.containsKey(event.value(1))
           && KubeWorkloadCauses.oldSize(event).orElse(0) > 0) {
         return Optional.of(older.get(event.value(1)));
@@ -197,8 +200,7 @@ final class EarlierCluster {
   private static int earlierReplicas(
       Tree workload, Tree revision, List<RealEvent> changes, int knownPods) {
     for (RealEvent event : changes) {
-      if (KubeEventKind.of(event) == KubeEventKind.SCALED
-          && event.value(1).equals(revision.name())) {
+      if (SCALED.has(event) && event.value(1).equals(revision.name())) {
         return KubeWorkloadCauses.oldSize(event).orElse(knownPods);
       } else if (KubeWorkloadCauses.ordinal(workload, event) >= 0) {
         return knownPods;
@@ -220,9 +222,12 @@ final class EarlierCluster {
         } else if (kind == KubeEventKind.STOPPED || kind == KubeEventKind.POD_DELETED) {
           nodes.remove(pod);
         }
-      } else if (kind == KubeEventKind.SCHEDULED || kind == KubeEventKind.POD_CREATED) {
+      } else if (kind == KubeEventKind.SCHEDULED
+          || kind == KubeEventKind.POD_CREATED
+          || kind == KubeEventKind.UNSCHEDULABLE) {
         created.add(pod);
-      } else if (kind != KubeEventKind.SCALED
+      } else if (kind != SCALED
+          && kind != KubeEventKind.WARNING
           && !created.contains(pod)
           && nodes.getOrDefault(pod, "").isEmpty()) {
         // The controller reports a node, and then each of its pods.
@@ -248,6 +253,7 @@ final class EarlierCluster {
     for (Tree pod : workloads.pods(workload)) {
       if (createdNanos(pod) >= startNanos
           || pod.isDeleting()
+          || Times.parse(Conditions.find(pod, "Ready").text("lastTransitionTime")) >= startNanos
           || lostNodes.containsValue(Pods.node(pod))) {
         samples.put(pod.key(), objects.get(ApiKind.POD).remove(pod.key()));
       }
@@ -283,7 +289,12 @@ final class EarlierCluster {
   }
 
   private void putPod(Tree model, String key, String node) {
-    String date = Times.format(startNanos - Times.MINUTE);
+    // The copy measures on its pods how long a container takes to become ready.
+    Optional<Long> startUpNanos =
+        programs.startNanos(
+            model.with("metadata.namespace", key.substring(0, key.indexOf('/'))),
+            model.trees("spec.containers").getFirst());
+    String date = Times.format(startNanos - Times.MINUTE - startUpNanos.orElse(0L));
     var statuses = new ArrayList<Tree>();
     for (Tree container : model.trees("spec.containers")) {
       statuses.add(
@@ -302,6 +313,11 @@ final class EarlierCluster {
             .put(
                 "status",
                 Tree.of("containerStatuses", statuses, "phase", "Running", "startTime", date));
+    if (startUpNanos.isPresent()) {
+      pod =
+          Conditions.set(
+              pod, Conditions.of("ContainersReady", true, "", ""), startNanos - Times.MINUTE);
+    }
     put(Conditions.set(pod, Conditions.of("Ready", true, "", ""), Times.parse(date)));
   }
 }

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.kube.outage;
 
-import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
@@ -12,8 +11,10 @@ import dev.swarmsim.simulator.outage.OutageTimeline;
 import dev.swarmsim.simulator.outage.RealEvent;
 import dev.swarmsim.simulator.scenario.ImportedCluster;
 import dev.swarmsim.simulator.text.Prose;
+import dev.swarmsim.simulator.text.json.JsonSearch;
 import java.io.Reader;
 import java.time.DateTimeException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,11 +24,12 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The events of Kubernetes, from the API groups {@code v1} and {@code events.k8s.io}. */
 public final class KubeEventImport implements EventImport {
-  private static final Pattern SIGN = Pattern.compile("(involvedObject|regarding)\"?\\s*:");
+  private static final Pattern SIGN = Pattern.compile("(involvedObject|regarding)\\\\*+\"?\\s*:");
+  private static final Pattern YAML_OR_DUMP =
+      Pattern.compile("(?m)^[ -]*+(involvedObject|regarding|apiVersion):|NodeList");
   private static final Pattern TABLE =
       Pattern.compile("LAST ?SEEN\\s.*REASON|\\b\\d+[smhd]\\s++(Normal|Warning)\\s++[A-Z]");
 
@@ -42,6 +44,29 @@ public final class KubeEventImport implements EventImport {
           "Node Node(Not)?(Ready|Schedulable)|Deployment ScalingReplicaSet|StatefulSet"
               + " SuccessfulDelete");
 
+  /** An event is any object that names the object which it is about. */
+  private record Shape(Consumer<Tree> events) implements JsonSearch.Finds {
+    @Override
+    public boolean isKey(String key) {
+      return key.equals("involvedObject") || key.equals("regarding");
+    }
+
+    @Override
+    public boolean mayBeIn(String text) {
+      return SIGN.matcher(text).find();
+    }
+
+    @Override
+    public boolean object(Map<?, ?> event) {
+      boolean whole =
+          event.get("involvedObject") instanceof Map || event.get("regarding") instanceof Map;
+      if (whole) {
+        events.accept((Tree) Tree.fromJson(event));
+      }
+      return whole;
+    }
+  }
+
   @Override
   public boolean recognizes(String head) {
     // In a dump of one file, the events follow the nodes.
@@ -54,12 +79,15 @@ public final class KubeEventImport implements EventImport {
   }
 
   @Override
-  public void read(String source, Reader text, EventRecord into) {
+  public void read(String source, String head, Reader text, EventRecord into) {
     var problems = new TreeMap<String, Set<String>>();
-    Optional<String> damage = KubectlOutput.readEvents(text, event -> add(event, into, problems));
-    damage.ifPresent(
-        where ->
-            into.note("left out: a part of " + source + " that is damaged or cut off " + where));
+    Consumer<Tree> events = event -> add(event, into, problems);
+    if (YAML_OR_DUMP.matcher(head).find()) {
+      KubectlOutput.readEvents(text, events).ifPresent(where -> into.damaged(source, where));
+    } else {
+      JsonSearch.search(text, new Shape(events))
+          .ifPresent(line -> into.damaged(source, "at line " + line));
+    }
     problems.forEach((sort, names) -> into.note("left out: " + sort + ": " + Prose.list(names)));
   }
 
@@ -79,15 +107,17 @@ public final class KubeEventImport implements EventImport {
                 "reportingComponent",
                 "reportingController")
             .equals("kubelet");
-    Optional<List<String>> values =
-        KubeEventKind.valuesOf(
-            kind,
-            message,
-            first(event, about + "fieldPath").replaceAll("^[^{]*\\{|}$", ""),
-            ofKubelet
-                ? first(event, "source.host", "deprecatedSource.host", "reportingInstance")
-                : "");
-
+    var values =
+        new ArrayList<>(
+            KubeEventKind.valuesOf(kind, message, first(event, "type").equals("Warning")));
+    if (!values.isEmpty()) {
+      values.add(object.matches(".*-\\d{1,4}") ? first(event, about + "uid") : "");
+      values.add(first(event, about + "fieldPath").replaceAll("^[^{]*\\{|}$", ""));
+      values.add(
+          ofKubelet
+              ? first(event, "source.host", "deprecatedSource.host", "reportingInstance")
+              : "");
+    }
     long firstNanos =
         time(
             event,
@@ -114,19 +144,17 @@ public final class KubeEventImport implements EventImport {
     // A repeated event has only its first and its last time, and a combined one only its last
     // message.
     boolean combined = message.startsWith(COMBINED);
+    int count = 1;
+    for (String path : List.of("count", "deprecatedCount", "series.count")) {
+      count = event.at(path) instanceof Number given ? Math.max(count, given.intValue()) : count;
+    }
     if (!combined || lastNanos <= firstNanos) {
-      into.add(firstNanos, kind, object, values);
+      into.add(new RealEvent(firstNanos, kind, object, values, 1, firstNanos));
     }
     if (lastNanos > firstNanos) {
-      into.add(lastNanos, kind, object, values);
+      into.add(new RealEvent(lastNanos, kind, object, values, count, firstNanos));
     }
-    boolean incomplete =
-        Stream.of("count", "deprecatedCount", "series.count")
-            .anyMatch(
-                path ->
-                    event.at(path) instanceof Number count
-                        && count.longValue() > (combined ? 1 : 2));
-    if (incomplete && CAUSE.matcher(kind).matches()) {
+    if (count > (combined ? 1 : 2) && CAUSE.matcher(kind).matches()) {
       problems
           .computeIfAbsent(
               "repeated events whose times Kubernetes has not kept, about", sort -> new TreeSet<>())
@@ -162,47 +190,34 @@ public final class KubeEventImport implements EventImport {
     var file = (ClusterFile) cluster;
     var workloads = new WorkloadEvents(file.capture(), events);
     workloads.unknown().forEach(name -> into.omit("workloads that are not in the import", name));
-    boolean hasKubelets =
-        events.stream().anyMatch(event -> !KubeEventKind.kubelet(event).isEmpty());
-    if (!hasKubelets && !events.isEmpty()) {
+    if (!events.isEmpty()
+        && events.stream().allMatch(event -> KubeEventKind.kubelet(event).isEmpty())) {
       into.note(
           "note: no event comes from a kubelet, so drains, new images and most returns of nodes"
               + " cannot be seen");
-      into.counts().lacksStarts();
     }
-    new KubeNodeCauses(file, events, workloads, into).addAll();
+    for (RealEvent event : events) {
+      if (KubeEventKind.isWarning(event) && workloads.ownerOf(event).isEmpty()) {
+        into.omit("warnings about other objects than the imported workloads", event.kind());
+      }
+    }
+    var nodes = new KubeNodeCauses(file, events, workloads, into);
+    nodes.addAll();
     for (Tree workload : workloads.all()) {
-      new KubeWorkloadCauses(workload, workloads, into).addAll();
-      countPods(workload, workloads, hasKubelets, into);
-    }
-  }
-
-  private static void countPods(
-      Tree workload, WorkloadEvents workloads, boolean hasKubelets, OutageTimeline into) {
-    for (Tree pod : workloads.pods(workload)) {
-      if (Pods.isActive(pod) && Pods.isReady(pod)) {
-        into.counts().started(0, workload.key(), pod.key(), Pods.node(pod));
-      }
-    }
-    String main = workload.trees("spec.template.spec.containers").getFirst().text("name");
-    for (RealEvent event : workloads.events(workload)) {
-      KubeEventKind kind = KubeEventKind.of(event);
-      if (!hasKubelets) {
-        into.counts().forget(event.nanos(), workload.key());
-      } else if (kind == KubeEventKind.STARTED && KubeEventKind.container(event).equals(main)) {
-        into.counts()
-            .started(event.nanos(), workload.key(), event.object(), KubeEventKind.kubelet(event));
-        into.use(event);
-      } else if (kind == KubeEventKind.STOPPED) {
-        into.counts().stopped(event.nanos(), workload.key(), event.object());
-        into.use(event);
-      }
+      List<PodHistory> pods = PodHistory.of(workload, workloads, nodes, into.span());
+      var releases = new KubeReleases(workload, workloads, pods, into);
+      new KubeWorkloadCauses(workload, workloads, pods, releases, into).addAll();
+      new KubePodCauses(workload, pods, releases, nodes, into, new ArrayList<>())
+          .addAll(workloads.events(workload));
     }
   }
 
   @Override
   public Optional<Start> rewind(
-      ImportedCluster later, List<RealEvent> events, Consumer<String> assumptions) {
-    return new EarlierCluster(((ClusterFile) later).capture(), events, assumptions).start();
+      ImportedCluster later,
+      List<RealEvent> events,
+      long sinceNanos,
+      Consumer<String> assumptions) {
+    return new EarlierCluster((ClusterFile) later, events, assumptions).start(sinceNanos);
   }
 }

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -49,15 +48,37 @@ enum KubeEventKind {
   PULL_FAILED("Pod", "Failed|BackOff", "pull(?:ing)? image \"([^\"]+)\""),
   STARTED("Pod", "Started", ""),
   STOPPED("Pod", "Killing", "^(?:Stopping|Killing) container"),
-  POD_LOST("Pod", "NodeNotReady", "");
+  POD_LOST("Pod", "NodeNotReady", ""),
+  SANDBOX_LOST("Pod", "SandboxChanged", ""),
+  DISPLACED("Pod", "Preempted|TaintManagerEviction", "^(?!Cancelling)"),
+  CRASH_LOOP("Pod", "BackOff", "restarting failed"),
+  START_FAILED("Pod", "Failed", "OCI runtime|failed to create containerd task"),
+  /** The kind of probe. */
+  PROBE_FAILED("Pod", "Unhealthy", "(Readiness|Liveness|Startup) probe"),
+  /** The kind of probe. */
+  PROBE_KILL("Pod", "Killing", "failed (liveness|startup) probe"),
+  /** What most likely keeps it from a node. */
+  UNSCHEDULABLE(
+      "Pod",
+      "FailedScheduling",
+      "(?s)^(?:.*?Insufficient (cpu|memory)|(?!.*(?:anti-affinity|free ports)).*?(selector)|)"),
+  /** The kind and the name of the object. */
+  MISSING_OBJECT("Pod", "Failed|FailedMount", "(configmap|secret) \"([a-z0-9.-]+)\" not found"),
+  /** The key, and the kind and the name of its object. */
+  MISSING_KEY("Pod", "Failed", "find key ([\\w.-]+) in (ConfigMap|Secret) [^/]+/([a-z0-9.-]+)"),
+  /** Any other event of the type Warning. */
+  WARNING("", "", "");
 
-  private static final Map<String, KubeEventKind> BY_NAME = new TreeMap<>();
+  /** The number of values after the groups: the kind, a uid, the container and the kubelet. */
+  private static final int COMMON_VALUES = 4;
+
+  private static final Map<String, List<KubeEventKind>> BY_NAME = new TreeMap<>();
 
   static {
     for (KubeEventKind kind : values()) {
       for (String object : kind.objects.split("\\|", -1)) {
         for (String reason : kind.reasons.split("\\|", -1)) {
-          BY_NAME.put(object + " " + reason, kind);
+          BY_NAME.computeIfAbsent(object + " " + reason, name -> new ArrayList<>()).add(kind);
         }
       }
     }
@@ -74,27 +95,51 @@ enum KubeEventKind {
   }
 
   static KubeEventKind of(RealEvent event) {
-    return BY_NAME.get(event.kind());
+    return valueOf(event.value(event.values().size() - COMMON_VALUES));
   }
 
-  /**
-   * Returns the values to keep, which end with the last two arguments; empty for any other event.
-   */
-  static Optional<List<String>> valuesOf(
-      String name, String text, String container, String kubelet) {
-    if (!BY_NAME.containsKey(name)) {
-      return Optional.empty();
-    }
-    Matcher found = BY_NAME.get(name).message.matcher(text.strip());
-    if (!found.find()) {
-      return Optional.empty();
-    }
+  boolean has(RealEvent event) {
+    return of(event) == this;
+  }
+
+  /** Returns the first values of an event, up to its kind; none if the import does not read it. */
+  static List<String> valuesOf(String name, String text, boolean warning) {
     var values = new ArrayList<String>();
-    for (int i = 1; i <= found.groupCount(); i++) {
-      values.add(Objects.requireNonNullElse(found.group(i), ""));
+    for (KubeEventKind kind : BY_NAME.getOrDefault(name, List.of())) {
+      Matcher found = kind.message.matcher(text.strip());
+      if (found.find()) {
+        for (int i = 1; i <= found.groupCount(); i++) {
+          values.add(Objects.requireNonNullElse(found.group(i), ""));
+        }
+        values.add(kind.name());
+        return values;
+      }
     }
-    values.addAll(List.of(container, kubelet));
-    return Optional.of(values);
+    // The message of a warning is not kept, because it can quote a program.
+    return warning ? List.of(WARNING.name()) : values;
+  }
+
+  static boolean isWarning(RealEvent event) {
+    return switch (of(event)) {
+      case POD_LOST,
+          CRASH_LOOP,
+          START_FAILED,
+          PROBE_FAILED,
+          UNSCHEDULABLE,
+          MISSING_OBJECT,
+          WARNING ->
+          true;
+      default -> reason(event).equals("Failed");
+    };
+  }
+
+  static String reason(RealEvent event) {
+    return event.kind().substring(event.kind().indexOf(' ') + 1);
+  }
+
+  /** Returns what tells apart the pods of a stateful set that have one name; may be empty. */
+  static String uid(RealEvent event) {
+    return event.value(event.values().size() - 3);
   }
 
   /** Returns the container that an event is about; may be empty. */
@@ -117,7 +162,13 @@ enum KubeEventKind {
     String details =
         of(event) == SCALED
             ? event.value(1) + " " + event.value(0) + " to " + event.value(3)
-            : String.join(" ", event.values().subList(0, event.values().size() - 2));
-    return (event.kind().replace(" ", " " + event.object() + ": ") + " " + details).strip();
+            : String.join(" ", event.values().subList(0, event.values().size() - COMMON_VALUES));
+    return (event.kind().replaceFirst("(?s) .*", " ")
+            + event.object()
+            + ": "
+            + reason(event)
+            + " "
+            + details)
+        .strip();
   }
 }

@@ -1,16 +1,29 @@
 package dev.swarmsim.simulator.kube.outage;
 
+import static dev.swarmsim.simulator.kube.outage.KubeEventKind.NODE_READY;
+import static dev.swarmsim.simulator.kube.outage.KubeEventKind.UNCORDONED;
 import static dev.swarmsim.simulator.kube.outage.KubeEventKind.evidence;
+import static dev.swarmsim.simulator.kube.outage.KubeEventKind.kubelet;
 
 import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.outage.OutageTimeline;
 import dev.swarmsim.simulator.outage.RealEvent;
+import dev.swarmsim.simulator.scenario.Action;
+import dev.swarmsim.simulator.scenario.Fault;
+import dev.swarmsim.simulator.scenario.KubeProgram;
+import dev.swarmsim.simulator.scenario.LinkFault;
+import dev.swarmsim.simulator.scenario.NodeFault;
+import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Finds the failures, returns and drains of the nodes of Kubernetes. */
@@ -41,6 +54,11 @@ final class KubeNodeCauses {
 
   private final NavigableMap<Long, RealEvent> failovers = new TreeMap<>();
 
+  /** By node, the times from which it was failing or starting, each with its end. */
+  private final Map<String, NavigableMap<Long, Long>> failures = new TreeMap<>();
+
+  private final Set<RealEvent> drained = new HashSet<>();
+
   KubeNodeCauses(
       ClusterFile file, List<RealEvent> all, WorkloadEvents workloads, OutageTimeline outage) {
     this.file = file;
@@ -55,7 +73,7 @@ final class KubeNodeCauses {
       String node =
           event.kind().startsWith("Node ")
               ? event.object()
-              : kind == KubeEventKind.SCHEDULED ? event.value(0) : KubeEventKind.kubelet(event);
+              : kind == KubeEventKind.SCHEDULED ? event.value(0) : kubelet(event);
       if (kind == KubeEventKind.NEW_LEADER
           && event.object().equals("kube-system/kube-controller-manager")) {
         failovers.put(event.nanos(), event);
@@ -81,40 +99,65 @@ final class KubeNodeCauses {
     }
   }
 
+  /** Returns whether a node had failed at a time, or was still starting its pods after that. */
+  boolean isFailing(String node, long nanos) {
+    Map.Entry<Long, Long> last =
+        failures.getOrDefault(node, Collections.emptyNavigableMap()).floorEntry(nanos);
+    return last != null && nanos - START_NANOS < last.getValue();
+  }
+
+  /** Returns whether neither a controller nor a drain has stopped a pod. */
+  boolean isUnexplained(RealEvent stop) {
+    return isEvicted(stop) && !drained.contains(stop);
+  }
+
+  boolean knowsKubelet(RealEvent event) {
+    return kubelet(event).isEmpty() || events.containsKey(kubelet(event));
+  }
+
   private void addFailures(String node, List<RealEvent> history) {
-    boolean up = file.isUp(node);
-    boolean ready = up;
-    long startedNanos = 0;
+    failures.put(node, new TreeMap<>());
     long aliveNanos = 0;
+    // Up to this time, all events belong to the previous failure.
+    long readyNanos = file.isUp(node) ? 0 : addReturn(node, returnAfter(history, 0), 0, false);
     for (RealEvent event : history) {
-      KubeEventKind kind = KubeEventKind.of(event);
-      boolean ofKubelet = !KubeEventKind.kubelet(event).isEmpty();
-      boolean starting = event.nanos() - startedNanos < START_NANOS;
-      if (kind == KubeEventKind.NODE_NOT_READY && ready && !starting) {
-        addFailure(node, event, aliveNanos);
-        up = false;
-        ready = false;
-      } else if (!up && showsReturn(event)) {
-        addReturn(node, event);
-        up = true;
-        startedNanos = event.nanos();
-      } else if (kind == KubeEventKind.KUBELET_STARTED) {
-        startedNanos = event.nanos();
-        addUnnoticedRestart(node, history, event, aliveNanos);
-      } else if (kind == KubeEventKind.NODE_REMOVED) {
+      if (KubeEventKind.NODE_REMOVED.has(event)) {
         outage.command(
             event.nanos(), List.of("delete", "node", node, "--wait=false"), event, evidence(event));
         return;
+      } else if (event.nanos() > readyNanos && KubeEventKind.NODE_NOT_READY.has(event)) {
+        readyNanos = addFailure(node, event, aliveNanos, returnAfter(history, event.nanos()));
+      } else if (event.nanos() > readyNanos && KubeEventKind.KUBELET_STARTED.has(event)) {
+        addUnnoticedRestart(node, returnAfter(history, event.nanos()), aliveNanos);
+        readyNanos = event.nanos() + START_NANOS;
       }
-      if (kind == KubeEventKind.NODE_READY && !ready) {
-        outage.effect(event, "node(" + node + ") == ready");
-      }
-      ready |=
-          up
-              && (kind == KubeEventKind.NODE_READY || !ofKubelet || !starting)
-              && kind != KubeEventKind.KUBELET_STARTED;
-      aliveNanos = ofKubelet ? event.nanos() : aliveNanos;
+      aliveNanos = kubelet(event).isEmpty() ? aliveNanos : event.nanos();
     }
+  }
+
+  /** Returns the events of the next return of a node; none if it has not returned. */
+  private List<RealEvent> returnAfter(List<RealEvent> history, long nanos) {
+    var signs = new ArrayList<RealEvent>();
+    long endNanos = Long.MAX_VALUE;
+    for (RealEvent event : history) {
+      if (event.nanos() >= nanos
+          && event.nanos() < endNanos
+          && (!signs.isEmpty() || showsReturn(event))) {
+        signs.add(event);
+        endNanos =
+            Math.min(
+                endNanos, event.nanos() + (NODE_READY.has(event) ? START_NANOS : 4 * START_NANOS));
+      }
+    }
+    return signs;
+  }
+
+  /** A node that is itself a container keeps its boot id, but loses the sandboxes of its pods. */
+  private static boolean hasRebooted(List<RealEvent> signs) {
+
+    return signs.stream()
+        .anyMatch(
+            event -> KubeEventKind.REBOOTED.has(event) || KubeEventKind.SANDBOX_LOST.has(event));
   }
 
   /** The scheduler gives a node that is not ready only the pods that tolerate that. */
@@ -126,15 +169,26 @@ final class KubeNodeCauses {
               && events.get(event.value(0)).stream()
                   .noneMatch(
                       other ->
-                          !KubeEventKind.kubelet(other).isEmpty()
-                              || (KubeEventKind.of(other) == KubeEventKind.NODE_NOT_READY
+                          !kubelet(other).isEmpty()
+                              || (KubeEventKind.NODE_NOT_READY.has(other)
                                   && Math.abs(other.nanos() - event.nanos()) < STATUS_NANOS));
       default -> false;
     };
   }
 
-  private void addReturn(String node, RealEvent event) {
-    if (KubeEventKind.of(event) == KubeEventKind.SCHEDULED) {
+  /** Ends the failure that was added last, and returns when the node was ready again. */
+  private long addReturn(
+      String node, List<RealEvent> signs, long failedNanos, boolean keptRunning) {
+    failures.get(node).put(failedNanos, Long.MAX_VALUE);
+    if (signs.isEmpty()) {
+      return Long.MAX_VALUE;
+    }
+    // A simulated kubelet is ready at once, and a real one may take a while.
+    Optional<RealEvent> ready = signs.stream().filter(NODE_READY::has).findFirst();
+    RealEvent event = ready.orElse(signs.getFirst());
+    if (keptRunning) {
+      outage.endLastFault(event, evidence(event));
+    } else if (KubeEventKind.SCHEDULED.has(event)) {
       outage.restart(
           event.nanos() - STATUS_NANOS / 2,
           node,
@@ -144,19 +198,13 @@ final class KubeNodeCauses {
     } else {
       outage.restart(event.nanos(), node, event, evidence(event));
     }
+    ready.ifPresent(sign -> outage.effect(sign, "node(" + node + ") == ready"));
+    failures.get(node).put(failedNanos, event.nanos());
+    return event.nanos() + (ready.isPresent() ? SECOND : START_NANOS);
   }
 
-  private void addFailure(String node, RealEvent event, long aliveNanos) {
-    if (!KubeEventKind.kubelet(event).isEmpty()) {
-      outage.crash(
-          event.nanos(),
-          node,
-          event,
-          evidence(event),
-          "The kubelet itself has reported that, as it does when its runtime fails or its machine"
-              + " shuts down.");
-      return;
-    }
+  /** Only the signs of its return show how a node has failed. Returns when it was ready again. */
+  private long addFailure(String node, RealEvent event, long aliveNanos, List<RealEvent> signs) {
     // On average, the last lease was renewed 5 s before the failure, and the check comes 2.5 s
     // late.
     long failedNanos = event.nanos() - graceNanos + 2 * SECOND;
@@ -173,44 +221,73 @@ final class KubeNodeCauses {
           "guess: the time. It was silent since another controller manager took over at "
               + RealEvent.date(failoverNanos)
               + ".";
-      outage.use(failovers.get(failoverNanos));
     }
-    outage.crash(
+    failedNanos =
         Math.max(
-            failedNanos, Math.min(aliveNanos + SECOND, event.nanos() - graceNanos + STATUS_NANOS)),
-        node,
-        event,
-        evidence(event),
-        timing);
+            failedNanos, Math.min(aliveNanos + SECOND, event.nanos() - graceNanos + STATUS_NANOS));
+
+    var target = new Target.Node(node);
+    boolean reported = !kubelet(event).isEmpty();
+    boolean keptRunning =
+        !hasRebooted(signs) && (reported || signs.stream().anyMatch(NODE_READY::has));
+    Fault fault = new NodeFault.Crash(target);
+    String how =
+        hasRebooted(signs)
+            ? "The machine was rebooted."
+            : "guess: a crash; a cut cable and a stopped kubelet look the same until the node"
+                + " returns";
+    if (reported) {
+      outage.doubt(
+          node
+              + " itself reported that it was not ready, as when its runtime fails; the step makes"
+              + " it silent, although its real pods may have stayed ready");
+    }
+    if (keptRunning && (reported || signs.stream().anyMatch(KubeEventKind.KUBELET_STARTED::has))) {
+      fault = new NodeFault.KillProcess(target, KubeProgram.KUBELET);
+      how = "There was no reboot, so its containers kept running.";
+    } else if (keptRunning) {
+      fault = new LinkFault.Isolate(target, Action.Direction.BOTH);
+      how =
+          "guess: a cut cable, since nothing restarted; for a hung kubelet, write pause with"
+              + " process: kubelet";
+    }
+    outage.fault(failedNanos, node, fault, event, evidence(event), timing, how);
     outage.effect(event, "node(" + node + ") == down");
+    return addReturn(node, signs, failedNanos, keptRunning);
   }
 
   /** A reboot is not noticed if it is short, or if no controller manager works meanwhile. */
-  private void addUnnoticedRestart(
-      String node, List<RealEvent> history, RealEvent start, long aliveNanos) {
-    for (RealEvent event : history) {
-      if (KubeEventKind.of(event) == KubeEventKind.REBOOTED
-          && event.nanos() >= start.nanos()
-          && event.nanos() - start.nanos() < 4 * START_NANOS) {
-        outage.crash(
-            Math.max(aliveNanos + SECOND, start.nanos() - graceNanos + STATUS_NANOS),
-            node,
-            event,
-            evidence(event),
-            "guess: the time. The failure was short, or there was no quorum to record it.");
-        outage.restart(start.nanos(), node, start, evidence(start));
-        return;
-      }
+  private void addUnnoticedRestart(String node, List<RealEvent> signs, long aliveNanos) {
+    RealEvent start = signs.getFirst();
+    long failedNanos = Math.max(aliveNanos + SECOND, start.nanos() - graceNanos / 2);
+    if (hasRebooted(signs)) {
+      outage.fault(
+          failedNanos,
+          node,
+          new NodeFault.Crash(new Target.Node(node)),
+          start,
+          evidence(start),
+          "guess: the time. The reboot was short, or there was no quorum to record it.");
+      outage.restart(start.nanos(), node, start, evidence(start));
+      failures.get(node).put(failedNanos, start.nanos());
+    } else {
+      outage.omit("restarts of kubelets", node);
     }
-    outage.omit("restarts of kubelets", node);
   }
 
-  private void addDrains(String node, List<RealEvent> history) {
+  private void addDrains(String node, List<RealEvent> all) {
+    // A kubelet that starts on a cordoned node reports both states within a second.
+    List<RealEvent> cordons = all.stream().filter(KubeEventKind.CORDONED::has).toList();
+    var history = new ArrayList<>(all);
+    history.removeIf(
+        event ->
+            UNCORDONED.has(event)
+                && cordons.stream()
+                    .anyMatch(cordon -> Math.abs(cordon.nanos() - event.nanos()) < 2 * SECOND));
     boolean cordoned = file.node(node).orElseThrow().flag("spec.unschedulable");
     for (RealEvent event : history) {
       // A kubelet reports a cordon again after each start.
-      if (KubeEventKind.of(event)
-          == (cordoned ? KubeEventKind.UNCORDONED : KubeEventKind.CORDONED)) {
+      if (KubeEventKind.of(event) == (cordoned ? UNCORDONED : KubeEventKind.CORDONED)) {
         cordoned = !cordoned;
         if (cordoned) {
           addCordon(node, history, event);
@@ -228,7 +305,7 @@ final class KubeNodeCauses {
     var evictions = new ArrayList<RealEvent>();
     for (RealEvent event : history) {
       KubeEventKind kind = KubeEventKind.of(event);
-      if (kind == KubeEventKind.UNCORDONED && event.nanos() > cordon.nanos()) {
+      if (kind == UNCORDONED && event.nanos() > cordon.nanos()) {
         endNanos = event.nanos();
         break;
       } else if (kind == KubeEventKind.STOPPED
@@ -262,11 +339,7 @@ final class KubeNodeCauses {
         cordon,
         evidence(cordon),
         RealEvent.date(atNanos) + " " + evidence(evictions.getFirst()));
-    var lastEvictions = new TreeMap<String, RealEvent>();
-    evictions.forEach(
-        event -> lastEvictions.put(workloads.ownerOf(event).orElseThrow().key(), event));
-    lastEvictions.forEach(
-        (workload, event) -> outage.counts().evicted(event.nanos() + 1, workload, node));
+    drained.addAll(evictions);
   }
 
   private boolean isEvictable(RealEvent ofPod) {
@@ -283,10 +356,18 @@ final class KubeNodeCauses {
     boolean stateful = workloads.ownerOf(stop).orElseThrow().text("kind").equals("StatefulSet");
     for (long nanos : deletions.getOrDefault(stop.object(), List.of())) {
       // A stateful set uses the name of a pod again.
-      if (!stateful || PodReplacement.causes(nanos, stop)) {
+      if (!stateful || stops(nanos, stop)) {
         return false;
       }
     }
     return true;
+  }
+
+  /**
+   * Returns whether a deletion has stopped a pod. A stateful set also deletes one that has ended.
+   */
+  static boolean stops(long deletionNanos, RealEvent stop) {
+    return deletionNanos < stop.nanos() + SECOND / 20
+        && stop.nanos() - deletionNanos < STATUS_NANOS;
   }
 }

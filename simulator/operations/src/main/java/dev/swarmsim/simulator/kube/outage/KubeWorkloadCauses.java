@@ -1,16 +1,19 @@
 package dev.swarmsim.simulator.kube.outage;
 
+import static dev.swarmsim.simulator.kube.outage.KubeEventKind.container;
 import static dev.swarmsim.simulator.kube.outage.KubeEventKind.evidence;
-import static dev.swarmsim.simulator.kube.outage.PodReplacement.NEXT_POD_NANOS;
 import static dev.swarmsim.simulator.kube.outage.WorkloadEvents.imagesOf;
+import static dev.swarmsim.simulator.kube.outage.WorkloadEvents.withoutSuffix;
 
+import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.outage.OutageTimeline;
 import dev.swarmsim.simulator.outage.RealEvent;
+import dev.swarmsim.simulator.scenario.Behaviour;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,13 +26,16 @@ import java.util.stream.Stream;
  * from what its controller did next, and from the images that kubelets pulled.
  */
 final class KubeWorkloadCauses {
+  /** The longest that a controller is expected to take from one pod to the next. */
+  private static final long NEXT_POD_NANOS = 40 * RealEvent.SECOND;
+
   private final Tree workload;
   private final WorkloadEvents workloads;
   private final List<RealEvent> events;
   private final OutageTimeline outage;
 
-  /** The present image of each container. */
-  private final Map<String, String> images;
+  private final List<PodHistory> pods;
+  private final KubeReleases releases;
 
   /**
    * The images that need no step: those of the imported pods, which a webhook may have rewritten.
@@ -39,17 +45,22 @@ final class KubeWorkloadCauses {
   /** The slots of a stateful set or daemon set that its latest rollout has reached. */
   private final Set<String> updated = new TreeSet<>();
 
-  private final Set<String> failedPods = new TreeSet<>();
   private int replicas;
 
-  KubeWorkloadCauses(Tree workload, WorkloadEvents workloads, OutageTimeline outage) {
+  KubeWorkloadCauses(
+      Tree workload,
+      WorkloadEvents workloads,
+      List<PodHistory> pods,
+      KubeReleases releases,
+      OutageTimeline outage) {
+    this.pods = pods;
+    this.releases = releases;
     this.workload = workload;
     this.workloads = workloads;
     this.events = workloads.events(workload);
     this.outage = outage;
     this.replicas = workload.count("spec.replicas");
-    this.images = imagesOf(workload.tree("spec.template"));
-    knownImages.addAll(images.values());
+    knownImages.addAll(releases.images().values());
     workloads.pods(workload).forEach(pod -> knownImages.addAll(imagesOf(pod).values()));
   }
 
@@ -59,37 +70,29 @@ final class KubeWorkloadCauses {
       followReplicaSets();
     } else {
       followOrdinals();
-      PodReplacement.forEach(workload, workloads, this::namesImage, this::followRollouts);
+      followSlots();
     }
-  }
-
-  private void command(RealEvent event, String verb, Collection<String> arguments, String... more) {
-    var words = new ArrayList<>(List.of(verb.split(" ", -1)));
-    words.add(workload.text("kind").toLowerCase(Locale.ROOT) + "/" + workload.name());
-    words.addAll(arguments);
-    words.addAll(List.of("-n", workload.namespace()));
-    outage.command(event.nanos(), words, event, evidence(event), more);
   }
 
   private void scale(RealEvent event, int count, String... more) {
     replicas = Math.max(0, count);
-    command(event, "scale", List.of("--replicas=" + replicas), more);
+    releases.command(event, "scale", List.of("--replicas=" + replicas), more);
   }
 
   private boolean namesImage(RealEvent event) {
     KubeEventKind kind = KubeEventKind.of(event);
     return (kind == KubeEventKind.PULL || kind == KubeEventKind.PULL_FAILED)
         && RealEvent.isImage(event.value(0))
-        && images.containsKey(KubeEventKind.container(event));
+        && releases.images().containsKey(container(event));
   }
 
   private void addMissingImages() {
     var failed = new TreeSet<String>();
     var working = new TreeSet<>(knownImages);
     for (RealEvent event : events) {
-      if (namesImage(event) && KubeEventKind.of(event) == KubeEventKind.PULL_FAILED) {
+      if (namesImage(event) && KubeEventKind.PULL_FAILED.has(event)) {
         failed.add(event.value(0));
-        failedPods.add(event.object());
+
       } else if (namesImage(event) && event.kind().equals("Pod Pulled")) {
         working.add(event.value(0));
       }
@@ -98,7 +101,7 @@ final class KubeWorkloadCauses {
       if (working.contains(image)) {
         outage.omit("failed pulls of images that were in use", image);
       } else {
-        outage.missingImage(image);
+        outage.image(image, Behaviour.missing());
       }
     }
   }
@@ -114,16 +117,17 @@ final class KubeWorkloadCauses {
     String newest = "";
     for (Tree set : workloads.revisions(workload)) {
       sizes.put(set.key(), set.count("spec.replicas"));
-      if (set.tree("spec.template")
-          .withLabel("pod-template-hash", "")
-          .equals(workload.tree("spec.template").withLabel("pod-template-hash", ""))) {
+      if (WorkloadEvents.withoutHash(set.tree("spec.template"))
+          .equals(workload.tree("spec.template"))) {
         newest = set.key();
       }
     }
-    List<RealEvent> changes =
-        events.stream().filter(event -> KubeEventKind.of(event) == KubeEventKind.SCALED).toList();
+    List<RealEvent> changes = changesOfSizes();
     if (newest.isEmpty() && !changes.isEmpty()) {
-      outage.omit("changes of deployments whose replica set is not in the import", workload.key());
+      outage.note(
+          "left out: the changes of "
+              + workload.key()
+              + ", whose replica set is not in the import");
       return;
     }
     String previous = "";
@@ -133,31 +137,33 @@ final class KubeWorkloadCauses {
       int to = Integer.parseInt(event.value(3));
       int from = oldSize(event).orElse(sizes.getOrDefault(set, 0));
       boolean rollingOut =
-          sizes.getOrDefault(previous, 0) > 0 && (from < replicas || failsToPull(set));
+          sizes.getOrDefault(previous, 0) > 0 && (from < replicas || releases.isBad());
+      boolean stuck = rollingOut && releases.isBad();
       sizes.put(set, to);
-      outage.use(event);
       if (!set.equals(newest)) {
         if (to > from && from == 0) {
           addRollout(i > 0 && recreates(changes, i - 1) ? changes.get(i - 1) : event, set);
           if (to > replicas) {
             scale(event, to);
           }
-          previous = sizes.getOrDefault(newest, 0) > 0 ? newest : previous;
+          previous = stuck && !set.equals(previous) ? previous : newest;
+          newest = set;
+        } else if (to > from && stuck && to <= replicas) {
+          addRollout(event, set);
+          previous = newest;
           newest = set;
         } else if (to > from) {
           scale(event, replicas + to - from, "guess: the number, because a rollout was under way");
         }
       } else if (to < from && rollingOut) {
-        if (isSuperseded(changes, i, previous)) {
-          continue;
-        }
+
         if (to == 0) {
           addRollout(event, previous);
           newest = previous;
           previous = "";
           sizes.put(newest, replicas);
-        } else {
-          outage.omit("scaling during a rollout", workload.key());
+        } else if (!stuck) {
+          outage.doubt(workload.key() + " was scaled during a rollout, and no event shows to what");
         }
       } else if (to > replicas || (to < from && to != replicas && !recreates(changes, i))) {
         scale(event, to);
@@ -173,8 +179,67 @@ final class KubeWorkloadCauses {
         .map(Integer::parseInt);
   }
 
-  private boolean failsToPull(String set) {
-    return failedPods.stream().anyMatch(pod -> WorkloadEvents.isOfSet(pod, set));
+  /**
+   * Returns the changes of the replica sets. A deployment that changes often loses events, so the
+   * first pod of a set and the deletion of its last pod stand in for those.
+   */
+  private List<RealEvent> changesOfSizes() {
+    var changes = new ArrayList<>(events.stream().filter(KubeEventKind.SCALED::has).toList());
+    var endNanos = new TreeMap<String, Long>();
+    workloads.pods(workload).stream()
+        .filter(Pods::isActive)
+        .forEach(pod -> endNanos.put(pod.key(), Long.MAX_VALUE));
+    pods.forEach(pod -> endNanos.replace(pod.key, pod.endNanos()));
+    var emptyNanos = new TreeMap<String, Long>();
+    endNanos.forEach((pod, nanos) -> emptyNanos.merge(withoutSuffix(pod), nanos, Math::max));
+    for (PodHistory pod : pods) {
+      String set = withoutSuffix(pod.key);
+      if (pod.isNew()
+          && pod.firstNanos() - KubeNodeCauses.STATUS_NANOS > emptyNanos.getOrDefault(set, 0L)) {
+        addLostChange(changes, pod.firstNanos() - RealEvent.SECOND, set, "up", "0", "1");
+      }
+      emptyNanos.merge(set, pod.endNanos(), Math::max);
+    }
+    for (PodHistory pod : pods) {
+      if (pod.deletion.isPresent() && pod.endNanos() == emptyNanos.get(withoutSuffix(pod.key))) {
+        addLostChange(changes, pod.endNanos(), withoutSuffix(pod.key), "down", "", "0");
+      }
+    }
+    // A rollout may shrink another set first, and a repeated event has its time in whole seconds.
+    changes.sort(
+        Comparator.comparingLong(
+            event ->
+                event.nanos()
+                    - (event.value(0).equals("up") && oldSize(event).orElse(0) == 0
+                        ? 3 * RealEvent.SECOND / 2
+                        : 0)));
+    return changes;
+  }
+
+  private void addLostChange(
+      List<RealEvent> changes, long nanos, String set, String way, String from, String to) {
+    String name = set.substring(set.indexOf('/') + 1);
+    boolean known =
+        changes.stream()
+            .anyMatch(
+                event ->
+                    event.value(1).equals(name)
+                        && event.value(0).equals(way)
+                        && (way.equals("up")
+                            ? oldSize(event).orElse(0) == 0
+                            : event.value(3).equals(to))
+                        && Math.abs(event.nanos() - nanos) < NEXT_POD_NANOS / 2);
+    // The name of a pod does not show its set if it was cut.
+    if (!known && withoutSuffix(set).equals(workload.key())) {
+      changes.add(
+          new RealEvent(
+              nanos,
+              "Deployment its pods show",
+              workload.key(),
+              List.of(way, name, from, to, "", KubeEventKind.SCALED.name(), "", "", ""),
+              1,
+              nanos));
+    }
   }
 
   /** With the strategy Recreate, a rollout begins by emptying the old replica set. */
@@ -183,63 +248,19 @@ final class KubeWorkloadCauses {
         && changes.get(index).value(3).equals("0")
         && index + 1 < changes.size()
         && !changes.get(index + 1).value(1).equals(changes.get(index).value(1))
-        && changes.get(index + 1).nanos() - changes.get(index).nanos()
-            < PodReplacement.maxGapNanos(workload);
-  }
-
-  /** A rollout on top of a stuck one begins like an undo, but then grows a third replica set. */
-  private static boolean isSuperseded(List<RealEvent> changes, int index, String previous) {
-    if (index + 1 == changes.size()) {
-      return false;
-    }
-    RealEvent shrunk = changes.get(index);
-    RealEvent next = changes.get(index + 1);
-    return next.value(0).equals("up")
-        && !next.value(1).equals(shrunk.value(1))
-        && !KubeEventKind.key(next, 1).equals(previous)
-        && next.nanos() - shrunk.nanos() < 2 * RealEvent.SECOND;
+        && changes.get(index + 1).nanos() - changes.get(index).nanos() < maxGapNanos(workload);
   }
 
   private void addRollout(RealEvent start, String set) {
-    var next = new TreeMap<String, String>();
-    var pulls = new TreeMap<String, String>();
-    for (RealEvent event : events) {
-      if (namesImage(event) && WorkloadEvents.isOfSet(event.object(), set)) {
-        next.put(KubeEventKind.container(event), event.value(0));
-        pulls.putIfAbsent(
-            KubeEventKind.container(event), RealEvent.date(event.nanos()) + " " + evidence(event));
-        outage.use(event);
-      }
-    }
-    for (Tree imported : workloads.revisions(workload)) {
-      if (imported.key().equals(set)) {
-        next.putAll(imagesOf(imported.tree("spec.template")));
-      }
-    }
-    next.entrySet()
-        .removeIf(
-            image ->
-                images.getOrDefault(image.getKey(), image.getValue()).equals(image.getValue()));
-    pulls.keySet().retainAll(next.keySet());
-    changeTemplate(start, next, pulls.values());
-  }
-
-  /** Adds the step of a rollout, with its new images by container and the evidence for them. */
-  private void changeTemplate(RealEvent start, Map<String, String> next, Collection<String> pulls) {
-    images.putAll(next);
-    if (next.isEmpty()) {
-      command(
-          start,
-          "rollout restart",
-          List.of(),
-          "guess: the events do not say what was changed, so the pods are only replaced");
-    } else {
-      command(
-          start,
-          "set image",
-          next.keySet().stream().map(name -> name + "=" + next.get(name)).toList(),
-          pulls.toArray(String[]::new));
-    }
+    List<RealEvent> pulls =
+        events.stream()
+            .filter(event -> namesImage(event) && WorkloadEvents.isOfSet(event.object(), set))
+            .toList();
+    releases.add(
+        start,
+        set,
+        pulls,
+        pods.stream().filter(pod -> WorkloadEvents.isOfSet(pod.key, set)).findFirst());
   }
 
   // ---- Stateful sets and daemon sets
@@ -261,7 +282,7 @@ final class KubeWorkloadCauses {
     int size = replicas;
     for (RealEvent event : events) {
       int ordinal = ordinal(workload, event);
-      boolean created = KubeEventKind.of(event) == KubeEventKind.POD_CREATED;
+      boolean created = KubeEventKind.POD_CREATED.has(event);
       if (ordinal < 0 || (created ? ordinal < size : ordinal >= size || isRecreated(event))) {
         continue;
       } else if (!created
@@ -276,7 +297,6 @@ final class KubeWorkloadCauses {
         series.clear();
       }
       series.add(event);
-      outage.use(event);
       size = created ? ordinal + 1 : ordinal;
     }
     if (!series.isEmpty()) {
@@ -291,7 +311,8 @@ final class KubeWorkloadCauses {
       boolean appears =
           kind == KubeEventKind.POD_CREATED
               ? KubeEventKind.key(event, 0).equals(pod)
-              : kind == KubeEventKind.SCHEDULED && event.object().equals(pod);
+              : (kind == KubeEventKind.SCHEDULED || kind == KubeEventKind.UNSCHEDULABLE)
+                  && event.object().equals(pod);
       // The repetition of an event has its time in whole seconds.
       if (appears
           && event.nanos() > deletion.nanos() - RealEvent.SECOND
@@ -302,36 +323,81 @@ final class KubeWorkloadCauses {
     return false;
   }
 
-  /** Adds a step if a pod is the first of a rollout. */
-  private void followRollouts(PodReplacement pod) {
-    var next = new TreeMap<String, String>();
-    var pulls = new ArrayList<String>();
-    boolean hasNewImage = false;
-    for (RealEvent pull : pod.pulls().values()) {
-      String container = KubeEventKind.container(pull);
-      String present = images.get(container);
-      // A lost pod may return with its old revision, but only an undo takes an updated one back.
-      boolean undone =
-          present.equals(pod.before().get(container)) && !present.equals(pull.value(0));
-      boolean isNew = knownImages.add(pull.value(0));
-      hasNewImage |= isNew;
-      if (isNew || undone) {
-        next.put(container, pull.value(0));
-        pulls.add(RealEvent.date(pull.nanos()) + " " + evidence(pull));
-        outage.use(pull);
+  /** Returns the longest expected time from the deletion of a pod to its successor. */
+  private static long maxGapNanos(Tree workload) {
+    long graceSeconds = workload.number("spec.template.spec.terminationGracePeriodSeconds", 30);
+    return Math.max(NEXT_POD_NANOS, (graceSeconds + 10) * RealEvent.SECOND);
+  }
+
+  /** A pod shares its slot with its predecessor: the name, or in a daemon set the node. */
+  private void followSlots() {
+    boolean byNode = workload.text("kind").equals("DaemonSet");
+    var images = new TreeMap<String, Map<String, String>>();
+    workloads
+        .pods(workload)
+        .forEach(pod -> images.put(byNode ? Pods.node(pod) : pod.key(), imagesOf(pod)));
+    var occupants = new TreeMap<String, PodHistory>();
+    for (PodHistory pod : pods) {
+      String slot =
+          byNode
+              ? Collections.max(pod.events.stream().map(KubeEventKind::kubelet).toList())
+              : pod.key;
+      Optional<PodHistory> old =
+          Optional.ofNullable(occupants.put(slot, pod))
+              .filter(
+                  one ->
+                      one.deletion.isPresent()
+                          && pod.firstNanos() - one.endNanos() < maxGapNanos(workload));
+      if (pod.isNew() || pod.first(KubeEventKind.PULL).isPresent()) {
+        followRollouts(pod, slot, images.computeIfAbsent(slot, unknown -> new TreeMap<>()), old);
       }
     }
-    boolean restarted =
-        pod.deliberate()
-            && pod.keepsImages()
-            && (updated.isEmpty() || updated.contains(pod.slot()));
-    if (!next.isEmpty() || restarted) {
-      changeTemplate(pod.start(), next, pulls);
+  }
+
+  /**
+   * Adds a step if a pod is the first of a rollout.
+   *
+   * @param images those of the slot, which are updated
+   * @param old its predecessor, if the controller has deleted that
+   */
+  private void followRollouts(
+      PodHistory pod, String slot, Map<String, String> images, Optional<PodHistory> old) {
+    var next = new ArrayList<RealEvent>();
+    boolean hasNewImage = false;
+    boolean deliberate = old.filter(PodHistory::wasRolledOver).isPresent();
+    boolean restarted = deliberate && (updated.isEmpty() || updated.contains(slot));
+    for (RealEvent pull : pod.events.stream().filter(this::namesImage).toList()) {
+      String present = releases.images().get(container(pull));
+      String before = images.put(container(pull), pull.value(0));
+      boolean isNew = knownImages.add(pull.value(0));
+      hasNewImage |= isNew;
+      restarted &= before == null || before.equals(pull.value(0));
+      // A lost pod may return with its old revision, but only an undo takes an updated one back.
+      if (isNew || (present.equals(before) && !present.equals(pull.value(0)))) {
+        next.add(pull);
+      }
+    }
+    boolean wasStuck = releases.isBad() && updated.contains(slot);
+    RealEvent start = old.flatMap(one -> one.deletion).orElse(pod.events.getFirst());
+    if (!next.isEmpty() || restarted || (wasStuck && !pod.isSick())) {
+      releases.add(start, "", next, Optional.of(pod));
       updated.clear();
+    }
+    if (wasStuck && workload.text("spec.podManagementPolicy").equals("OrderedReady")) {
+      List<String> words =
+          List.of(
+              "delete",
+              "pod",
+              "--wait=false",
+              "-n",
+              workload.namespace(),
+              pod.key.replaceFirst(".*/", ""));
+      String why = "A stateful set does not replace a pod that is not ready.";
+      outage.command(start.nanos() + RealEvent.SECOND, words, start, evidence(start), why);
     }
     // An undo is not followed, because it skips the slots that still have the old pods.
     if (hasNewImage || restarted || !updated.isEmpty()) {
-      updated.add(pod.slot());
+      updated.add(slot);
     }
   }
 }

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Groups pods, replica sets and events by their imported workload. An event names no owner, so that
@@ -79,6 +80,30 @@ final class WorkloadEvents {
     Pods.allContainers(pod)
         .forEach(container -> images.put(container.text("name"), container.text("image")));
     return images;
+  }
+
+  /** Returns the template of a replica set or a controller revision. */
+  static Tree templateOf(Tree revision) {
+    return revision.has("data")
+        ? revision.tree("data.spec.template").put("$patch", null)
+        : revision.tree("spec.template");
+  }
+
+  static Tree withoutHash(Tree template) {
+    return template.with("metadata.labels", template.labels().put("pod-template-hash", null));
+  }
+
+  /** Returns the keys of the pods that have an image, in the import or in an event. */
+  Stream<String> podsWith(String image) {
+    return Stream.concat(
+        pods.values().stream()
+            .flatMap(List::stream)
+            .filter(pod -> imagesOf(pod).containsValue(image))
+            .map(Tree::key),
+        events.values().stream()
+            .flatMap(List::stream)
+            .filter(event -> event.value(0).equals(image))
+            .map(RealEvent::object));
   }
 
   static String withoutSuffix(String name) {

@@ -118,7 +118,6 @@ final class SwarmNodeCauses {
         event,
         evidence(event));
     switch (value) {
-      case "drain" -> outage.counts().forgetAllOn(event.nanos(), node);
       case "manager" -> managers.add(node);
       case "worker" -> managers.remove(node);
       default -> {}
@@ -129,7 +128,6 @@ final class SwarmNodeCauses {
     RealEvent event = events.get(index);
     String state = attribute(event, "state.new");
     if (state.equals("unknown")) {
-      outage.use(event);
       if (event.nanos() - electionNanos > RECONNECT_NANOS) {
         electionNanos = event.nanos();
         addElection(index);
@@ -145,7 +143,6 @@ final class SwarmNodeCauses {
       }
       outage.effect(event, "node(" + node + ") == down");
     } else if (state.equals("ready")) {
-      outage.use(event);
       if (off.remove(node)) {
         outage.restart(event.nanos() - RECONNECT_NANOS, node, event, evidence(event));
       }
@@ -224,8 +221,8 @@ final class SwarmNodeCauses {
     for (String node :
         registered.reversed().subList(0, Math.clamp(unexplained, 0, registered.size()))) {
       RealEvent ready = next.get(node);
-      outage.note(
-          "guess: the cause of the election at "
+      outage.doubt(
+          "no event shows the cause of the election at "
               + RealEvent.date(electionNanos)
               + ". Other managers may have failed, and the quorum may have been lost for much"
               + " longer.");
@@ -241,7 +238,7 @@ final class SwarmNodeCauses {
           (needed ? electionNanos : ready.nanos()) - RECONNECT_NANOS, node, ready, evidence(ready));
     }
     if (unexplained > registered.size()) {
-      outage.omit("the unknown causes of elections", RealEvent.date(electionNanos));
+      outage.doubt("no step explains the election at " + RealEvent.date(electionNanos));
     }
     leader = Optional.empty();
   }

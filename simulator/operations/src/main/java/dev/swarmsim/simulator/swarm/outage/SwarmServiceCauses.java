@@ -9,6 +9,9 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.outage.OutageTimeline;
 import dev.swarmsim.simulator.outage.RealEvent;
+import dev.swarmsim.simulator.scenario.Behaviour;
+import dev.swarmsim.simulator.scenario.ContainerFault;
+import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /** Finds what users did to the services of a swarm. */
 final class SwarmServiceCauses {
@@ -30,6 +34,15 @@ final class SwarmServiceCauses {
 
   private final Set<String> workingImages = new TreeSet<>();
 
+  /** The new images whose containers were seen to fail. */
+  private final Set<String> badImages = new TreeSet<>();
+
+  /** The slots in which that happened, each followed by its image. */
+  private final Set<String> badSlots = new TreeSet<>();
+
+  /** The names of the services whose update has not ended. */
+  private final Set<String> updating = new TreeSet<>();
+
   SwarmServiceCauses(SwarmFile file, OutageTimeline outage) {
     this.outage = outage;
     for (Service service : file.objects().getServicesList()) {
@@ -43,6 +56,7 @@ final class SwarmServiceCauses {
   }
 
   void addAll(List<RealEvent> events) {
+    addContainers(events);
     for (RealEvent event : events) {
       Service service = services.get(event.object());
       if (!event.kind().startsWith("service ")) {
@@ -57,11 +71,70 @@ final class SwarmServiceCauses {
         addUpdate(event, service);
       }
     }
+    updating.forEach(
+        name ->
+            outage.doubt(
+                "no event shows the end of the update of "
+                    + name
+                    + "; its tasks may have found no node"));
+  }
+
+  /** A container that dockerd stops gets another signal than SIGKILL before its die. */
+  private void addContainers(List<RealEvent> events) {
+    var names = new TreeSet<String>();
+    for (Service service : services.values()) {
+      if (service.getSpec().hasReplicated() || service.getSpec().hasGlobal()) {
+        names.add(ObjectKind.SERVICE.name(service));
+      }
+    }
+    var startNanos = new TreeMap<String, Long>();
+    var ended = new TreeSet<String>();
+    for (RealEvent event : events) {
+      String name = attribute(event, DockerEventLines.SERVICE_NAME);
+      // The number of restarts of a bad image is left to chance.
+      if (!names.contains(name) || badSlots.contains(slot(event) + attribute(event, "image"))) {
+        continue;
+      }
+      if (event.kind().equals("container start")) {
+        startNanos.put(event.object(), event.nanos());
+        outage.seen(event, name, "start", false, false, Optional.empty());
+      } else if (ended.add(event.object()) && !event.kind().equals("container kill")) {
+        addExit(event, name, Optional.ofNullable(startNanos.get(event.object())));
+      }
+    }
+  }
+
+  private static String slot(RealEvent event) {
+    return attribute(event, DockerEventLines.TASK_NAME).replaceFirst("\\.\\w+$", "");
+  }
+
+  private void addExit(RealEvent event, String name, Optional<Long> startNanos) {
+    boolean died = event.kind().equals("container die");
+    outage.seen(event, name, died ? "die" : "unhealthy", true, true, Optional.empty());
+    String image = withoutDigest(attribute(event, "image"));
+    String exit = attribute(event, "exitCode");
+    int code = exit.matches("1?\\d?\\d") ? Integer.parseInt(exit) : 1;
+    String slot = slot(event);
+    if (startNanos.isPresent() && RealEvent.isImage(image) && !workingImages.contains(image)) {
+      long afterNanos = (event.nanos() - startNanos.get()) / RealEvent.SECOND * RealEvent.SECOND;
+      outage.image(image, died ? Behaviour.exiting(afterNanos, code) : Behaviour.unhealthy());
+      badImages.add(image);
+      badSlots.add(slot + attribute(event, "image"));
+      if (afterNanos > 5 * 60 * RealEvent.SECOND) {
+        outage.doubt(
+            "all containers of "
+                + image
+                + " are taken to fail, as one did after "
+                + Prose.duration(afterNanos));
+      }
+    } else if (died && slot.matches(Pattern.quote(name) + "\\.\\d+")) {
+      outage.fault(
+          event.nanos(), slot, new ContainerFault.Die(List.of(slot), code), event, evidence(event));
+    }
   }
 
   private void command(RealEvent event, List<String> words, String... guess) {
     outage.command(event.nanos(), words, event, evidence(event), guess);
-    outage.counts().forget(event.nanos(), words.getLast());
   }
 
   private void addUpdate(RealEvent event, Service service) {
@@ -72,6 +145,12 @@ final class SwarmServiceCauses {
             && attribute(event, "updatestate.old").equals("updating")
             && service.getSpec().getUpdate().getFailureAction()
                 == UpdateConfig.FailureAction.ROLLBACK;
+    if (state.matches("(rollback_)?(paused|completed)") || rollsBackItself) {
+      outage.seen(event, name, state, false, false, Optional.empty());
+      updating.remove(name);
+    } else if (!state.isEmpty()) {
+      updating.add(name);
+    }
     if (state.equals("paused") || rollsBackItself) {
       addFailure(event, name);
     } else if (state.equals("rollback_started")) {
@@ -110,10 +189,9 @@ final class SwarmServiceCauses {
   private void addFailure(RealEvent event, String name) {
     String image = newImages.remove(event.object());
     if (image == null || workingImages.contains(image)) {
-      outage.omit("the unknown reasons why updates failed", name);
-    } else {
-      outage.use(event);
-      outage.missingImage(image);
+      outage.doubt("no event shows why the update of " + name + " failed");
+    } else if (!badImages.contains(image)) {
+      outage.image(image, Behaviour.missing());
       outage.note(
           "guess: %s is missing, because the update of %s failed; it may also have crashed"
               .formatted(image, name));

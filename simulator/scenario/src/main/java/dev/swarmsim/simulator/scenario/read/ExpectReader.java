@@ -6,7 +6,9 @@ import dev.swarmsim.simulator.scenario.Expectations.Eventually;
 import dev.swarmsim.simulator.scenario.Expectations.Moment;
 import dev.swarmsim.simulator.scenario.Expectations.NamedCheck;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
+import dev.swarmsim.simulator.scenario.ReplayPlan;
 import dev.swarmsim.simulator.scenario.SeenEffect;
+import dev.swarmsim.simulator.scenario.SeenEvent;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.Vocabulary;
 import dev.swarmsim.simulator.scenario.yaml.input.Problems;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
@@ -25,11 +28,26 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 final class ExpectReader {
   private static final String EXPECTATION = "this expectation";
   private static final List<String> KEYS =
-      List.of("always", "never", "at", "eventually", "settles", "seen", "sometimes", "history");
+      List.of(
+          "always",
+          "never",
+          "at",
+          "eventually",
+          "settles",
+          "seen",
+          "doubts",
+          "sometimes",
+          "history");
+  private static final List<String> EVENT_KEYS =
+      List.of("of", "event", "warning", "replicas", "until");
+  private static final List<String> SEEN_KEYS =
+      Stream.concat(Stream.of("time", "that", "within"), EVENT_KEYS.stream()).toList();
 
   private final Problems problems;
   private final Scalars scalars;
   private final List<SeenEffect> seen = new ArrayList<>();
+  private final List<SeenEvent> events = new ArrayList<>();
+  private final List<String> doubts = new ArrayList<>();
   private final List<String> knownChecks;
   private final Optional<Vocabulary> vocabulary;
   private final Map<String, Optional<Long>> stepTimes;
@@ -84,10 +102,8 @@ final class ExpectReader {
       }
     }
     items(section.get(), "seen")
-        .forEach(
-            n ->
-                Section.of(n, "seen", List.of("time", "that", "within"), problems)
-                    .ifPresent(this::addSeen));
+        .forEach(n -> Section.of(n, "seen", SEEN_KEYS, problems).ifPresent(this::addSeen));
+    items(section.get(), "doubts").forEach(n -> scalars.text(n, "a doubt").ifPresent(doubts::add));
     var sometimes = new ArrayList<Expectations.Sometimes>();
     items(section.get(), "sometimes").forEach(n -> sometimes(n).ifPresent(sometimes::add));
     Optional<Expectations.History> history =
@@ -109,10 +125,59 @@ final class ExpectReader {
             "within",
             SeenEffect.USUAL_WITHIN_NANOS,
             n -> scalars.positiveDuration(n, "within"));
+    if (EVENT_KEYS.stream().anyMatch(section::has)) {
+      addEvent(section, time.orElse(0L), within);
+      return;
+    }
     Optional<Condition> that = that(section);
     if (time.isPresent() && that.isPresent()) {
       seen.add(new SeenEffect(time.get(), within, that.get(), section.line()));
     }
+  }
+
+  private void addEvent(Section section, long timeNanos, long withinNanos) {
+    boolean warning = section.has("warning");
+    if (section.has("that") || warning == section.has("event")) {
+      problems.add(
+          section.node(),
+          "an entry of seen has either \"that\", or \"of\" with one of \"event\" and \"warning\"");
+      return;
+    }
+    Optional<Long> until = section.get("until").flatMap(n -> moment(n, "until"));
+    if (until.isPresent() && (!warning || until.get() < timeNanos)) {
+      problems.add(
+          section.keyNode("until"), "until is the end of a warning, and comes after its time");
+    }
+    String key = warning ? "warning" : "event";
+    events.add(
+        new SeenEvent(
+            timeNanos,
+            withinNanos,
+            section
+                .need("of", EXPECTATION, problems)
+                .flatMap(n -> scalars.text(n, "of"))
+                .orElse(""),
+            Scalars.or(section, key, "", n -> scalars.text(n, key)),
+            warning,
+            section.get("replicas").flatMap(n -> scalars.integer(n, "replicas", 1, 1_000_000)),
+            until,
+            section.line()));
+  }
+
+  /** Reads the key {@code replay} of a file; call it after {@link #expectations}. */
+  Optional<ReplayPlan> replay(Section top) {
+    if (!Scalars.or(top, "replay", false, n -> scalars.flag(n, "replay"))) {
+      if (!events.isEmpty() || !doubts.isEmpty()) {
+        problems.add(top.keyNode("expect"), "doubts, and events under seen, need replay: true");
+      }
+      return Optional.empty();
+    }
+    if (!top.has("ends")) {
+      problems.add(
+          top.keyNode("replay"),
+          "a replay must last as long as its outage; add that time, as in ends: 15m");
+    }
+    return Optional.of(new ReplayPlan(events, doubts));
   }
 
   /** Reads a mark or a condition. */

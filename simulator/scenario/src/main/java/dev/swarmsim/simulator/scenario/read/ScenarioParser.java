@@ -55,6 +55,7 @@ public final class ScenarioParser {
           "seed",
           "seeds",
           "served",
+          "replay",
           "ends",
           "cluster",
           "settings",
@@ -299,6 +300,7 @@ public final class ScenarioParser {
             .limits(limits(top, problems))
             .expect(expect)
             .seen(expectReader.seen())
+            .replay(expectReader.replay(top))
             .verdict(
                 top.get("verdict")
                     .map(n -> expectReader.verdict(n, expect, top.has("liveness")))

@@ -3,7 +3,9 @@ package dev.swarmsim.simulator.scenario.write;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.SeenEffect;
+import dev.swarmsim.simulator.scenario.SeenEvent;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.yaml.output.FlowMap;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Writes {@code expect:} and {@code verdict:}, as {@code ExpectReader} reads them. */
 final class ExpectWriter {
@@ -26,14 +29,25 @@ final class ExpectWriter {
   }
 
   /** Formats the section; empty if there are no expectations. */
-  String section(Expectations expect, List<SeenEffect> seen) {
+  String section(ScenarioSpec scenario) {
+    Expectations expect = scenario.expect();
     var text = new StringBuilder();
     text.append(always(expect));
     list(text, "never", claims(expect, Claim.Form.NEVER));
     list(text, "at", claims(expect, Claim.Form.AT));
     list(text, "eventually", claims(expect, Claim.Form.EVENTUALLY));
     list(text, "settles", claims(expect, Claim.Form.SETTLES));
-    list(text, "seen", seen.stream().map(this::seen).toList());
+    list(
+        text,
+        "seen",
+        Stream.concat(
+                scenario.seen().stream().map(this::seen),
+                scenario.seenEvents().stream().map(this::event))
+            .toList());
+    scenario
+        .replay()
+        .ifPresent(
+            plan -> list(text, "doubts", plan.doubts().stream().map(YamlScalars::quoted).toList()));
     list(text, "sometimes", expect.sometimes().stream().map(ExpectWriter::sometimes).toList());
     expect
         .history()
@@ -123,6 +137,17 @@ final class ExpectWriter {
   private String seen(SeenEffect effect) {
     return that(new FlowMap().put("time", time(effect.timeNanos())), effect.that())
         .duration("within", effect.withinNanos(), SeenEffect.USUAL_WITHIN_NANOS)
+        .wrapped(ITEM_COLUMN);
+  }
+
+  private String event(SeenEvent event) {
+    return new FlowMap()
+        .put("time", time(event.timeNanos()))
+        .text("of", event.workload())
+        .text(event.warning() ? "warning" : "event", event.reason())
+        .value("replicas", event.replicas().orElse(0), 0)
+        .duration("until", event.untilNanos())
+        .duration("within", event.withinNanos(), SeenEffect.USUAL_WITHIN_NANOS)
         .wrapped(ITEM_COLUMN);
   }
 

@@ -91,7 +91,8 @@ public final class ScenarioWriter {
         .servedNanos()
         .ifPresent(nanos -> line("served", VirtualClock.EPOCH.plusNanos(nanos).toString()));
     long standardEnd = scenario.standardEndNanos();
-    if (scenario.endsNanos() != standardEnd) {
+    scenario.replay().ifPresent(plan -> line("replay", "true"));
+    if (scenario.endsNanos() != standardEnd || scenario.replay().isPresent()) {
       line("ends", Durations.format(scenario.endsNanos()));
     }
     section(
@@ -121,7 +122,7 @@ public final class ScenarioWriter {
             swarm ->
                 line(scenario.orchestrator().isDefault() ? "swarm" : "random", swarm.toString()));
     scenario.liveness().ifPresent(liveness -> line("liveness", liveness.toString()));
-    text.append(new ExpectWriter(scenario.steps()).section(scenario.expect(), scenario.seen()));
+    text.append(new ExpectWriter(scenario.steps()).section(scenario));
     text.append(ExpectWriter.verdict(scenario.verdict()));
     if (!scenario.limits().equals(Limits.STANDARD)) {
       line("limits", "{events: " + scenario.limits().events() + "}");

@@ -400,8 +400,13 @@ final class ScenarioKeys {
   static final KeyTable EFFECT =
       new KeyTable(
           "Real effect",
-          required("time", TIME, "when the condition became true in the real cluster"),
-          required("that", CONDITION, "the condition that must turn from false to true"),
+          required("time", TIME, "when it happened in the real cluster"),
+          optional("that", CONDITION, "the condition that must turn from false to true"),
+          optional("of", TEXT, "in place of `that`, the workload that had an event or a warning"),
+          optional("event", TEXT, "its reason, such as `Started`; a run without it fails"),
+          optional("warning", TEXT, "its reason, such as `BackOff`; a run without it is undecided"),
+          optional("replicas", integer(1, 1_000_000), "how many replicas had it", "at least one"),
+          optional("until", TIME, "when the warning was last repeated"),
           optional("within", DURATION, "how much earlier or later that may happen", "`30s`"));
 
   static final KeyTable HISTORY =
@@ -449,6 +454,7 @@ final class ScenarioKeys {
               "seen",
               EFFECT.value().list().as("list of [real effects](#real-effect)"),
               "what a real cluster did, and the run must do at about the same time"),
+          optional("doubts", TEXT.list(), "open questions, which leave a replay undecided"),
           optional(
               "sometimes",
               either(
@@ -504,6 +510,11 @@ final class ScenarioKeys {
               TEXT.as("date"),
               "when the served cluster booted from which the file was saved. The run then makes the"
                   + " same random choices, and each step waits for the other events of its time"),
+          optional(
+              "replay",
+              FLAG,
+              "whether it [replays an outage](../reference/replay.md#the-verdict-of-a-replay)",
+              "`false`"),
           optional(
               "ends",
               DURATION,

@@ -1,7 +1,6 @@
-package dev.swarmsim.server.kube;
+package dev.swarmsim.kubernetes.patch;
 
 import dev.swarmsim.kubernetes.object.Tree;
-import dev.swarmsim.kubernetes.patch.MergePatch;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.schema.SchemaField;
 import dev.swarmsim.kubernetes.schema.SchemaType;
@@ -11,16 +10,16 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Computes the patch between two objects, and recognizes patches that have a shorter command. */
-final class PatchForms {
+public final class PatchForms {
   private PatchForms() {}
 
   /** Returns a merge patch (RFC 7386), which repeats each changed list as a whole. */
-  static Tree merge(Tree before, Tree after) {
+  public static Tree merge(Tree before, Tree after) {
     return difference(null, before, after);
   }
 
   /** Returns a strategic patch; empty if it would need directives, as for a removed item. */
-  static Optional<Tree> strategic(SchemaType type, Tree before, Tree after) {
+  public static Optional<Tree> strategic(SchemaType type, Tree before, Tree after) {
     Tree patch = difference(type, before, after);
     Tree patched = MergePatch.strategic(type, before, MergePatch.interpreted(type, before, patch));
     return patched.equals(after) ? Optional.of(patch) : Optional.empty();
@@ -58,14 +57,14 @@ final class PatchForms {
     return after == null ? Tree.Null.NULL : after;
   }
 
-  static boolean setsOnly(Tree patch, String path) {
+  public static boolean setsOnly(Tree patch, String path) {
     return patch.has(path) && patch.equals(Tree.EMPTY.with(path, patch.at(path)));
   }
 
   /**
    * Returns the arguments of {@code set image}; none if a strategic patch changes anything else.
    */
-  static List<String> images(ApiKind kind, Tree stored, Tree patch) {
+  public static List<String> images(ApiKind kind, Tree stored, Tree patch) {
     String spec = kind == ApiKind.POD ? "spec" : "spec.template.spec";
     String containers = spec + ".containers";
     String order = spec + ".$setElementOrder/containers";

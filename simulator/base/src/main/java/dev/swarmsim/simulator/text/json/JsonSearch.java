@@ -1,0 +1,194 @@
+package dev.swarmsim.simulator.text.json;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/**
+ * Finds the JSON objects that have a certain key, in a stream of any length. They may lie at any
+ * depth, inside of strings, or after a prefix of their line, as log stores keep them. Damage costs
+ * only the object in which it occurs.
+ */
+public final class JsonSearch {
+  /** Larger objects are only envelopes. */
+  private static final int MAX_CHARACTERS = 1 << 20;
+
+  private static final int MAX_DEPTH = 200;
+  private static final int MAX_NESTED_TEXTS = 5;
+
+  /** Receives what is found. */
+  public interface Finds {
+    /** Returns whether a key marks its object. */
+    boolean isKey(String key);
+
+    /** Returns whether a text, which may be escaped, is worth a search. */
+    boolean mayBeIn(String text);
+
+    /** Receives an object that has a key, and returns whether it was whole. */
+    boolean object(Map<?, ?> object);
+
+    /** Receives a line that is not JSON, and returns whether it was of use. */
+    default boolean line(String text) {
+      return false;
+    }
+  }
+
+  /** An object that has begun at a position of the text. */
+  private record Open(long start, boolean marked) {}
+
+  private final Finds finds;
+  private final int nesting;
+  private final StringBuilder text = new StringBuilder();
+  private final Deque<Open> open = new ArrayDeque<>();
+
+  /** How much of the text's beginning was dropped. */
+  private long offset;
+
+  /** Where the present string began; -1 outside of one. */
+  private long stringStart = -1;
+
+  private String lastString = "";
+  private boolean escaped;
+  private long line = 1;
+  private long damagedLine;
+
+  private JsonSearch(Finds finds, int nesting) {
+    this.finds = finds;
+    this.nesting = nesting;
+  }
+
+  /** Reads a text, and returns the first line at which it is damaged or cut off. */
+  public static OptionalLong search(Reader input, Finds finds) {
+    var search = new JsonSearch(finds, 0);
+    char[] buffer = new char[1 << 14];
+    try {
+      for (int count = input.read(buffer); count >= 0; count = input.read(buffer)) {
+        for (int i = 0; i < count; i++) {
+          search.add(buffer[i]);
+        }
+      }
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+    return search.endsWhole() ? OptionalLong.empty() : OptionalLong.of(search.damagedLine);
+  }
+
+  private boolean endsWhole() {
+    require(open.isEmpty());
+    add('\n');
+    return damagedLine == 0;
+  }
+
+  private void require(boolean whole) {
+    if (!whole && damagedLine == 0) {
+      damagedLine = line;
+    }
+  }
+
+  private void add(char next) {
+    if (next == '\n' || next == '\r') {
+      endLine();
+      line += next == '\n' ? 1 : 0;
+    } else if (stringStart >= 0) {
+      addToString(next);
+    } else if (!open.isEmpty() || (next == '{' && text.isEmpty())) {
+      addToObject(next);
+    } else if (!text.isEmpty() || " \t,[]}\ufeff".indexOf(next) < 0) {
+      text.append(next);
+    }
+    if (text.length() > 2 * MAX_CHARACTERS) {
+      require(!open.isEmpty());
+      text.delete(0, MAX_CHARACTERS);
+      offset += MAX_CHARACTERS;
+    }
+  }
+
+  private void endLine() {
+    if (stringStart >= 0) {
+      require(false);
+      stringStart = -1;
+      escaped = false;
+      open.clear();
+      text.setLength(0);
+    } else if (open.isEmpty()) {
+      String whole = text.toString().strip();
+      text.setLength(0);
+      if (!whole.isEmpty() && !finds.line(whole) && finds.mayBeIn(whole)) {
+        String rest = whole.contains("{") ? whole.substring(whole.indexOf('{')) : "";
+        require(finds.mayBeIn(rest));
+        searchIn(rest);
+      }
+    }
+  }
+
+  private void searchIn(String inner) {
+    var search = new JsonSearch(finds, nesting + 1);
+    if (nesting < MAX_NESTED_TEXTS) {
+      inner.chars().forEachOrdered(next -> search.add((char) next));
+    }
+    require(nesting < MAX_NESTED_TEXTS && search.endsWhole());
+  }
+
+  private void addToString(char next) {
+    if (next == '"' && !escaped) {
+      require(stringStart >= offset);
+      lastString = stringStart < offset ? "" : text.substring((int) (stringStart - offset));
+      stringStart = -1;
+    }
+    escaped = next == '\\' && !escaped;
+    text.append(next);
+  }
+
+  private void addToObject(char next) {
+    if (next <= ' ') {
+      return;
+    }
+    if (next == ':' && finds.isKey(lastString)) {
+      open.push(new Open(open.pop().start(), true));
+    } else if (next != ':'
+        && !lastString.isEmpty()
+        && finds.mayBeIn(lastString)
+        && parse('"' + lastString + '"') instanceof String inner) {
+      searchIn(inner);
+    }
+    lastString = "";
+    text.append(next);
+    if (next == '"') {
+      stringStart = offset + text.length();
+    } else if (next == '{') {
+      open.push(new Open(offset + text.length() - 1, false));
+      if (open.size() > MAX_DEPTH) {
+        require(false);
+        open.removeLast();
+      }
+    } else if (next == '}') {
+      endObject(open.pop());
+    }
+  }
+
+  private void endObject(Open object) {
+    if (object.marked()) {
+      require(
+          object.start() >= offset
+              && parse(text.substring((int) (object.start() - offset))) instanceof Map<?, ?> found
+              && finds.object(found));
+    }
+    if (open.isEmpty()) {
+      text.setLength(0);
+    }
+  }
+
+  /** Returns null for malformed JSON. */
+  private Object parse(String json) {
+    try {
+      return Json.parseWhole(json);
+    } catch (JsonException malformed) {
+      require(false);
+      return null;
+    }
+  }
+}

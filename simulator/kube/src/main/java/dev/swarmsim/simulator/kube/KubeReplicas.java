@@ -1,0 +1,117 @@
+package dev.swarmsim.simulator.kube;
+
+import dev.swarmsim.kubernetes.object.Pods;
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.cluster.ReplicaCount;
+import dev.swarmsim.simulator.cluster.WorkloadEvent;
+import dev.swarmsim.simulator.cluster.WorkloadSetup;
+import dev.swarmsim.simulator.kube.node.PodHost;
+import dev.swarmsim.simulator.kube.plane.CommittedChange;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The ready pods and the events of deployments, stateful sets and daemon sets. */
+public record KubeReplicas(KubeSoftware cluster) {
+  static final List<ApiKind> KINDS =
+      List.of(ApiKind.DEPLOYMENT, ApiKind.STATEFUL_SET, ApiKind.DAEMON_SET);
+
+  /** Returns whether an active pod is ready both in the API and on its machine. */
+  boolean isReady(Tree pod) {
+    return Pods.isReady(pod)
+        && cluster
+            .network()
+            .machine(Pods.node(pod))
+            .filter(host -> host.isReady(pod.uid()))
+            .isPresent();
+  }
+
+  static int desired(Tree workload) {
+    return workload.count("spec.replicas") + workload.count("status.desiredNumberScheduled");
+  }
+
+  public SortedMap<String, ReplicaCount> counts() {
+    var counts = new TreeMap<String, ReplicaCount>();
+    for (ApiKind kind : KINDS) {
+      for (Tree workload : cluster.objects().all(kind)) {
+        counts.merge(workload.key(), new ReplicaCount(0, desired(workload)), ReplicaCount::plus);
+      }
+    }
+    for (Tree pod : cluster.objects().all(ApiKind.POD)) {
+      if (Pods.isActive(pod) && isReady(pod)) {
+        counts.computeIfPresent(
+            pod.namespace() + "/" + PodHost.workload(pod),
+            (key, count) -> count.plus(new ReplicaCount(1, 0)));
+      }
+    }
+    return counts;
+  }
+
+  public Optional<WorkloadSetup> setupOf(String key) {
+    return KINDS.stream()
+        .flatMap(kind -> cluster.objects().find(kind, key).stream())
+        .findFirst()
+        .map(KubeReplicas::setup);
+  }
+
+  private static WorkloadSetup setup(Tree workload) {
+    String restart =
+        "rollout restart %s/%s -n %s"
+            .formatted(
+                workload.text("kind").toLowerCase(Locale.ROOT),
+                workload.name(),
+                workload.namespace());
+    long probes =
+        workload.trees("spec.template.spec.containers").stream()
+            .filter(one -> one.has("readinessProbe"))
+            .count();
+    return new WorkloadSetup(restart, probes, workload.flag("spec.paused"));
+  }
+
+  /** Returns the event that a change writes or repeats, if it belongs to such a workload. */
+  public Optional<WorkloadEvent> eventOf(CommittedChange change) {
+    Tree event = change.after();
+    if (change.kind() != ApiKind.EVENT || event.isEmpty()) {
+      return Optional.empty();
+    }
+    Tree about = event.tree("involvedObject");
+    return workloadOf(about)
+        .map(
+            key ->
+                new WorkloadEvent(
+                    change.timeNanos(),
+                    key,
+                    about.text("uid"),
+                    event.text("reason"),
+                    event.text("type").equals("Warning")));
+  }
+
+  /** The object may be gone, so its workload is found by cutting off the generated suffixes. */
+  private Optional<String> workloadOf(Tree about) {
+    String namespace = about.text("namespace");
+    String type = about.text("kind");
+    String name = about.text("name");
+    Optional<Tree> pod = cluster.objects().find(ApiKind.POD, namespace, name);
+    String parent = name.replaceFirst("-[^-]*$", "");
+    List<String> names =
+        switch (type) {
+          case "Pod" ->
+              pod.isPresent()
+                  ? List.of(PodHost.workload(pod.get()))
+                  : List.of(parent, parent.replaceFirst("-[^-]*$", ""));
+          case "ReplicaSet" -> List.of(parent);
+          case "Deployment", "StatefulSet", "DaemonSet" -> List.of(name);
+          default -> List.of();
+        };
+    for (String one : names) {
+      if (KINDS.stream()
+          .anyMatch(kind -> cluster.objects().find(kind, namespace, one).isPresent())) {
+        return Optional.of(namespace + "/" + one);
+      }
+    }
+    return Optional.empty();
+  }
+}
