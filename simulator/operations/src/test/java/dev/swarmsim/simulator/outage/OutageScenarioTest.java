@@ -480,4 +480,15 @@ class OutageScenarioTest {
 
     assertContains("BackOff of shop/db-0 began before the replay", importedEvents(loop));
   }
+
+  @Test
+  void startAfterDroppedWarningsProvesNoRecovery() throws IOException {
+    Tree loop =
+        event(0, "Pod db-0", "BackOff", "Back-off restarting failed container")
+            .put("lastTimestamp", "2026-12-31T22:04:00Z");
+    Tree start = event(300, "Pod db-0", "Started", "");
+
+    assertContains("its crash loop is not known", importedEvents(loop.put("count", 25L), start));
+    assertFalse(importedEvents(loop.put("count", 20L), start).contains("doubts:"));
+  }
 }

@@ -122,6 +122,12 @@ record KubePodCauses(
       RealEvent first = backOffs.getFirst();
       annotate(first.nanos() - 4 * SECOND, first, SimAnnotations.EXITS, "=1");
       die(first);
+      if (PodHistory.count(pod.warnings()) >= PodHistory.BURST) {
+        outage.doubt(
+            "the kubelet dropped events of "
+                + pod.key
+                + ", so the end of its crash loop is not known");
+      }
       // A start that no back-off follows has succeeded.
       pod.starts(first).stream()
           .filter(start -> start.nanos() > backOffs.getLast().nanos())

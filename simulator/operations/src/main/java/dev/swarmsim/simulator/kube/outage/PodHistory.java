@@ -26,7 +26,7 @@ final class PodHistory {
   private static final long START_NANOS = 15 * SECOND;
 
   /** After so many events about a pod, a kubelet writes only one in five minutes. */
-  private static final int BURST = 25;
+  static final int BURST = 25;
 
   final String key;
   final List<RealEvent> events = new ArrayList<>(2);
