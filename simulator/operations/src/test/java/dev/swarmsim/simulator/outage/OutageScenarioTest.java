@@ -249,7 +249,7 @@ class OutageScenarioTest {
     String watched = Tree.of("object", back, "type", "ADDED") + "\n" + lost;
 
     assertContains("{at: 1m, isolate: w1, for: 2m18s}", expected);
-    assertContains("{time: 1m48s, that: \"node(w1) == down\"}", expected);
+    assertContains("{time: 1m48s, that: \"node(w1) == down and up(w1)\"}", expected);
     assertEquals(expected, imported(GoYaml.of(list(List.of(back, lost, back))), "before.cluster"));
     assertEquals(
         expected, imported(watched.replace("involvedObject", "regarding"), "before.cluster"));

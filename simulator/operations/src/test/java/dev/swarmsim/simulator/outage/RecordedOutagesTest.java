@@ -71,6 +71,7 @@ class RecordedOutagesTest {
   @CsvSource({
     "recreate-crash, 'shop:1.2: ', 'shop:9: ', undecided",
     "recreate-crash, '{at: 1m,', '{at: 9s, die: web}\n  - {at: 1m,', undecided",
+    "hung-kubelet, 'kill: w2, process: kubelet', crash: w2, failed",
     "probe-path, rollout undo, get, failed",
     "hung-kubelet, kill: w2, 'kill: [w1, w2]', undecided"
   })

@@ -252,7 +252,9 @@ final class KubeNodeCauses {
               + " process: kubelet";
     }
     outage.fault(failedNanos, node, fault, event, evidence(event), timing, how);
-    outage.effect(event, "node(" + node + ") == down");
+    // A return without a reboot shows that the machine was on.
+    String power = keptRunning && !signs.isEmpty() ? " and up(" + node + ")" : "";
+    outage.effect(event, "node(" + node + ") == down" + power);
     return addReturn(node, signs, failedNanos, keptRunning);
   }
 
