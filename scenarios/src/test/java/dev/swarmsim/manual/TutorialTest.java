@@ -2,6 +2,7 @@ package dev.swarmsim.manual;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.swarmsim.cli.Main;
@@ -101,7 +102,12 @@ class TutorialTest {
         }
         default -> {
           for (String transcript : block.group(2).split("(?m)^(?=\\$ )", -1)) {
-            check(transcript.lines().toList());
+            String command = transcript.lines().findFirst().orElseThrow();
+            String output = run(command);
+            if (Boolean.getBoolean("golden.rewrite")) {
+              transcript = rewrite(Path.of("..", page), transcript, output);
+            }
+            compare(transcript.lines().toList(), output);
           }
         }
       }
@@ -126,6 +132,7 @@ class TutorialTest {
 
   @Test
   void tutorialWorksAfterThePagesMainButton() throws IOException {
+    assumeFalse(Boolean.getBoolean("golden.rewrite"), "another test rewrites this page");
     startsWebsite = true;
     commandsPrintWhatThePageShows("docs/start/tutorial.md");
   }
@@ -154,8 +161,39 @@ class TutorialTest {
 
   /** Runs the command in the first line, whose output must match the other lines. */
   private void check(List<String> transcript) throws IOException {
+    compare(transcript, run(transcript.getFirst()));
+  }
+
+  /**
+   * Gives each outdated line of a transcript the hashes, times and counts of the next line of the
+   * output that differs only in those. Any other difference needs a reader, so it still fails.
+   */
+  private static String rewrite(Path page, String transcript, String output) throws IOException {
+    var lines = new ArrayList<>(transcript.lines().toList());
+    List<String> rest = output.lines().toList();
+    for (int i = 1; i < lines.size(); i++) {
+      int found = rest.indexOf(lines.get(i));
+      if (found < 0) {
+        found = rest.stream().map(TutorialTest::form).toList().indexOf(form(lines.get(i)));
+      }
+      if (found >= 0) {
+        lines.set(i, rest.get(found));
+        rest = rest.subList(found + 1, rest.size());
+      }
+    }
+    String rewritten = String.join("\n", lines) + "\n";
+    Files.writeString(page, Files.readString(page).replace(transcript, rewritten));
+    return rewritten;
+  }
+
+  private static String form(String line) {
+    return line.replaceAll("[0-9a-f]{16}|[\\d,]+ events|\\d+:\\d\\d\\.\\d+|[\\d.]+ m?s\\b", "#")
+        .replaceAll(" +", " ");
+  }
+
+  private String run(String command) throws IOException {
     List<String> words =
-        WORD.matcher(transcript.getFirst().substring("$ ./swarmsim ".length()))
+        WORD.matcher(command.substring("$ ./swarmsim ".length()))
             .results()
             .map(word -> Objects.requireNonNullElse(word.group(1), word.group()))
             .toList();
@@ -179,6 +217,10 @@ class TutorialTest {
       }
     }
 
+    return output.toString();
+  }
+
+  private static void compare(List<String> transcript, String output) {
     assertTrue(
         pattern(transcript.subList(1, transcript.size())).matcher(output).matches(),
         () ->

@@ -56,23 +56,30 @@ class GrowthTest {
   /** The hashes also cover work that takes many transactions, which no shipped scenario has. */
   @ParameterizedTest
   @CsvSource({
-    "CHURN, 30, 30, 3000, cca0b40202a33ca2",
-    "EXPLAINED, 30, 30, 2000, c1ef6d1d12d8ac4e",
-    "GLOBAL, 75, 300, 1500, 0943cea13c8480d6",
-    "NAMED, 10, 10, 600, 51e84da5e59e307d",
-    "STANDALONE, 1, 1, 400, 01a8202125dac5a2",
-    "PARTITIONED, 200, 800, 800, cb4cda4d846ddb40",
-    "REPORTED, 200, 800, 800, a6084cec86daff83",
-    "STOPPED, 400, 1600, 1600, 639efeb2700337c9",
-    "AWAITED, 50, 200, 40, 650ba3e6b5cb1f30"
+    "CHURN, 30, 30, 3000",
+    "EXPLAINED, 30, 30, 2000",
+    "GLOBAL, 75, 300, 1500",
+    "NAMED, 10, 10, 600",
+    "STANDALONE, 1, 1, 400",
+    "PARTITIONED, 200, 800, 800",
+    "REPORTED, 200, 800, 800",
+    "STOPPED, 400, 1600, 1600",
+    "AWAITED, 50, 200, 40"
   })
   void fourTimesTheTasksCostUnderFiveTimesAsMuch(
-      GrowthRun.Work work, int fewWorkers, int workers, int tasks, String traceHash)
-      throws ScenarioException {
+      GrowthRun.Work work, int fewWorkers, int workers, int tasks)
+      throws ScenarioException, IOException {
     GrowthRun small = GrowthRun.measure(work, fewWorkers, tasks / 4);
     GrowthRun large = GrowthRun.measure(work, workers, tasks);
 
-    assertEquals(traceHash, large.traceHash());
+    Path pinned = Path.of("src/test/resources/hashes", work + ".txt");
+    if (Boolean.getBoolean("golden.rewrite")) {
+      Files.writeString(pinned, large.traceHash() + "\n");
+    }
+    assertEquals(
+        Files.readString(pinned).strip(),
+        large.traceHash(),
+        "after a correction, run scripts/rewrite-hashes");
     assertTrue(large.allocatedBytes() < 5 * small.allocatedBytes(), small + " grew to " + large);
   }
 
