@@ -29,30 +29,6 @@ class GroupOperationTest {
     assertDoesNotThrow(group.operations(GroupOperation.values()).seeds(SEEDS)::check);
   }
 
-  /**
-   * With this seed, a power cut leaves a follower's log full and its state ahead of its commit
-   * index.
-   */
-  @ParameterizedTest
-  @ValueSource(longs = 11)
-  void followerThatCannotSnapshotYetTakesEntriesIntoAFullLog(long seed) {
-    var group = SimulatedGroup.ofStored(3, ArrayList<String>::new, Journal::new);
-
-    assertDoesNotThrow(group.operations(GroupOperation.values()).seed(seed)::check);
-  }
-
-  /** With this seed, a disk error loses the truncation of a segment, and a power cut shows it. */
-  @ParameterizedTest
-  @ValueSource(longs = 1202)
-  void segmentThatGetsItsZerosBackStillOpens(long seed) {
-    var group =
-        SimulatedGroup.of(5, Sum::new)
-            .queries(random -> SumModel.READ, (machine, query) -> Sum.text(machine.sum))
-            .model(new SumModel());
-
-    assertDoesNotThrow(group.operations(GroupOperation.values()).seed(seed)::check);
-  }
-
   @Test
   void entriesFromDiskArriveInManyMessages() {
     var raft = RaftConfig.local().but().maxMessageBytes(250).maxInflight(4).build();

@@ -1,6 +1,7 @@
 package dev.swarmsim.testkit.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.File;
@@ -114,6 +115,19 @@ class PlantedLibraryBugTest {
     assertTrue(found.matches("(?s)retained-bytes: .*although maxResultBytes.*"), found);
   }
 
+  /** Its state machine's own disk is ahead of the commit index that it has recovered. */
+  @Test
+  void followerThatCannotSnapshotYetAndRejectsEntriesIsFound() throws Exception {
+    String found =
+        plant(
+            "host/LogLimits.java",
+            "raft.commitIndex() >= application.storedIndex()",
+            "true",
+            Search.STORED);
+
+    assertFalse(found.startsWith("not found"), found);
+  }
+
   private String plant(String file, String correct, String wrong, GroupOperation operation)
       throws Exception {
     return plant(file, correct, wrong, operation.name());
@@ -158,11 +172,18 @@ class PlantedLibraryBugTest {
   public static final class Search {
     static final String LATE_MEMBER = "random settings and a late member";
 
+    static final String STORED = "a stored state machine";
+
     private Search() {}
 
     public static String failure(String search) {
-      var group = SimulatedGroup.of(3, Sum::new).seeds(200);
-      if (search.equals(LATE_MEMBER)) {
+      SimulatedGroup<?> group = SimulatedGroup.of(3, Sum::new).seeds(200);
+      if (search.equals(STORED)) {
+        group =
+            SimulatedGroup.ofStored(3, ArrayList<String>::new, Journal::new)
+                .operations(GroupOperation.values())
+                .seeds(200);
+      } else if (search.equals(LATE_MEMBER)) {
         group.randomSettings().absentMember(Duration.ofSeconds(2));
       } else {
         group.operations(GroupOperation.valueOf(search));

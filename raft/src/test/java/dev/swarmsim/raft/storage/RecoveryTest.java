@@ -118,6 +118,18 @@ class RecoveryTest {
     assertTrue(error.getMessage().contains("but later segments follow"), error.getMessage());
   }
 
+  /** A disk error can lose the truncation of a segment, which a later power cut shows. */
+  @Test
+  void earlierSegmentThatGetsItsZerosBackStillOpens() {
+    writeSegments(6);
+    var before = open();
+    before.log().close();
+    byte[] bytes = disk.read(file(FIRST));
+    disk.put(file(FIRST), Arrays.copyOf(bytes, bytes.length + 4096));
+
+    assertEquals(before.state(), open().state());
+  }
+
   @Test
   void missingSegmentFailsRecovery() {
     writeSegments(6);

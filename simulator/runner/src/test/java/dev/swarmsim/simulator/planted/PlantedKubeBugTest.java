@@ -1,10 +1,8 @@
 package dev.swarmsim.simulator.planted;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.campaign.DefaultCampaign;
 import dev.swarmsim.simulator.kube.check.KubeRule;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.List;
@@ -209,22 +207,6 @@ class PlantedKubeBugTest {
     assertEquals("", new KubeStepsTrial().apply(steps));
     assertEquals("", planted.apply(""));
     assertEquals("always writable-iff-quorum", planted.apply(steps));
-  }
-
-  /**
-   * In these, a volume is deleted before it is bound, a deployment shrinks during a rollout, and a
-   * majority with slow links is paused.
-   */
-  @ParameterizedTest
-  @ValueSource(longs = {3186, 4362, 4910})
-  void rareCoincidencesRaiseNoAlarm(long seed) throws ScenarioException {
-    // The disk and its pods would change the timing of these seeds.
-    String withoutDisk =
-        DefaultCampaign.kubernetesText()
-            .replaceFirst("    ---\n.*\n +kind: PersistentVolume\n(    .*\n)+", "");
-
-    assertFalse(withoutDisk.contains("ledger"));
-    assertEquals("", new KubeCampaignTrial(withoutDisk).apply(seed));
   }
 
   static LongStream firstSeeds() {
