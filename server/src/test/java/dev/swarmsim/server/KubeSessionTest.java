@@ -22,8 +22,11 @@ import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.record.TraceBuffer;
+import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.text.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -105,6 +108,58 @@ class KubeSessionTest {
       assertTrue(members.contains("started, cp2") && !members.contains("cp1"), members);
       assertEquals(members, tool(second, "cp2", "/etcdctl", "member list"));
     }
+  }
+
+  /** A pause that the journal lacks stands for a version in which etcd takes longer. */
+  @Test
+  void memberThatIsAddedAtAnotherTimeIsStillFoundByItsId(@TempDir Path directory)
+      throws IOException, ScenarioException, SessionException {
+    Path file = directory.resolve("session.jsonl");
+    SessionJournal journal = SessionJournal.begin(file, HEADER, Long.MAX_VALUE);
+    SessionWorld first = open(RunSettings.DEFAULT.watchedBy(journal), journal);
+    String add = "member add x --learner --peer-urls https://10.9.9.%d:2380";
+    String id;
+    try (LiveWorld live = first.live()) {
+      live.runInLockstep();
+      live.start(System::nanoTime);
+      skip(first);
+      tool(first, "cp1", "/step", "{kill: cp3, process: etcd, for: 1s}");
+      assertTrue(
+          tool(first, "cp1", "/etcdctl", add.formatted(3).replace("--learner", ""))
+              .contains("unhealthy cluster"));
+      skip(first);
+      id =
+          tool(first, "cp1", "/etcdctl", add.formatted(1))
+              .replaceFirst("(?s).*Member (\\w+).*", "$1");
+      tool(first, "cp1", "/etcdctl", "member update " + id + " --peer-urls https://10.9.9.2:2380");
+    }
+    journal.close();
+
+    SessionWorld second = open(RunSettings.DEFAULT, Journal.NONE);
+    second
+        .cluster()
+        .act(
+            new Step(
+                Optional.empty(),
+                0,
+                new NodeFault.Pause(new Target.Node("cp1")),
+                Optional.of(30 * Times.SECOND),
+                0));
+    try (LiveWorld live = second.live()) {
+      assertFalse(second.restore(SessionFile.read(file), Long.MAX_VALUE, () -> false).same());
+      live.runInLockstep();
+      live.start(System::nanoTime);
+      String members = tool(second, "cp1", "/etcdctl", "member list");
+      assertTrue(members.contains("10.9.9.2") && !members.contains(id), members);
+      assertFalse(members.contains("10.9.9.3"), members);
+    }
+  }
+
+  private static void skip(SessionWorld world) {
+    world
+        .endpoint("control")
+        .handle(new HttpRequest("POST", "/skip", Map.of("for", List.of("10s")), Map.of(), ""))
+        .join();
   }
 
   private static String tool(SessionWorld world, String node, String path, String line) {

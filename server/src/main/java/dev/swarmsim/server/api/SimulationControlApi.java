@@ -7,6 +7,7 @@ import dev.swarmsim.server.kube.KubectlRequest;
 import dev.swarmsim.server.lesson.LessonMoves;
 import dev.swarmsim.server.lesson.LessonSessions;
 import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.server.session.CommandResponse;
 import dev.swarmsim.simulator.cluster.EngineClient;
 import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
@@ -23,8 +24,6 @@ import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.TextException;
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonObject;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -321,7 +320,7 @@ public final class SimulationControlApi implements HttpHandler {
       return result.thenApply(
           printed -> {
             ended.accept(printed.stdout() + printed.stderr(), printed.exitCode());
-            return of(printed);
+            return CommandResponse.of(printed);
           });
     } catch (IllegalArgumentException unparsable) {
       ended.accept(unparsable.getMessage(), 1);
@@ -338,17 +337,6 @@ public final class SimulationControlApi implements HttpHandler {
       recorded.accept(output, exitCode);
       judged.ifPresent(lesson -> lesson.accept(exitCode));
     };
-  }
-
-  private static HttpResponse of(Printed printed) {
-    return HttpResponse.json(
-        200,
-        Json.escaped(
-            new JsonObject()
-                .put("exit", printed.exitCode())
-                .put("out", printed.stdout())
-                .put("err", printed.stderr())
-                .build()));
   }
 
   /** Parses a parameter such as {@code 90s}, to nanoseconds. */

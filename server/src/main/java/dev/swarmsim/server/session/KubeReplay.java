@@ -8,7 +8,10 @@ import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.kube.KubeTranslator;
 import dev.swarmsim.server.kube.KubectlRequest;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.kube.tools.ToolClient;
 import dev.swarmsim.simulator.kubectl.Replayed;
+import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import dev.swarmsim.simulator.text.json.Json;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -44,6 +48,14 @@ final class KubeReplay {
   private static final Pattern UNAVAILABLE =
       Pattern.compile(
           "was refused|Unable to connect|etcdserver|\\((Timeout|ServiceUnavailable)\\)");
+
+  /** The changes by etcdctl whose errors {@link #hadError} recognizes. */
+  private static final Pattern ETCD_WRITES =
+      Pattern.compile("member +(add|(remove|promote|update) .*[0-9a-f]{16})|alarm +disarm");
+
+  private static final Pattern ETCD_NOT_YET =
+      Pattern.compile(
+          "deadline exceeded|timed out|unhealthy cluster|in sync with|not enough started");
 
   /** Finds what the admission plug-ins act on that came with Pod Security. */
   private static final Pattern ADMITTED_OTHERWISE =
@@ -103,10 +115,25 @@ final class KubeReplay {
             || ADMITTED_OTHERWISE.matcher(request.path() + " " + request.body()).find());
   }
 
-  /** Returns whether a request went to an API server or to the built-in kubectl. */
+  /** Returns whether a request went to an API server, the built-in kubectl or a tool of etcd. */
   static boolean takes(Exchange recorded) {
     return recorded.call().endpoint().startsWith("kube-apiserver ")
-        || (recorded.isControl() && recorded.call().request().path().equals("/kubectl"));
+        || (recorded.isControl() && recorded.call().request().path().equals("/kubectl"))
+        || isTool(recorded);
+  }
+
+  private static boolean isTool(Exchange recorded) {
+    return recorded.isControl()
+        && ScenarioCatalogue.isTool(recorded.call().request().path().replaceFirst("^/", ""));
+  }
+
+  /** The journal has only a hash of etcdctl's output, which is compared with that of each error. */
+  private static boolean hadError(Exchange recorded, Function<String, List<String>> errors) {
+    HttpRequest request = recorded.call().request();
+    return request.path().equals("/etcdctl")
+        && errors.apply(request.body().strip().replaceFirst("^etcdctl ", "")).stream()
+            .anyMatch(
+                error -> isRecorded(recorded, CommandResponse.of(new Stage.Printed(1, "", error))));
   }
 
   /** Translates the names in a step for the control port. */
@@ -166,7 +193,11 @@ final class KubeReplay {
   private void conclude(Exchange recorded, HttpResponse response) {
     if (recorded.isControl() && failsOtherwise(recorded, response)) {
       comparison.noted(
-          recorded, "kubectl fails, and its output was another: " + text(response), stage);
+          recorded,
+          recorded.call().request().path().substring(1)
+              + " fails, and its output was another: "
+              + text(response),
+          stage);
     }
     // The labels had no effect in the recording, so the workloads had their pods.
     for (HttpRequest patch : hadPodSecurity() ? List.<HttpRequest>of() : translator.exemptions()) {
@@ -207,26 +238,31 @@ final class KubeReplay {
    * An error of the server leaves the outcome open only if it is a timeout, which takes seconds.
    */
   private static boolean wasRejected(Exchange recorded) {
-    return recorded
-        .response()
-        .filter(response -> response.digest().status() >= 400)
-        .filter(
-            response ->
-                response.digest().status() < 500
-                    || (response.digest().status() != 504
-                        && response.atNanos() - recorded.call().mark().atNanos() < RETRY_NANOS))
-        .isPresent();
+    return hadError(recorded, ToolClient::rejections)
+        || recorded
+            .response()
+            .filter(response -> response.digest().status() >= 400)
+            .filter(
+                response ->
+                    response.digest().status() < 500
+                        || (response.digest().status() != 504
+                            && response.atNanos() - recorded.call().mark().atNanos() < RETRY_NANOS))
+            .isPresent();
   }
 
   private static boolean fails(Exchange recorded, HttpResponse response) {
+    if (isTool(recorded)) {
+      return failsOtherwise(recorded, response)
+          && ETCD_WRITES.matcher(recorded.call().request().body()).find()
+          && ETCD_NOT_YET.matcher(text(response)).find()
+          && !hadError(recorded, ToolClient::timeouts);
+    }
     return recorded.isControl()
         ? failsOtherwise(recorded, response) && UNAVAILABLE.matcher(text(response)).find()
         : !Exchange.isSuccess(ResponseDigest.of(response).status());
   }
 
-  /**
-   * Returns whether a command of the built-in kubectl fails, and not as it did in the recording.
-   */
+  /** Returns whether a typed command fails, and not as it did in the recording. */
   private static boolean failsOtherwise(Exchange recorded, HttpResponse response) {
     return !succeeds(response) && !isRecorded(recorded, response);
   }
@@ -246,7 +282,9 @@ final class KubeReplay {
   private CompletableFuture<HttpResponse> send(Exchange recorded) {
     HttpRequest request = recorded.call().request();
     HttpHandler endpoint = world.endpoint(recorded.call().endpoint());
-    if (!recorded.isControl()) {
+    if (isTool(recorded)) {
+      return endpoint.handle(request);
+    } else if (!recorded.isControl()) {
       return endpoint.handle(
           translator.translate(
               request, recorded.succeeded(), note -> comparison.noted(recorded, note, stage)));

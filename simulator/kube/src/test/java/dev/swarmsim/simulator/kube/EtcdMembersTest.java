@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.kube.etcd.AddedMembers;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -220,5 +222,21 @@ class EtcdMembersTest {
         expect:
           always: [{from: 4s, to: 12s, that: writable}]
         """);
+  }
+
+  @Test
+  void idFromARunWithOtherTimesMeansTheNearestAddition() throws ScenarioException {
+    String url = "https://10.9.9.9:2380";
+    passes(
+        ONE,
+"""
+steps:
+  - {at: 5s, etcdctl: "member add x --learner --peer-urls=%1$s"}
+  - {at: 10s, etcdctl: member remove 1234567812345678, refused: member not found}
+  - {at: 11s, etcdctl: member remove %2$x, shows: removed from cluster}
+  - {at: 30s, etcdctl: "member add x --learner --peer-urls=%1$s"}
+  - {at: 31s, etcdctl: member remove %2$x, refused: member not found}
+"""
+            .formatted(url, AddedMembers.id(url, 7 * Times.SECOND)));
   }
 }

@@ -39,6 +39,7 @@ public final class EtcdGroups {
   private final RaftConfig config;
   private final PeerLinks links;
   private final EtcdBootstrap bootstrap = new EtcdBootstrap(this);
+  private final AddedMembers added = new AddedMembers();
   private final SnapshotFiles snapshots = new SnapshotFiles();
   private final List<EtcdGroup> groups = new ArrayList<>();
   private final Map<String, EtcdPod> pods = new LinkedHashMap<>();
@@ -161,6 +162,10 @@ public final class EtcdGroups {
 
   public EtcdUrls urls() {
     return urls;
+  }
+
+  public AddedMembers added() {
+    return added;
   }
 
   public SnapshotFiles snapshots() {

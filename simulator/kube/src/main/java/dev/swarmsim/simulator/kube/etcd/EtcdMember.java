@@ -336,6 +336,7 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
       group.history().check(check -> check.membersChanged(name, index, table));
       if (group.applied(index, table) && change.kind() != MemberChange.Kind.PUBLISH) {
         infrastructure.log(upkeep.describe(change));
+        world.added().applied(change, infrastructure.nowNanos());
       }
       upkeep.tableChanged();
     }

@@ -6,6 +6,7 @@ import dev.swarmsim.kubernetes.etcd.MemberChange;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.raft.FollowerStatus;
 import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.simulator.kube.etcd.AddedMembers;
 import dev.swarmsim.simulator.kube.etcd.EtcdMember;
 import dev.swarmsim.simulator.kube.etcd.EtcdPod;
 import dev.swarmsim.simulator.kube.etcd.EtcdUrls;
@@ -119,8 +120,7 @@ record EtcdConnection(ToolRun run, List<String> endpoints, long timeoutNanos) {
 
   /** Returns a member that can be added now. */
   static EtcdPeer newPeer(ToolRun run, String peerUrl, boolean learner) {
-    // etcd hashes the time in seconds, so the same request gives the same id within a second.
-    long id = EtcdUrls.id(peerUrl + run.nowNanos() / Times.SECOND);
+    long id = AddedMembers.id(peerUrl, run.nowNanos());
     return EtcdPeer.unstarted(run.etcd().nextNumber(), id, peerUrl, learner);
   }
 

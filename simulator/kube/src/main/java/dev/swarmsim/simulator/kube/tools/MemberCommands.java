@@ -155,8 +155,7 @@ final class MemberCommands {
         .thenApply(
             member -> {
               if (!isMachine) {
-                long id = new BigInteger(word, 16).longValue();
-                return member.table().member(id).orElse(EtcdPeer.unstarted(0, id, "", false));
+                return withId(run, member.table(), new BigInteger(word, 16).longValue());
               }
               Optional<EtcdPeer> found = on(run, member.table(), machine);
               run.note(
@@ -167,6 +166,20 @@ final class MemberCommands {
                               .orElse(machine + " has none")));
               return found.orElse(EtcdPeer.unstarted(0, 0, "", false));
             });
+  }
+
+  private static EtcdPeer withId(ToolRun run, MemberTable table, long id) {
+    EtcdPeer peer =
+        table
+            .member(id)
+            .or(() -> run.etcd().added().meantBy(id).flatMap(added -> table.member(added.id())))
+            .orElse(EtcdPeer.unstarted(0, id, "", false));
+    if (peer.id() != id) {
+      run.note(
+          "%s is the ID of %s in a run that added it at another time; here it has %s"
+              .formatted(Long.toHexString(id), peer.peerUrl(), peer.hexId()));
+    }
+    return peer;
   }
 
   /** Returns the member that has the peer URL of a machine, or else its name. */

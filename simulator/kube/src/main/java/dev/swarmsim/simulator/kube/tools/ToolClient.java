@@ -1,10 +1,13 @@
 package dev.swarmsim.simulator.kube.tools;
 
+import dev.swarmsim.kubernetes.etcd.EtcdError;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.etcd.EtcdException;
 import dev.swarmsim.simulator.machine.CommandClient;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * Runs the commands of one tool on the machines.
@@ -42,16 +45,45 @@ public record ToolClient(String name, KubeSoftware cluster) implements CommandCl
       return failed("swarmsim: " + inaccessible.get());
     }
     var run = new ToolRun(cluster, machine, line);
-    if (!line.unused().isEmpty()) {
-      run.note(
-          "not used: %s. Certificates and tokens have no keys here, and each program has kubeadm's ports"
-              .formatted(String.join(", ", line.unused())));
-    }
+    noteOnUnused(line).ifPresent(run::note);
     CompletableFuture<?> unused =
         ToolRun.done()
             .thenCompose(none -> line.command().action().apply(run))
             .whenComplete((value, failure) -> end(run, failure));
     return new Running(run.result(), () -> run.end(INTERRUPTED, ""));
+  }
+
+  private static Optional<String> noteOnUnused(ToolLine line) {
+    return line.unused().isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "not used: %s. Certificates and tokens have no keys here, and each program has kubeadm's ports"
+                .formatted(String.join(", ", line.unused())));
+  }
+
+  /** Returns the standard error of a line of etcdctl for each way in which etcd can reject it. */
+  public static List<String> rejections(String line) {
+    return errors(
+        line,
+        Stream.of(EtcdError.values())
+            .filter(error -> error != EtcdError.TIMED_OUT)
+            .map(EtcdError::message));
+  }
+
+  /** Like {@link #rejections}, for the errors that leave the outcome unknown. */
+  public static List<String> timeouts(String line) {
+    return errors(line, Stream.of(EtcdError.TIMED_OUT.message(), EtcdConnection.DEADLINE));
+  }
+
+  private static List<String> errors(String line, Stream<String> messages) {
+    if (validate("etcdctl", line).isPresent()) {
+      return List.of();
+    }
+    String note =
+        noteOnUnused(ToolLine.parse("etcdctl", line))
+            .map(text -> "swarmsim: " + text + "\n")
+            .orElse("");
+    return messages.map(message -> note + "Error: " + message + "\n").toList();
   }
 
   private void end(ToolRun run, Throwable failure) {
