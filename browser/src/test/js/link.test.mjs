@@ -5,11 +5,13 @@ import {test} from "node:test";
 import {deflateSync, inflateSync} from "node:zlib";
 
 const source = readFileSync(new URL("../../../../simulator/report/src/main/resources/dev/swarmsim/web/site/link.js", import.meta.url));
-const {MAX_BYTES, MAX_CHARACTERS, readLink, writeLink} = await import(`data:text/javascript;base64,${source.toString("base64")}`);
+const {MAX_BYTES, MAX_CHARACTERS, describeDifference, readLink, writeLink} = await import(`data:text/javascript;base64,${source.toString("base64")}`);
 
 const LINK = {scenario: "scenario: 1\nname: stored\nabout: Größe ✓\ncluster: {managers: 3}\n", at: 90_000_001, hash: "0123456789abcdef"};
 /** Never change this text: others have stored such links. */
 const VERSION_1 = "v=1&at=90.000001s&hash=0123456789abcdef&scenario=eJwrTk7NSyzKzLdSMOTKS8xNtVIoLskvSk3hSkzKLy2xUnAvOrzt8PxUhUdzJnMl55QWl6QWWSlU5ybmJaanFhVbKRjXcgEAXCIZYg";
+const VERSION_2 = VERSION_1.replace("v=1", "v=2&by=0.5.0-1a2b3c4").replace("&scenario", "&outcome=a.b.c.d.e.f.0&scenario");
+const NEW_LINK = {...LINK, by: "0.5.0-1a2b3c4", outcome: "a.b.c.d.e.f.0"};
 const SHIPPED = [{name: "drain", text: "its text"}];
 
 /** @param {string | Buffer} content */
@@ -19,6 +21,16 @@ test("a link of version 1 opens whole", async () => {
   assert.deepEqual(await readLink(VERSION_1, []), LINK);
 });
 
+test("a link of version 2 opens whole", async () => {
+  assert.deepEqual(await readLink(VERSION_2, []), NEW_LINK);
+});
+
+test("another trace is told apart from another outcome, and from an unknown one", () => {
+  assert.match(describeDifference(NEW_LINK, "a.b.c.d.e.f.0", "0.6.0"), /Only its trace differs.*swarmsim 0.5.0-1a2b3c4, and this site has 0.6.0/);
+  assert.match(describeDifference(NEW_LINK, "1.b.c.1.e.f.0", "0.6.0"), /differs in the quorum and the numbers of replicas\./);
+  assert.match(describeDifference(LINK, "a.b.c.d.e.f.0", "0.6.0"), /is not known/);
+});
+
 test("a link that 38a71d5 shared opens whole", async () => {
   const link = readFileSync(new URL("../../../../cli/src/test/resources/stored/38a71d5/link.txt", import.meta.url), "utf8").trim();
   const scenario = inflateSync(Buffer.from(link.split("scenario=")[1], "base64url")).toString();
@@ -26,7 +38,7 @@ test("a link that 38a71d5 shared opens whole", async () => {
 });
 
 test("a link keeps its text, and its time to the microsecond", async () => {
-  for (const at of [0, 1, 1_100_000, 86_399_999_999]) assert.deepEqual(await readLink(await writeLink({...LINK, at}), []), {...LINK, at});
+  for (const at of [0, 1, 1_100_000, 86_399_999_999]) assert.deepEqual(await readLink(await writeLink({...NEW_LINK, at}), []), {...NEW_LINK, at});
 });
 
 test("a link opens after a mail program has escaped or wrapped it", async () => {
@@ -50,11 +62,13 @@ test("the size is limited before and after unpacking", async () => {
   for (const link of [linkOf("#".repeat(MAX_BYTES + 1)), linkOf(Buffer.alloc(64 << 20)), "v=1&scenario=".padEnd(MAX_CHARACTERS + 1, "A")]) {
     await assert.rejects(readLink(link, []), /at most 100,000 characters/);
   }
-  await assert.rejects(writeLink({...LINK, scenario: "#".repeat(MAX_BYTES + 1)}), /at most 1 MiB/);
+  await assert.rejects(writeLink({...NEW_LINK, scenario: "#".repeat(MAX_BYTES + 1)}), /at most 1 MiB/);
 });
 
 for (const [fragment, message] of [
-  ["v=2&other=1", /version 2/],
+  ["v=3&other=1", /version 3/],
+  ["v=2&name=drain&by=<b>", /damaged/],
+  [VERSION_2.replace("a.b.c.", ""), /damaged/],
   ["v=1&name=drain&time=5s", /unknown key "time"/],
   ["v=1&name=drain&at=5s&at=6s", /twice/],
   ["v=1&name=drain&at=90", /not a duration/],

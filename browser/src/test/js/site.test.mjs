@@ -88,6 +88,13 @@ test("an experiment becomes a link, whose receiver sees the same run in a frame 
   await command("restart all");
   await find(".stage-sentence", "is the leader");
   await command("service ls", "replicated");
+
+  const retraced = frame.match(/src="([^"]+)"/)[1].replace(/hash=\w+/, "hash=0123456789abcdef").replace(/by=[^&]+/, "by=0.4.9");
+  await browser.go(retraced);
+  await find("#link-banner", "Only its trace differs");
+  await run(url => { document.location = url; }, retraced.replace(/outcome=\w+/, "outcome=0"));
+  await find("#link-banner", "It differs in the quorum. The link was made with swarmsim 0.4.9");
+  await picture("other-outcome");
   assert.deepEqual(site.missing, []);
 });
 
@@ -124,7 +131,8 @@ test("the editor marks an error at its line as plain text, and checks a scenario
     select.dispatchEvent(new Event("change"));
   }, await find("#editor select"));
   await click("#editor button", "Check");
-  await find("#editor", "passes: 6 of 6 expectations held; 20 built-in checks passed. Trace hash: bd039c0dd47a505c");
+  const [, hash] = readFileSync(new URL("../../../../README.md", import.meta.url), "utf8").match(/, trace (\w+)/);
+  await find("#editor", `passes: 6 of 6 expectations held; 20 built-in checks passed. Trace hash: ${hash}`);
   await click("#editor button", "Play");
   await find("#log", "web");
 });

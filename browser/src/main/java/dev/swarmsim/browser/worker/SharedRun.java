@@ -25,13 +25,15 @@ import java.util.function.Consumer;
  * play it.
  *
  * @param traceHash the hash that the receiver must get at the link's time
+ * @param outcome the {@link LinkOutcome} at that time
  * @param notes what the scenario leaves out, and how it differs from the sender's session
  * @param verbatim whether the text is that of an opened file, with any secrets that it has
  */
-record SharedRun(String scenario, String traceHash, List<String> notes, boolean verbatim) {
+record SharedRun(
+    String scenario, String traceHash, String outcome, List<String> notes, boolean verbatim) {
   /** Shares a scenario that has been played without further input. */
   static SharedRun ofFile(String text, long atNanos, ScenarioReview review) {
-    return new SharedRun(text, play(text, new EventDigest(atNanos), review), List.of(), true);
+    return play(text, new EventDigest(atNanos), review);
   }
 
   /** Shares all input of a session, also that after the link's time. */
@@ -60,32 +62,32 @@ record SharedRun(String scenario, String traceHash, List<String> notes, boolean 
     SavedScenario saved = session.saveExactly(parser, withSecrets);
 
     var played = new EventDigest(atNanos);
-    String traceHash = play(saved.text(), played, new ScenarioReview(parser));
+    SharedRun run = play(saved.text(), played, new ScenarioReview(parser));
     var notes = new ArrayList<>(saved.notes());
     if (played.hash != seen.hash) {
       notes.add(
           "differs: not all messages are the same as in this session; open the link to see its"
               + " run");
     }
-    return new SharedRun(saved.text(), traceHash, notes, false);
+    return new SharedRun(saved.text(), run.traceHash(), run.outcome(), notes, false);
   }
 
-  private static String play(String text, EventDigest digest, ScenarioReview review) {
+  private static SharedRun play(String text, EventDigest digest, ScenarioReview review) {
     ScenarioSpec scenario =
         PlayedScenario.of(review.requireRunnable("the link", text), false).scenario();
     SimStage stage = Orchestrators.open(scenario, RunSettings.DEFAULT, 0);
-    // A violation is part of the run that is shared.
-    stage.violations().listen(violation -> {});
+    var outcome = new LinkOutcome(stage);
     stage.watchedBy(digest);
     stage.scheduleScenario();
     stage.runTo(Math.max(stage.nowNanos(), digest.untilNanos));
-    return stage.traceHash();
+    return new SharedRun(text, stage.traceHash(), outcome.digest(), List.of(), true);
   }
 
   Map<String, Object> json() {
     return new JsonObject()
         .put("scenario", scenario)
         .put("hash", traceHash)
+        .put("outcome", outcome)
         .put("notes", notes)
         .put("verbatim", verbatim)
         .build();

@@ -2,6 +2,7 @@ package dev.swarmsim.browser.worker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.scenario.ScenarioException;
@@ -9,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,6 +112,32 @@ class SharedRunTest {
     sender.send("POST skip?until=200s");
     assertFalse(sender.send("GET link?at=100s").text().contains("not all messages"));
     assertTrue(sender.send("GET link?at=200s").text().contains("not all messages"));
+  }
+
+  /** Links store this text, so it changes only if this very run is corrected. */
+  @Test
+  void anOutcomeKeepsItsFormAndIgnoresTimes() {
+    Map<?, ?> early = linkOf("5s", "nginx");
+    Map<?, ?> late = linkOf("6s", "nginx");
+
+    assertNotEquals(early.get("hash"), late.get("hash"));
+    assertEquals(early.get("outcome"), late.get("outcome"));
+    assertEquals(digest("{web=[1, 1]}", "{web=[m1]}", "[0]"), early.get("outcome"));
+    assertEquals(digest("{}", "{}", "[1]"), linkOf("5s", "--network absent nginx").get("outcome"));
+  }
+
+  private static String digest(String replicas, String places, String exitCodes) {
+    return Stream.of("1 1 true", "m1", "{m1=true READY MANAGER}", replicas, places, exitCodes, "[]")
+        .map(part -> Integer.toHexString(part.hashCode()))
+        .collect(Collectors.joining("."));
+  }
+
+  private Map<?, ?> linkOf(String at, String image) {
+    sender.open(
+        "POST scenario?paused=true",
+        "{scenario: 1, name: one, cluster: {managers: 1}, steps: [{at: %s, docker: service create --name web %s}]}"
+            .formatted(at, image));
+    return sender.send("GET link?at=30s").json();
   }
 
   private void type(String route, String line) {

@@ -2,6 +2,7 @@ package dev.swarmsim.cli.learn;
 
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.UserErrorException;
+import dev.swarmsim.cli.command.Version;
 import dev.swarmsim.cli.input.BuiltInScenarios;
 import dev.swarmsim.cli.output.ReportSink;
 import dev.swarmsim.cli.text.IoErrorText;
@@ -37,7 +38,7 @@ final class LiveSiteWriter {
     for (String name : BuiltInScenarios.names()) {
       scenarios.put(name, BuiltInScenarios.text(name).orElseThrow());
     }
-    files.putAll(LiveSite.files(lessons, scenarios));
+    files.putAll(LiveSite.files(lessons, scenarios, Version.build()));
     files.forEach(
         (path, text) -> ReportSink.write(directory.resolve(path), out -> out.print(text)));
 

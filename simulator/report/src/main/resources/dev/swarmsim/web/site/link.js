@@ -6,10 +6,14 @@
  * @property {string} scenario its text
  * @property {number} [at] virtual microseconds
  * @property {string} [hash] the trace hash at that time
+ * @property {string} [outcome] a hash for each of PARTS at that time
+ * @property {string} [by] the version of swarmsim that made it
  */
 
-const VERSION = 1;
-const KEYS = ["v", "at", "hash", "name", "scenario"];
+const VERSION = 2;
+const KEYS = ["v", "by", "at", "hash", "outcome", "name", "scenario"];
+/** In the order of LinkOutcome.java. */
+const PARTS = ["the quorum", "the leader", "the states of the nodes", "the numbers of replicas", "where the replicas run", "the exit codes of commands", "the built-in checks"];
 export const MAX_CHARACTERS = 100_000;
 export const MAX_BYTES = 1 << 20;
 const MAX_MICROS = 24 * 3600e6;
@@ -26,11 +30,11 @@ const DAMAGED = "It is cut off or damaged. Some programs shorten long addresses,
  *
  * @param {Required<Link>} link
  */
-export async function writeLink({scenario, at, hash}) {
+export async function writeLink({scenario, at, hash, outcome, by}) {
   const plain = new Blob([scenario]);
   const packed = new Uint8Array(await new Response(plain.stream().pipeThrough(new CompressionStream("deflate"))).arrayBuffer());
   const base64 = btoa(Array.from(packed, byte => String.fromCharCode(byte)).join(""));
-  const fragment = `v=${VERSION}&at=${at / UNITS.s}s&hash=${hash}&scenario=${base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
+  const fragment = `v=${VERSION}&by=${by.replace(/[^\w.-]/g, "")}&at=${at / UNITS.s}s&hash=${hash}&outcome=${outcome}&scenario=${base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
   if (plain.size > MAX_BYTES || fragment.length > MAX_CHARACTERS) throw new Error(TOO_LONG);
   if (at > MAX_MICROS) throw new Error(TOO_LATE);
   return fragment;
@@ -45,12 +49,32 @@ export async function writeLink({scenario, at, hash}) {
  */
 export async function readLink(fragment, shipped) {
   if (fragment.length > MAX_CHARACTERS) throw new Error(TOO_LONG);
-  const {at, hash, name, scenario} = fieldsOf(fragment);
+  const {by, at, hash, outcome, name, scenario} = fieldsOf(fragment);
   if (name !== undefined && scenario !== undefined) throw new Error("It has both a name and a scenario. Keep one of them.");
   if (hash !== undefined && (at === undefined || !/^[0-9a-f]{16}$/.test(hash))) throw new Error(DAMAGED);
+  if (outcome !== undefined && (hash === undefined || !/^[0-9a-f]{1,8}(\.[0-9a-f]{1,8}){6,}$/.test(outcome))) throw new Error(DAMAGED);
+  if (by !== undefined && !/^[\w.-]{1,40}$/.test(by)) throw new Error(DAMAGED);
   const text = name === undefined ? await unpack(scenario ?? "") : shipped.find(one => one.name === name)?.text;
   if (text === undefined) throw new Error(`This site has no scenario ${quoted(name)}.`);
-  return {scenario: text, at: at === undefined ? undefined : microsOf(at), hash};
+  return {scenario: text, at: at === undefined ? undefined : microsOf(at), hash, ...(outcome && {outcome}), ...(by && {by})};
+}
+
+/**
+ * Says how a run differs from a link whose trace hash it does not have.
+ *
+ * @param {Link} link
+ * @param {string | undefined} outcome that of the run on this site
+ * @param {string} version that of this site
+ */
+export function describeDifference(link, outcome, version) {
+  const origin = link.by === version ? `The link names this site's version, ${version}, so it may have been edited.`
+    : `The link was made with ${link.by ? `swarmsim ${link.by}` : "a version that it does not name"}, and this site has ${version}.`;
+  if (!link.outcome || !outcome) return `This is not exactly the run that was shared, and whether its outcome differs is not known. ${origin}`;
+  const theirs = link.outcome.split("."), ours = outcome.split(".");
+  const different = PARTS.filter((_, index) => theirs[index] !== ours[index]);
+  const list = new Intl.ListFormat("en-GB");
+  return different.length ? `This run has another outcome than the one that was shared. It differs in ${list.format(different)}. ${origin}`
+    : `This run has the outcome that was shared: the same quorum, leader, nodes, replicas and exit codes at this time. Only its trace differs, so times, names and messages may too. ${origin}`;
 }
 
 const quoted = (text = "") => JSON.stringify(text.slice(0, 40));

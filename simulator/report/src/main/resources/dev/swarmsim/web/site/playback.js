@@ -4,6 +4,7 @@
 /** @import {Link} from "./link.js" */
 import {request} from "../live/feed.js";
 import {SECOND, clockText} from "../ui/format.js";
+import {describeDifference} from "./link.js";
 
 /** The real time that a piece should take. */
 const PIECE_MILLIS = 250;
@@ -16,6 +17,7 @@ const LEAD = 2 * SECOND;
 export class Playback {
   #page;
   #banner;
+  #version;
   #latest = {stopped: false};
   /** The branch whose pause the banner explains; 0 for none. */
   #paused = 0;
@@ -23,8 +25,10 @@ export class Playback {
   /**
    * @param {LivePage} page
    * @param {Banner} banner
+   * @param {string} version that of swarmsim
    */
-  constructor(page, banner) {
+  constructor(page, banner, version) {
+    this.#version = version;
     this.#page = page;
     this.#banner = banner;
     page.onChange(() => {
@@ -39,8 +43,8 @@ export class Playback {
    *
    * @param {Link} link
    */
-  async open({scenario, at, hash}) {
-    const page = this.#page;
+  async open(link) {
+    const page = this.#page, {scenario, at} = link;
     this.#latest.stopped = true;
     this.#paused = 0;
     const run = this.#latest = {stopped: false};
@@ -65,9 +69,24 @@ export class Playback {
       page.notify("The page plays the steps. To test the expectations, choose Scenarios, then Check.");
       await page.player.resume();
     } else {
-      this.#banner.show([arrival(at, hash, page.state.hash), ...notes.slice(1)].join(" "));
+      const arrival = await this.#arrival(id, at, link);
+      if (run === this.#latest) this.#banner.show([arrival, ...notes.slice(1)].join(" "));
     }
     return "";
+  }
+
+  /**
+   * @param {number} branch
+   * @param {number} at
+   * @param {Link} link
+   */
+  async #arrival(branch, at, link) {
+    if (!link.hash || link.hash === this.#page.state.hash) {
+      return `This is the ${link.hash ? "shared run" : "scenario"} at ${clockText(at)}. Press Play to continue, or go back in the timeline.`;
+    }
+    this.#banner.show("Comparing this run with the link…", {});
+    const own = link.outcome ? await request("GET", `link?at=${at}us`, branch) : null;
+    return describeDifference(link, own?.ok ? JSON.parse(own.text).outcome : undefined, this.#version);
   }
 
   /**
@@ -92,15 +111,4 @@ export class Playback {
     await feed.refresh();
     return time === goal && this.#page.branch === branch;
   }
-}
-
-/**
- * @param {number} at
- * @param {string | undefined} expected the sender's trace hash
- * @param {string} actual
- */
-function arrival(at, expected, actual) {
-  return expected && expected !== actual
-    ? `This is not exactly the run that was shared: its trace hash at ${clockText(at)} is ${actual}, not ${expected}. The link may come from another version of swarmsim.`
-    : `This is the ${expected ? "shared run" : "scenario"} at ${clockText(at)}. Press Play to continue, or go back in the timeline.`;
 }

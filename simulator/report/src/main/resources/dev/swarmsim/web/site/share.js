@@ -8,6 +8,7 @@ import {writeLink} from "./link.js";
 export class ShareDialog {
   #page;
   #edit;
+  #version;
   #content = html("div", {"aria-live": "polite"});
   #buttons = html("footer");
   /** @type {HTMLDialogElement} */
@@ -18,9 +19,11 @@ export class ShareDialog {
 
   /**
    * @param {LivePage} page
+   * @param {string} version that of swarmsim
    * @param {(scenario: string) => void} edit
    */
-  constructor(page, edit) {
+  constructor(page, version, edit) {
+    this.#version = version;
     this.#page = page;
     this.#edit = edit;
     document.body.append(this.#dialog);
@@ -40,9 +43,9 @@ export class ShareDialog {
     setChildren(this.#content, html("p", {}, "Running the link's scenario, to compare it with this session…"));
     setChildren(this.#buttons, this.#close);
     const {ok, text} = await this.#page.get(`link?at=${at}us&secrets=${withSecrets}`);
-    /** @type {{scenario: string, hash: string, notes: string[], verbatim: boolean}} */
-    const {scenario, hash, notes, verbatim} = ok ? JSON.parse(text) : {};
-    const fragment = ok ? await writeLink({scenario, at, hash}).catch(error => error) : new Error(text);
+    /** @type {{scenario: string, hash: string, outcome: string, notes: string[], verbatim: boolean}} */
+    const {scenario, hash, outcome, notes, verbatim} = ok ? JSON.parse(text) : {};
+    const fragment = ok ? await writeLink({scenario, at, hash, outcome, by: this.#version}).catch(error => error) : new Error(text);
     if (request !== this.#requests || !this.#dialog.open) return;
     setChildren(this.#content, fragment instanceof Error ? html("p", {class: "site-problem"}, fragment.message) : addresses(fragment, at));
     if (!ok) return;
@@ -68,7 +71,7 @@ function addresses(fragment, at) {
   const local = /^(localhost|127\.[\d.]+|\[::1])$/.test(location.hostname);
   return [
     html("p", {}, `The link opens this run at ${clockText(at)}. It contains the scenario itself, and nothing is stored on a server.`,
-      local && " Its address works only on this computer. The part from # on works on any swarmsim site."),
+      local && " Its address works only on this computer. The part from # on works on any site with this version of swarmsim or a later one."),
     copyable("Link", url),
     copyable("Embed", html("iframe", {src: url, title: "swarmsim", width: "100%", height: 720}).outerHTML),
   ];

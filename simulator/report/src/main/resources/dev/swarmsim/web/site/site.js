@@ -19,6 +19,7 @@ import {ShareDialog} from "./share.js";
  *
  * @typedef {object} SiteData
  * @property {string} main the scenario of the main cluster
+ * @property {string} version that of swarmsim
  * @property {any} preview a recording of its first frame
  * @property {Chapter[]} course
  * @property {string[]} lateModules those that the page needs only once the simulator has loaded
@@ -56,7 +57,7 @@ function addHelp() {
 /** Shows the page, and returns the function that opens the link in its address. */
 async function showPage() {
   const {page} = await import("../live/live.js");
-  const banner = new Banner("link-banner"), playback = new Playback(page, banner);
+  const banner = new Banner("link-banner"), playback = new Playback(page, banner, site.version);
   /** @param {Link} link */
   const play = async link => {
     editor.text = link.scenario;
@@ -67,7 +68,7 @@ async function showPage() {
     history.replaceState(null, "", location.pathname);
     play({scenario});
   });
-  const share = new ShareDialog(page, scenario => {
+  const share = new ShareDialog(page, site.version, scenario => {
     editor.text = scenario;
     editor.open();
   });

@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.report.DiagramRecorder;
 import dev.swarmsim.simulator.report.WebFiles;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
@@ -34,9 +35,11 @@ public final class LiveSite {
    * Returns {@code live.html} and the files that it loads, by their paths.
    *
    * @param scenarios the texts of the shipped scenarios, by name
+   * @param build what the page names in its links
    */
   public static SortedMap<String, String> files(
-      List<LessonScript> lessons, Map<String, String> scenarios) throws ScenarioException {
+      List<LessonScript> lessons, Map<String, String> scenarios, Build build)
+      throws ScenarioException {
     var files = new TreeMap<String, String>();
     String head =
         "<link rel=\"stylesheet\" href=\"web/site/live-site.css\">\n"
@@ -69,7 +72,7 @@ public final class LiveSite {
             page,
             "</body>",
             "<script id=\"data\" type=\"application/json\">"
-                + data(lessons, scenarios, late)
+                + data(lessons, scenarios, late, build)
                 + "</script>\n</body>");
     files.put("live.html", page);
     return files;
@@ -92,7 +95,10 @@ public final class LiveSite {
   }
 
   private static String data(
-      List<LessonScript> lessons, Map<String, String> scenarios, List<String> lateModules)
+      List<LessonScript> lessons,
+      Map<String, String> scenarios,
+      List<String> lateModules,
+      Build build)
       throws ScenarioException {
     SimStage stage =
         Orchestrators.open(Orchestrators.parser().read("main", MAIN), RunSettings.DEFAULT, 0);
@@ -104,6 +110,9 @@ public final class LiveSite {
     return Json.escaped(
         new JsonObject()
             .put("main", MAIN)
+            .put(
+                "version",
+                build.commit().isEmpty() ? build.version() : build.version() + "-" + build.commit())
             .put("lateModules", lateModules)
             .put("preview", preview.after(0).build())
             .put("course", CoursePage.chapters(lessons))
