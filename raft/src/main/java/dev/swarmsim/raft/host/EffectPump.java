@@ -42,6 +42,16 @@ public final class EffectPump {
 
     /** Schedules {@link Input.Woken}, replacing the previous deadline. */
     void wakeAt(long deadlineNanos);
+
+    /**
+     * Returns whether a leader sends the messages of a batch before it syncs that batch, as the
+     * server of etcd does. Messages from during the sync still wait.
+     *
+     * <p>Internal: not a supported API.
+     */
+    default boolean leaderSendsFirst() {
+      return false;
+    }
   }
 
   /**
@@ -117,8 +127,12 @@ public final class EffectPump {
   private void step(Input input) {
     List<Effect> effects = raft.step(handler.nowNanos(), input);
     handler.stepped(input, effects);
+    boolean wasWriting = writing;
     for (int i = 0; i < effects.size() && !stopped; i++) {
       perform(effects.get(i));
+    }
+    if (!wasWriting) {
+      releaseBatch();
     }
   }
 
@@ -129,9 +143,10 @@ public final class EffectPump {
     }
     writing = false;
     durable = inFlight;
-    release();
+    release(durable);
     input(new Input.Persisted(durable));
     writeBatch();
+    releaseBatch();
   }
 
   /** Stops the member permanently and discards pending inputs, writes and messages. */
@@ -182,8 +197,14 @@ public final class EffectPump {
     handler.write(batch);
   }
 
-  private void release() {
-    while (!held.isEmpty() && held.peek().afterPersist() <= durable) {
+  private void releaseBatch() {
+    if (writing && handler.leaderSendsFirst() && raft.role() == Effect.Role.LEADER) {
+      release(inFlight);
+    }
+  }
+
+  private void release(long lastWrite) {
+    while (!held.isEmpty() && held.peek().afterPersist() <= lastWrite) {
       Effect.Send send = held.remove();
       handler.send(send.to(), send.message());
     }

@@ -31,7 +31,11 @@ public record Settings(RaftConfig raft, int snapshotEvery, long heartbeatNanos, 
    */
   public RaftConfig ofEtcd() {
     RaftConfigBuilder etcd =
-        RaftConfig.local().but().heartbeatTicks(1).quorumRule(raft.quorumRule());
+        RaftConfig.local()
+            .but()
+            .heartbeatTicks(1)
+            .electionRules(ElectionRules.ETCD)
+            .quorumRule(raft.quorumRule());
     if (raft.equals(docker().raft().withQuorumRule(raft.quorumRule()))) {
       return etcd.tickNanos(100_000_000L).electionTicks(10).build();
     }

@@ -103,6 +103,9 @@ public final class Writability {
     }
     // With etcd's rules a leader sends no heartbeat while it syncs, and so is replaced meanwhile.
     boolean blocks = need > 1 && raft.config().electionRules() == ElectionRules.ETCD;
+    if (blocks && stalled.contains(centre)) {
+      return Optional.of(Kind.DISK_STALLED.of(centre));
+    }
     if (blocks
         && disk(decisive).meanSyncNanos() >= electionNanos
         && disk(centre).meanSyncNanos() >= electionNanos) {

@@ -480,6 +480,11 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
   }
 
   @Override
+  public boolean leaderSendsFirst() {
+    return true;
+  }
+
+  @Override
   public void synced(long number) {
     group.checks().synced(name, number);
   }

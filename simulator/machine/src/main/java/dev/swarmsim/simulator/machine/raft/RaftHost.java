@@ -23,8 +23,8 @@ import java.util.List;
  * as the real host, so effects have the same order in both. A crash between the write and the sync
  * of a batch loses the batch.
  *
- * <p>With {@link ElectionRules#ETCD} it drops ticks as SwarmKit's loop does; see {@link
- * TickerClock}.
+ * <p>With {@link ElectionRules#ETCD} it drops ticks as the loops of SwarmKit and etcd do; see
+ * {@link TickerClock}.
  */
 public final class RaftHost implements EffectPump.Handler {
   /** The callbacks of the program that contains the member. */
@@ -43,6 +43,11 @@ public final class RaftHost implements EffectPump.Handler {
 
     /** Called after a disk error has stopped the member; the program must stop too. */
     void diskFailed(DiskException failure);
+
+    /** See {@link EffectPump.Handler#leaderSendsFirst}. */
+    default boolean leaderSendsFirst() {
+      return false;
+    }
   }
 
   private final EffectPump pump;
@@ -206,6 +211,11 @@ public final class RaftHost implements EffectPump.Handler {
   @Override
   public void wakeAt(long deadlineNanos) {
     timer.set(clock.monotonicAt(deadlineNanos));
+  }
+
+  @Override
+  public boolean leaderSendsFirst() {
+    return application.leaderSendsFirst();
   }
 
   private void blockLoop() {

@@ -3,9 +3,10 @@ package dev.swarmsim.simulator.machine.raft;
 import java.util.function.LongSupplier;
 
 /**
- * The time that a Raft member counts. SwarmKit takes ticks from a Go ticker in the loop that also
- * writes the log. The ticker buffers one tick and drops the rest, so however long that loop waits
- * for the disk or the process is paused, the member's timers advance by one tick at most.
+ * The time that a Raft member counts. SwarmKit and etcd take ticks from a Go ticker in the loop
+ * that also writes the log. The ticker buffers one tick and drops the rest, so however long that
+ * loop waits for the disk or the process is paused, the member's timers advance by one tick at
+ * most.
  */
 final class TickerClock {
   private final LongSupplier monotonic;
