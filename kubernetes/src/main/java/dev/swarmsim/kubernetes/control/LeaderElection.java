@@ -1,12 +1,15 @@
 package dev.swarmsim.kubernetes.control;
 
 import dev.swarmsim.kubernetes.api.ApiClient;
+import dev.swarmsim.kubernetes.api.ApiError;
 import dev.swarmsim.kubernetes.api.ApiRequest;
+import dev.swarmsim.kubernetes.api.ApiResult;
 import dev.swarmsim.kubernetes.api.Timers;
 import dev.swarmsim.kubernetes.object.Names;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -20,6 +23,9 @@ public final class LeaderElection {
   private static final long LEASE_SECONDS = 15;
   private static final long RENEW_DEADLINE_NANOS = 10 * Times.SECOND;
   private static final long RETRY_NANOS = 2 * Times.SECOND;
+
+  /** Half of the deadline, so that one lost request cannot end the leadership. */
+  private static final long REQUEST_NANOS = RENEW_DEADLINE_NANOS / 2;
 
   /** Receives the start and the end of the leadership. */
   public interface Candidate {
@@ -38,6 +44,9 @@ public final class LeaderElection {
   private Tree seen = Tree.EMPTY;
   private long seenNanos;
   private boolean leads;
+
+  /** Counts the requests that have ended. Only one is pending at a time. */
+  private long ended;
 
   /**
    * Starts to campaign.
@@ -61,7 +70,7 @@ public final class LeaderElection {
   }
 
   private void read() {
-    client.send(
+    send(
         ApiRequest.get(ApiKind.LEASE, "kube-system", name),
         result -> {
           if (result.succeeded() && !result.body().tree("spec").equals(seen.tree("spec"))) {
@@ -72,17 +81,19 @@ public final class LeaderElection {
               seen.text("spec.holderIdentity", identity).equals(identity)
                   || timers.monotonicNanos() - seenNanos > LEASE_SECONDS * Times.SECOND;
           if (result.code() == 404) {
-            write(ApiRequest.create(ApiKind.LEASE, held(ApiKind.LEASE.named("kube-system", name))));
+            write(
+                ApiRequest.create(ApiKind.LEASE, held(ApiKind.LEASE.named("kube-system", name))),
+                this::retry);
           } else if (result.succeeded() && free) {
-            renew();
+            renew(this::retry);
           } else {
             retry();
           }
         });
   }
 
-  private void renew() {
-    write(ApiRequest.update(ApiKind.LEASE, held(seen)));
+  private void renew(Runnable onFailure) {
+    write(ApiRequest.update(ApiKind.LEASE, held(seen)), onFailure);
   }
 
   private Tree held(Tree lease) {
@@ -103,18 +114,19 @@ public final class LeaderElection {
     return lease.put("spec", spec.put("renewTime", now));
   }
 
-  private void write(ApiRequest request) {
-    client.send(
+  private void write(ApiRequest request, Runnable onFailure) {
+    send(
         request,
         result -> {
           if (!result.succeeded()) {
-            retry();
+            onFailure.run();
             return;
           }
           seen = result.body();
           cancelDeadline.run();
           cancelDeadline = timers.after(RETRY_NANOS + RENEW_DEADLINE_NANOS, candidate::deposed);
-          timers.after(RETRY_NANOS, this::renew);
+          // The leader first assumes that it knows the lease, and reads it if that fails.
+          timers.after(RETRY_NANOS, () -> renew(this::read));
           if (!leads) {
             leads = true;
             new EventRecorder(client, timers, name, "")
@@ -126,5 +138,26 @@ public final class LeaderElection {
 
   private void retry() {
     timers.after(RETRY_NANOS + (leads ? 0 : random.nextLong(RETRY_NANOS * 6 / 5)), this::read);
+  }
+
+  private void send(ApiRequest request, Consumer<ApiResult> receiver) {
+    long number = ended;
+    Consumer<ApiResult> first =
+        result -> {
+          if (ended == number) {
+            ended++;
+            receiver.accept(result);
+          }
+        };
+    Runnable cancel =
+        timers.after(
+            REQUEST_NANOS,
+            () -> first.accept(new ApiError(504, "Timeout", "context deadline exceeded").result()));
+    client.send(
+        request,
+        result -> {
+          cancel.run();
+          first.accept(result);
+        });
   }
 }

@@ -5,6 +5,7 @@ import dev.swarmsim.kubernetes.control.Controller;
 import dev.swarmsim.kubernetes.controller.ControllerTable;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.scheduling.PodScheduler;
+import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.host.ContainerShutdown;
@@ -256,29 +257,14 @@ public final class KubeNode implements NodeSoftware {
                       etcdPod().certificates(),
                       this::storeTimeoutNanos));
       case CONTROLLER_MANAGER ->
-          elected.put(
-              CONTROLLER_MANAGER,
-              new ElectedProcess(
-                  infrastructure,
-                  shared.events(),
-                  etcdPod().certificates(),
-                  name,
-                  process,
-                  MessagePort.CONTROLLER_MANAGER,
-                  ControllerTable.KINDS,
-                  shared::controllers));
+          campaign(
+              process, MessagePort.CONTROLLER_MANAGER, ControllerTable.KINDS, shared::controllers);
       case SCHEDULER ->
-          elected.put(
-              SCHEDULER,
-              new ElectedProcess(
-                  infrastructure,
-                  shared.events(),
-                  etcdPod().certificates(),
-                  name,
-                  process,
-                  MessagePort.SCHEDULER,
-                  PodScheduler.KINDS,
-                  () -> shared.watched(List.of(new PodScheduler()))));
+          campaign(
+              process,
+              MessagePort.SCHEDULER,
+              PodScheduler.KINDS,
+              () -> shared.watched(List.of(new PodScheduler())));
       default ->
           kubelet =
               Optional.of(
@@ -291,6 +277,22 @@ public final class KubeNode implements NodeSoftware {
                       this::engine));
     }
     infrastructure.changes().report(WorldPart.MACHINES);
+  }
+
+  private void campaign(
+      SimProcess process, int port, List<ApiKind> kinds, Supplier<List<Controller>> controllers) {
+    elected.put(
+        process.name(),
+        new ElectedProcess(
+            infrastructure,
+            shared.events(),
+            etcdPod().certificates(),
+            () -> apiServer.isEmpty(),
+            name,
+            process,
+            port,
+            kinds,
+            controllers));
   }
 
   /** Returns the API servers behind the cluster's load balancer. Each node begins with another. */

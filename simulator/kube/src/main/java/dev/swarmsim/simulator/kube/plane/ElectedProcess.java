@@ -13,6 +13,7 @@ import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.SimProcess;
 import dev.swarmsim.simulator.time.WorldPart;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -30,6 +31,7 @@ public final class ElectedProcess implements MessagePort.Receiver, LeaderElectio
 
   private final PlaneEvents events;
   private final String node;
+  private final BooleanSupplier lacksServer;
   private final Runnable readKubeconfig;
   private final SimProcess process;
   private final List<ApiKind> kinds;
@@ -45,6 +47,7 @@ public final class ElectedProcess implements MessagePort.Receiver, LeaderElectio
       Infrastructure infrastructure,
       PlaneEvents events,
       PlaneCertificates certificates,
+      BooleanSupplier lacksServer,
       String node,
       SimProcess process,
       int port,
@@ -53,6 +56,7 @@ public final class ElectedProcess implements MessagePort.Receiver, LeaderElectio
 
     this.events = events;
     this.node = node;
+    this.lacksServer = lacksServer;
     this.readKubeconfig = () -> certificates.load(node + ":" + port);
     this.process = process;
     this.kinds = kinds;
@@ -68,6 +72,7 @@ public final class ElectedProcess implements MessagePort.Receiver, LeaderElectio
     timers = new ProcessTimers(process);
     client = new RemoteApiClient(port, timers, () -> List.of(node + ":" + MessagePort.API_SERVER));
     client.backOffWatches(random);
+    client.refusedWhile(lacksServer);
   }
 
   private void campaign() {

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -82,6 +83,7 @@ public final class RemoteApiClient implements ApiClient {
   private final Map<ApiKind, List<Runnable>> untilUsed = new EnumMap<>(ApiKind.class);
 
   private Optional<RandomGenerator> jitter = Optional.empty();
+  private BooleanSupplier refused = () -> false;
   private String server;
   private boolean reconnecting;
   private boolean timing;
@@ -105,13 +107,21 @@ public final class RemoteApiClient implements ApiClient {
     jitter = Optional.of(random);
   }
 
+  /**
+   * Lets requests fail immediately while the server's port is closed. The transport would report
+   * only the first refused connection, and then back off.
+   */
+  public void refusedWhile(BooleanSupplier portIsClosed) {
+    refused = portIsClosed;
+  }
+
   private void ping() {
     transmit(new KubeMessage.Ping(List.copyOf(watches.keySet())));
     timers.after(PING_NANOS, this::ping);
   }
 
   private void transmit(KubeMessage message) {
-    if (!reconnecting) {
+    if (!reconnecting && !refused.getAsBoolean()) {
       port.send(server, message);
     } else if (message instanceof KubeMessage.Call) {
       held.add(message);
@@ -120,7 +130,11 @@ public final class RemoteApiClient implements ApiClient {
 
   @Override
   public void send(ApiRequest request, Consumer<ApiResult> result) {
-    transmit(new KubeMessage.Call(await(result), request));
+    if (refused.getAsBoolean()) {
+      timers.after(Times.MILLISECOND, () -> result.accept(connectionLost()));
+    } else {
+      transmit(new KubeMessage.Call(await(result), request));
+    }
   }
 
   private long await(Consumer<ApiResult> result) {
@@ -152,7 +166,9 @@ public final class RemoteApiClient implements ApiClient {
   }
 
   private void open(Subscription subscription) {
-    if (reconnecting) {
+    if (refused.getAsBoolean()) {
+      reopenLater(subscription);
+    } else if (reconnecting) {
       unopened.add(subscription);
     } else {
       long id = await(failure -> {});
@@ -226,11 +242,7 @@ public final class RemoteApiClient implements ApiClient {
     held.clear();
     List<Subscription> broken = List.copyOf(watches.values());
     watches.clear();
-    for (Subscription watch : broken) {
-      watch.backOff.ifPresentOrElse(
-          pause -> watchTimers.after(pause.next(watchTimers.monotonicNanos()), () -> open(watch)),
-          () -> unopened.add(watch));
-    }
+    broken.forEach(this::reopenLater);
     if (!reconnecting) {
       reconnecting = true;
       List<String> all = servers.get();
@@ -238,14 +250,18 @@ public final class RemoteApiClient implements ApiClient {
       timers.after(RECONNECT_NANOS, this::reconnect);
     }
     broken.forEach(watch -> watch.watcher.broken());
-    failed.forEach(
-        request ->
-            request
-                .result()
-                .accept(
-                    new ApiError(
-                            503, "ServiceUnavailable", "the connection to the API server was lost")
-                        .result()));
+    failed.forEach(request -> request.result().accept(connectionLost()));
+  }
+
+  private static ApiResult connectionLost() {
+    return new ApiError(503, "ServiceUnavailable", "the connection to the API server was lost")
+        .result();
+  }
+
+  private void reopenLater(Subscription watch) {
+    watch.backOff.ifPresentOrElse(
+        pause -> watchTimers.after(pause.next(watchTimers.monotonicNanos()), () -> open(watch)),
+        () -> unopened.add(watch));
   }
 
   private void reconnect() {
@@ -255,7 +271,7 @@ public final class RemoteApiClient implements ApiClient {
     List<Subscription> reopened = List.copyOf(unopened);
     unopened.clear();
     reopened.forEach(this::open);
-    held.forEach(this::transmit);
+    held.forEach(call -> port.send(server, call));
     held.clear();
   }
 }
