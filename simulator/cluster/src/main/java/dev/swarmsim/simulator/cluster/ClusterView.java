@@ -124,4 +124,9 @@ public interface ClusterView {
   default long droppedNanos(String node) {
     return 0;
   }
+
+  /** Returns whether a node's member is outside the cluster, although its group may be newer. */
+  default boolean isOutsider(String node) {
+    return false;
+  }
 }

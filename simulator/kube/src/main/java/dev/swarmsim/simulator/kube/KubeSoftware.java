@@ -136,6 +136,7 @@ public final class KubeSoftware implements MachineSoftware {
             setup.members(),
             events,
             this::passesPeerTraffic,
+            this::controlPlanes,
             failure -> {
               if (checks.contains(failure.check())) {
                 infrastructure.checkFailed(failure);
@@ -468,9 +469,11 @@ public final class KubeSoftware implements MachineSoftware {
     return infrastructure.nowNanos();
   }
 
-  /** Returns the machines whose member of etcd runs and is not paused, in whichever group. */
+  /** Returns the machines whose member of etcd runs, and is neither paused nor a stray one. */
   public List<String> liveMembers() {
-    return etcdMachines.stream().filter(name -> node(name).etcd().isPresent()).toList();
+    return etcdMachines.stream()
+        .filter(name -> node(name).etcd().isPresent() && !etcd.isStray(name))
+        .toList();
   }
 
   /** Returns whether the members of etcd on two machines could exchange messages. */

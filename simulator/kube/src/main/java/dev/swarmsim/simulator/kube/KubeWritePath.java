@@ -19,7 +19,7 @@ record KubeWritePath(KubeSoftware cluster) implements WritePath {
 
   @Override
   public List<String> managers() {
-    return cluster.etcdMachines();
+    return cluster.etcdMachines().stream().filter(name -> !cluster.etcd().isStray(name)).toList();
   }
 
   @Override

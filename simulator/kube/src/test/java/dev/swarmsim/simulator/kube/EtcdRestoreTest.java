@@ -187,4 +187,41 @@ class EtcdRestoreTest {
           - {at: 15s, on: n1, kubectl: get configmap kept}
         """);
   }
+
+  @Test
+  void etcdOnASpareMachineIsNeverTheCluster() throws ScenarioException {
+    List<String> findings =
+        passes(
+            THREE,
+            LATER
+                +
+"""
+  - {at: 10s, on: n1, etcd: --data-dir /var/lib/etcd}
+  - {at: 20s, explain: etcd, shows: ["cp1: responds", which no API server uses]}
+  - {at: 30s, crash: [cp1, cp2]}
+  - {at: 35s, kill: n1, process: etcd, for: 1s}
+  - {at: 50s, explain: etcd, shows: 1 of 3 members up}
+expect:
+  always:
+    - {from: 9s, to: 29s, that: leaders == 1 and control-planes == 3 and node(w1) == ready}
+    - {from: 31s, to: 50s, that: leader == none and not writable}
+""");
+
+    assertEquals(List.of(), findings);
+  }
+
+  @Test
+  void emptyEtcdOnAControlPlaneDoesNotCondemnTheOthers() throws ScenarioException {
+    passes(
+        THREE,
+        LATER
+            +
+"""
+  - {at: 10s, on: cp1, etcd: --data-dir /wrong}
+  - {at: 30s, explain: etcd, shows: ["cp2: responds", reset no machine, "cp2:/var/lib/etcd"]}
+  - {at: 31s, crash: cp3}
+  - {at: 60s, explain: etcd, shows: [reset no machine, "cp3:/var/lib/etcd"]}
+  - {at: 61s, on: cp2, kubeadm: join --control-plane, refused: may be the only copy}
+""");
+  }
 }

@@ -118,15 +118,14 @@ public final class QuorumTracker {
 
   /** Looks for members that have stopped without a change of their machine, as after a demotion. */
   public boolean poll() {
-    boolean same =
-        live.equals(look.liveMembers()) && seen.keySet().stream().allMatch(look::holdsMember);
+    boolean same = live.equals(liveMembers()) && seen.keySet().stream().allMatch(look::holdsMember);
     return !same && update();
   }
 
   /** Reads machines and links again, and returns whether the quorum has changed. */
   public boolean update() {
     seen.keySet().removeIf(node -> !look.holdsMember(node) && !look.hasMember(node));
-    live = look.liveMembers();
+    live = liveMembers();
     var members = new TreeMap<String, Quorum.Member>(NaturalOrder.INSTANCE);
     seen.forEach(
         (node, member) -> {
@@ -151,6 +150,7 @@ public final class QuorumTracker {
                   voters,
                   look.quorum(voters.size())));
         });
+    members.keySet().removeIf(look::isOutsider);
     for (Member voter : joining.keySet()) {
       members.put(
           host(voter),
@@ -160,6 +160,16 @@ public final class QuorumTracker {
     Quorum before = quorum;
     quorum = Quorum.of(List.copyOf(members.values()), this::connected);
     return !quorum.equals(before);
+  }
+
+  private List<String> liveMembers() {
+    List<String> all = look.liveMembers();
+    for (int i = 0; i < all.size(); i++) {
+      if (look.isOutsider(all.get(i))) {
+        return all.stream().filter(node -> !look.isOutsider(node)).toList();
+      }
+    }
+    return all;
   }
 
   /** A joining manager may have advertised an address instead of its name. */

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** All of etcd in one world: its groups, the pod on each machine, and the links between those. */
@@ -34,6 +35,7 @@ public final class EtcdGroups {
   private final PlaneEvents events;
   private final RaftMembers members;
   private final Consumer<CheckFailure> failures;
+  private final Supplier<List<String>> controlPlanes;
   private final EtcdUrls urls;
   private final int snapshotEvery;
   private final RaftConfig config;
@@ -57,10 +59,12 @@ public final class EtcdGroups {
       RaftMembers members,
       PlaneEvents events,
       BiPredicate<String, String> network,
+      Supplier<List<String>> controlPlanes,
       Consumer<CheckFailure> failures) {
     this.infrastructure = infrastructure;
     this.events = events;
     this.members = members;
+    this.controlPlanes = controlPlanes;
     this.failures = failures;
     this.urls = new EtcdUrls(infrastructure);
     this.snapshotEvery = settings.snapshotEvery();
@@ -108,13 +112,47 @@ public final class EtcdGroups {
     return groups.get(events.shown().number() - 1);
   }
 
-  /** Turns to a group that commits, if it is newer than the shown one, or that has no leader. */
+  /**
+   * Turns to a group that commits for an API server, if the shown one has no leader or no API
+   * server. Of two that work, one with the cluster's data comes before one that began empty, and
+   * then the newer one.
+   */
   void committed(EtcdGroup group) {
     EtcdGroup shown = shown();
-    if (group != shown
-        && (group.history().number() > shown.history().number() || leaderOf(shown).isEmpty())) {
+    if (group == shown || !hasServer(group)) {
+      return;
+    }
+    boolean preferred =
+        group.history().beganEmpty() == shown.history().beganEmpty()
+            ? group.history().number() > shown.history().number()
+            : shown.history().beganEmpty();
+    if (preferred || leaderOf(shown).isEmpty() || !hasServer(shown)) {
       events.show(group.history());
     }
+  }
+
+  /** An API server uses only the member on its own machine. */
+  private boolean hasServer(EtcdGroup group) {
+    return controlPlanes.get().stream()
+        .anyMatch(name -> pod(name).group().equals(Optional.of(group)));
+  }
+
+  /** Returns whether a machine's etcd belongs to another group, which no API server uses. */
+  public boolean isStray(String machine) {
+    return otherGroup(machine).filter(group -> !hasServer(group)).isPresent();
+  }
+
+  /** Like {@link #isStray}, or its group began empty and the cluster shows another. */
+  public boolean isOutsider(String machine) {
+    return otherGroup(machine)
+        .filter(group -> group.history().beganEmpty() || !hasServer(group))
+        .isPresent();
+  }
+
+  private Optional<EtcdGroup> otherGroup(String machine) {
+    return groups.size() == 1
+        ? Optional.empty()
+        : find(machine).flatMap(EtcdPod::group).filter(group -> group != shown());
   }
 
   /** Returns the leader of a group with the highest term, unless it is paused. */

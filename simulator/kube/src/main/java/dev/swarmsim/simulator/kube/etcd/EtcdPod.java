@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * etcd on one machine: the manifest of its static pod, its data directories, and the member that
@@ -100,6 +101,13 @@ public final class EtcdPod {
 
   public boolean hasData(String path) {
     return directories.containsKey(SnapshotFiles.normal(path));
+  }
+
+  /** Names its directories with objects of the cluster, as in {@code cp1:/var/lib/etcd}. */
+  public Stream<String> copiesOfCluster() {
+    return directories.keySet().stream()
+        .filter(path -> !directories.get(path).group().history().beganEmpty())
+        .map(path -> machine + ":" + path);
   }
 
   /** Deletes a data directory, if it exists. No member may use it. */

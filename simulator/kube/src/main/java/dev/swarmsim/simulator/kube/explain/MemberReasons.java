@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.explain.Quantities;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.etcd.EtcdMember;
+import dev.swarmsim.simulator.kube.etcd.EtcdPod;
 import dev.swarmsim.simulator.kube.wire.MessagePort;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,13 +57,21 @@ record MemberReasons(KubeSoftware cluster) {
                 .formatted(name(member)));
       }
     }
+    cluster.etcdMachines().stream()
+        .filter(cluster.etcd()::isStray)
+        .forEach(
+            name ->
+                lines.add(
+                    "etcd on %s is a separate cluster, which no API server uses".formatted(name)));
     cluster.events().abandoned().ifPresent(writes -> lines.add(writes.describe()));
     return lines.stream();
   }
 
   /** Returns what brings back a lost quorum. */
   String remedyForQuorum() {
-    String forced = "start etcd on a survivor with --force-new-cluster, or restore a snapshot";
+    String forced =
+        "copy the data directories, and start etcd on a survivor with --force-new-cluster, or"
+            + " restore a snapshot";
     return cluster.etcd().shown().table().voters().stream()
         .filter(voter -> !voter.isStarted())
         .findFirst()
@@ -104,7 +113,7 @@ record MemberReasons(KubeSoftware cluster) {
   }
 
   Stream<Conclusion> conclusions() {
-    return Stream.of(ofCertificates(), ofStaleCaches(), ofOtherClusters())
+    return Stream.of(ofCertificates(), ofEmptyStart().or(this::ofStaleCaches), ofOtherClusters())
         .flatMap(Optional::stream);
   }
 
@@ -135,11 +144,41 @@ record MemberReasons(KubeSoftware cluster) {
                     + " kubelets; or restore with --bump-revision and --mark-compacted"));
   }
 
+  private Optional<Conclusion> ofEmptyStart() {
+    List<String> empty = cluster.controlPlanes().stream().filter(this::beganEmpty).toList();
+    if (empty.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> copies = cluster.etcd().pods().stream().flatMap(EtcdPod::copiesOfCluster).toList();
+    return Optional.of(
+        new Conclusion(
+            "etcd on %s has started without data, so it lacks the cluster's earlier objects"
+                .formatted(Quantities.names(empty)),
+            "etcd begins a new cluster in an empty data directory",
+            copies.isEmpty()
+                ? "restore a snapshot"
+                : "reset no machine, and delete nothing: the data is in %s; start etcd with its former --data-dir, or restore from one of these"
+                    .formatted(Quantities.names(copies))));
+  }
+
+  private boolean beganEmpty(String name) {
+    return cluster
+        .node(name)
+        .etcdPod()
+        .group()
+        .filter(group -> group.history().beganEmpty())
+        .isPresent();
+  }
+
   private Optional<Conclusion> ofOtherClusters() {
+    if (cluster.etcd().shown().history().beganEmpty()) {
+      return Optional.empty();
+    }
     List<String> others =
         cluster.liveMembers().stream()
             .filter(
                 name -> cluster.node(name).etcd().orElseThrow().group() != cluster.etcd().shown())
+            .filter(name -> !beganEmpty(name))
             .toList();
     return others.isEmpty()
         ? Optional.empty()
@@ -148,7 +187,8 @@ record MemberReasons(KubeSoftware cluster) {
                 "etcd on %s belongs to another cluster, so what a client sees depends on the API server that it reaches"
                     .formatted(Quantities.names(others)),
                 "a restore or a forced start makes a new cluster, and changes no other member",
-                "run kubeadm reset --force there, and join again; or restore the same snapshot on"
-                    + " all members"));
+                "each side may have writes that the other lacks, so first copy the data directory"
+                    + " of etcd on both sides; then reset the machines of the side that you give"
+                    + " up, and join them again, or restore one snapshot on all members"));
   }
 }

@@ -30,6 +30,11 @@ public record StoreHistory(
             && parent.filter(earlier -> earlier.includes(position)).isPresent());
   }
 
+  /** Returns whether it comes from an etcd that was started without the cluster's data. */
+  public boolean beganEmpty() {
+    return parent.map(StoreHistory::beganEmpty).orElse(number > 1);
+  }
+
   /** Passes an event to its checks. */
   public void check(Consumer<PlaneListener> event) {
     for (int i = 0; i < checks.size(); i++) {

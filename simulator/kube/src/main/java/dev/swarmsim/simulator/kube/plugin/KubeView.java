@@ -167,4 +167,9 @@ record KubeView(KubeSoftware software, Injectors faults) implements ClusterView 
         .findFirst()
         .orElse("");
   }
+
+  @Override
+  public boolean isOutsider(String node) {
+    return software.etcd().isOutsider(node);
+  }
 }

@@ -107,7 +107,12 @@ final class KubeadmJoin {
     if (!errors.isEmpty()) {
       run.warn("[preflight] Some fatal errors occurred:");
       errors.forEach(error -> run.warn("\t[ERROR " + error));
-      run.note("run kubeadm reset --force first");
+      run.note(
+          "run kubeadm reset --force first"
+              + (node.etcdPod().group().isEmpty()
+                  ? ""
+                  : ", but copy the data directory of etcd before that: a reset deletes it, and it"
+                      + " may be the only copy"));
       throw new ToolException(PHASE + "preflight: preflight checks failed");
     }
   }

@@ -66,7 +66,7 @@ final class EtcdRoutes {
     prepare();
     String manifest = MANIFESTS + "/etcd.yaml";
     attempt.instruct(
-        "mkdir %1$s.before && cp -a %1$s/member %1$s.before".formatted(dataDirectory()),
+        "mkdir %1$s.before && cp -a %1$s/member %1$s.before".formatted(dataDirectory(base)),
         on("a copy, since the next step cannot be undone"));
     attempt.instruct(
         "sed -i '/^ *- etcd$/a\\    - --force-new-cluster' " + manifest,
@@ -86,7 +86,7 @@ final class EtcdRoutes {
   RecoveryResult restore() {
     prepare();
     String url = attempt.software().etcd().urls().peerUrl(base);
-    String directory = dataDirectory();
+    String directory = dataDirectory(base);
     attempt.instruct(
         "mkdir -p %s && mv %s/{etcd,kube-apiserver,kube-controller-manager,kube-scheduler}.yaml %1$s"
             .formatted(STOPPED, MANIFESTS),
@@ -122,10 +122,10 @@ final class EtcdRoutes {
     return "on " + base + ": " + comment;
   }
 
-  private String dataDirectory() {
+  private String dataDirectory(String machine) {
     return attempt
         .software()
-        .node(base)
+        .node(machine)
         .etcdPod()
         .flags()
         .map(flags -> flags.text(EtcdFlags.DATA_DIR))
@@ -136,7 +136,7 @@ final class EtcdRoutes {
     if (!down.isEmpty()) {
       attempt.instruct(
           "",
-          "keep %s switched off, or wipe the disks: old members can form a second cluster"
+          "keep %s switched off: old members can form a second cluster. Their disks may have the only copy of the last writes"
               .formatted(Prose.list(down)));
     }
     if (attempt.software().node(base).inaccessible().isPresent()) {
@@ -163,6 +163,9 @@ final class EtcdRoutes {
         .forEach(
             lost -> attempt.deleteNode(base, lost, "its pods are replaced about a minute later"));
     for (String other : others) {
+      attempt.instruct(
+          "cp -a %1$s %1$s.before".formatted(dataDirectory(other)),
+          "on %s: a copy, since it may have writes that %s lacks".formatted(other, base));
       attempt.type(
           other,
           "its etcd belongs to the old cluster; this stops its pods",

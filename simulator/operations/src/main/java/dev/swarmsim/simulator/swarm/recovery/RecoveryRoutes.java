@@ -64,7 +64,8 @@ final class RecoveryRoutes {
     attempt.lose(Tone.WARNING, "The tasks on " + name + " restart.");
     attempt.lose(
         Tone.WARNING,
-        "A lost manager that returns must run docker swarm leave --force and join again.");
+        "A lost manager that returns must run docker swarm leave --force and join again. Copy its"
+            + " /var/lib/docker/swarm first, which may have changes that no other node has.");
     for (Node node : former) {
       attempt.docker(name, "removes " + before.name(node), "node", "rm", "--force", node.getId());
     }
