@@ -3,7 +3,9 @@ package dev.swarmsim.simulator.kube;
 import dev.swarmsim.kubernetes.etcd.DatabaseFile;
 import dev.swarmsim.kubernetes.etcd.StoreTransaction;
 import dev.swarmsim.kubernetes.object.Quantity;
+import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.simulator.kube.etcd.EtcdMember;
+import dev.swarmsim.simulator.kube.etcd.OperatorRequests;
 import dev.swarmsim.simulator.machine.FaultEffect;
 import dev.swarmsim.simulator.machine.FaultHolds;
 import dev.swarmsim.simulator.machine.Injection;
@@ -120,9 +122,15 @@ public record EtcdSpace(KubeSoftware cluster) {
     }
     Quantity before = Quantity.ofBytes(file(name).sizeBytes());
     file(name).defragment(member.get().store());
+    OperatorRequests requests = member.get().operators();
+    requests.serve(() -> requests.defragment(() -> {}));
     injection.log(
-        "etcd on %s is defragmented from %s to %s"
-            .formatted(name, before, Quantity.ofBytes(file(name).sizeBytes())));
+        "etcd on %s is defragmented from %s to %s, and serves no client for %d ms"
+            .formatted(
+                name,
+                before,
+                Quantity.ofBytes(file(name).sizeBytes()),
+                requests.defragmentationNanos() / Times.MILLISECOND));
   }
 
   private void propose(

@@ -82,7 +82,7 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
   private final PeerChannel peers;
   private final MemberUpkeep upkeep;
   private final OperatorRequests operators;
-  private final String server;
+  private final ClientChannel clients;
   private final RaftHost host;
   private final DatabaseFile file;
   private final Deque<Waiting> unsent = new ArrayDeque<>();
@@ -101,7 +101,6 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
   private long appliedIndex;
   private long appliedTerm;
   private long bytesSinceSnapshot;
-  private boolean subscribed;
   private boolean failed;
   private boolean hasSeenLeader;
 
@@ -121,7 +120,6 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
     this.process = process;
     this.name = pod.machine();
     this.file = pod.file();
-    this.server = name + ":" + MessagePort.API_SERVER;
     EtcdState first = group.firstState();
     this.store = first.store();
     this.table = first.table();
@@ -148,7 +146,8 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
     this.port = new MessagePort(infrastructure, process, MessagePort.ETCD, this);
     this.peers = new PeerChannel(world, this, data, port);
     EtcdPeer self = data.self().published(flags.text(EtcdFlags.NAME), world.urls().clientUrl(name));
-    this.operators = new OperatorRequests(this, process, world.links(), flags);
+    this.clients = new ClientChannel(port, name, process, infrastructure.machine(name).disk());
+    this.operators = new OperatorRequests(this, clients, file, process, world.links(), flags);
     this.upkeep = new MemberUpkeep(this, process, peers, world.urls(), self);
     this.host = new RaftHost(raft, log.file(), infrastructure.machine(name), process, this);
     host.input(new Input.Woken());
@@ -268,9 +267,8 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
         // A learner rejects these, and the API server tries again until its requests time out.
       }
       case KubeMessage.Subscribe(var after, long watched) -> {
-        subscribed = true;
-        port.send(
-            server,
+        clients.subscribe();
+        clients.send(
             store
                 .since(after.revision())
                 .filter(changes -> after.history() == group.history().number())
@@ -385,7 +383,7 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
 
   @Override
   public void lost(String peer) {
-    subscribed &= !peer.equals(server);
+    clients.lost(peer);
     raft().configuration().members().stream()
         .filter(member -> member.address().equals(peer))
         .forEach(member -> host.input(new Input.Unreachable(member.id())));
@@ -449,17 +447,14 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
     reads.removeIf(read -> read.index() <= appliedIndex);
   }
 
-  /**
-   * A server that may have missed changes gets no reply, which would tell it that it is current.
-   */
   private void reply(long id, EtcdClient.Ending ending) {
     if (ending == EtcdClient.Ending.NO_SPACE) {
       world.countWriteWithoutSpace();
     }
     if (id < 0) {
       operators.finish(id, Optional.empty());
-    } else if (subscribed) {
-      port.send(server, new KubeMessage.StoreReply(id, ending, store.revision()));
+    } else {
+      clients.send(new KubeMessage.StoreReply(id, ending, store.revision()));
     }
   }
 
@@ -520,8 +515,8 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
         appliedIndex = snapshotIndex;
         pod.reportChange();
         file.write(appliedIndex, store);
-        if (subscribed) {
-          port.send(server, contents(0));
+        if (clients.isSubscribed()) {
+          clients.send(contents(0));
         }
         finishReads();
       }
@@ -563,8 +558,8 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
       EtcdClient.Ending ending = apply(entry.index(), transaction);
       List<StoreChange> changes = store.since(before).orElseThrow();
       changes.forEach(change -> world.events().applied(group.history(), name, change));
-      if (subscribed && !changes.isEmpty()) {
-        port.send(server, new KubeMessage.Changes(changes));
+      if (!changes.isEmpty()) {
+        clients.send(new KubeMessage.Changes(changes));
       }
       requestOf(transaction.id()).ifPresent(id -> reply(id, ending));
     }

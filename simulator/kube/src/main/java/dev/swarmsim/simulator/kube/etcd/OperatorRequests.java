@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.kube.etcd;
 
 import com.google.protobuf.ByteString;
+import dev.swarmsim.kubernetes.etcd.DatabaseFile;
 import dev.swarmsim.kubernetes.etcd.EtcdError;
 import dev.swarmsim.kubernetes.etcd.EtcdPeer;
 import dev.swarmsim.kubernetes.etcd.MemberChange;
@@ -18,6 +19,8 @@ import java.util.function.LongFunction;
 /** The requests of etcdctl and kubeadm to one member. They have negative ids. */
 public final class OperatorRequests {
   private final EtcdMember member;
+  private final ClientChannel clients;
+  private final DatabaseFile file;
   private final SimProcess process;
   private final PeerLinks links;
   private final EtcdFlags flags;
@@ -26,8 +29,16 @@ public final class OperatorRequests {
   /** Receivers of the results, by the ids of the requests. */
   private final Map<Long, Consumer<Optional<EtcdError>>> waiting = new TreeMap<>();
 
-  OperatorRequests(EtcdMember member, SimProcess process, PeerLinks links, EtcdFlags flags) {
+  OperatorRequests(
+      EtcdMember member,
+      ClientChannel clients,
+      DatabaseFile file,
+      SimProcess process,
+      PeerLinks links,
+      EtcdFlags flags) {
     this.member = member;
+    this.clients = clients;
+    this.file = file;
     this.process = process;
     this.links = links;
     this.flags = flags;
@@ -36,7 +47,20 @@ public final class OperatorRequests {
 
   /** Runs a request on its process. The following methods must be called there. */
   public void serve(Runnable request) {
-    process.run(request);
+    process.run(() -> clients.whenUnlocked(request));
+  }
+
+  /** Returns how long a defragmentation would block the member. */
+  public long defragmentationNanos() {
+    return clients.copyNanos(member.store());
+  }
+
+  /** Shrinks the file. The member responds to no client until that has ended. */
+  public void defragment(Runnable ended) {
+    // A real member applies no entry meanwhile, so each later one finds the small file.
+    file.defragment(member.store());
+    clients.lock(defragmentationNanos());
+    clients.whenUnlocked(ended);
   }
 
   /**
@@ -103,7 +127,8 @@ public final class OperatorRequests {
   }
 
   void finish(long id, Optional<EtcdError> error) {
-    Optional.ofNullable(waiting.remove(id)).ifPresent(result -> result.accept(error));
+    Optional.ofNullable(waiting.remove(id))
+        .ifPresent(result -> clients.whenUnlocked(() -> result.accept(error)));
   }
 
   /** Transfers its leadership, and notifies the client if that succeeds within a time. */

@@ -31,24 +31,28 @@ final class EndpointCommands {
 
   private EndpointCommands() {}
 
-  /** Sends a request to each endpoint; with {@code --cluster} to those of all members. */
+  /** Returns the given endpoints; with {@code --cluster} those of all members. */
+  private static CompletableFuture<List<String>> endpoints(EtcdConnection etcd) {
+    etcd.run().line().requireNoOperand();
+    return etcd.run().line().isOn("cluster")
+        ? etcd.read().handle(EndpointCommands::clientUrls)
+        : CompletableFuture.completedFuture(etcd.endpoints());
+  }
+
+  /** Sends a request to all endpoints concurrently. */
   private static CompletableFuture<List<Response>> askAll(
       ToolRun run, Function<EtcdConnection, CompletableFuture<EtcdMember>> request) {
-    run.line().requireNoOperand();
     EtcdConnection etcd = EtcdConnection.of(run);
-    CompletableFuture<List<String>> endpoints =
-        run.line().isOn("cluster")
-            ? etcd.read().handle(EndpointCommands::clientUrls)
-            : CompletableFuture.completedFuture(etcd.endpoints());
-    return endpoints.thenCompose(
-        all -> {
-          List<CompletableFuture<Response>> responses =
-              all.stream()
-                  .map(endpoint -> ask(run, endpoint, request.apply(etcd.only(endpoint))))
-                  .toList();
-          return CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
-              .thenApply(none -> responses.stream().map(CompletableFuture::join).toList());
-        });
+    return endpoints(etcd)
+        .thenCompose(
+            all -> {
+              List<CompletableFuture<Response>> responses =
+                  all.stream()
+                      .map(endpoint -> ask(run, endpoint, request.apply(etcd.only(endpoint))))
+                      .toList();
+              return CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
+                  .thenApply(none -> responses.stream().map(CompletableFuture::join).toList());
+            });
   }
 
   private static List<String> clientUrls(EtcdMember member, Throwable failure) {
@@ -219,24 +223,39 @@ final class EndpointCommands {
         .build();
   }
 
+  /** Defragments one member after the other, as etcdctl does. */
   static CompletableFuture<?> defragment(ToolRun run) {
-    return askAll(run, EtcdConnection::voter)
-        .thenAccept(
-            responses -> {
-              for (Response response : responses) {
-                if (response.member().isEmpty()) {
-                  run.warn(
-                      "Failed to defragment etcd member[%s]. took %s. (%s)"
-                          .formatted(response.endpoint(), response.took(), response.error()));
-                } else {
-                  EtcdMember member = response.member().get();
-                  run.etcd().pod(member.machine()).file().defragment(member.store());
-                  run.print(
-                      "Finished defragmenting etcd member[%s]. took %s"
-                          .formatted(response.endpoint(), response.took()));
-                }
+    EtcdConnection etcd = EtcdConnection.of(run);
+    return endpoints(etcd)
+        .thenCompose(
+            all -> {
+              var responses = new ArrayList<Response>();
+              CompletableFuture<Void> last = ToolRun.done();
+              for (String endpoint : all) {
+                last =
+                    last.thenCompose(none -> defragment(etcd, endpoint)).thenAccept(responses::add);
               }
-              failIfAny(responses, "");
+              return last.thenRun(() -> failIfAny(responses, ""));
+            });
+  }
+
+  private static CompletableFuture<Response> defragment(EtcdConnection etcd, String endpoint) {
+    ToolRun run = etcd.run();
+    CompletableFuture<EtcdMember> request =
+        etcd.only(endpoint)
+            .request(
+                (member, result) ->
+                    member.operators().defragment(() -> result.accept(Optional.empty())));
+    return ask(run, endpoint, request)
+        .thenApply(
+            response -> {
+              String what = " etcd member[%s]. took %s".formatted(endpoint, response.took());
+              if (response.member().isEmpty()) {
+                run.warn("Failed to defragment%s. (%s)".formatted(what, response.error()));
+              } else {
+                run.print("Finished defragmenting" + what);
+              }
+              return response;
             });
   }
 
