@@ -120,7 +120,9 @@ record GroupSettings(
         .logCacheBytes(logCacheBytes)
         .maxLogBytes(maxLogBytes)
         .maxResultBytes(maxResultBytes)
-        .maxClientBytes(EIGHTH_OF_HEAP);
+        .maxClientBytes(EIGHTH_OF_HEAP)
+        // The default of Storage.Files, which users deploy.
+        .reuseSegments(true);
   }
 
   /** Returns a line with those of the drawn settings that differ from the library's defaults. */

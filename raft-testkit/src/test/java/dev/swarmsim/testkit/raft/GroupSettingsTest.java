@@ -5,7 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.raft.Member;
+import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftConfig;
+import dev.swarmsim.raft.host.RaftServerOptions;
+import dev.swarmsim.raft.host.Storage;
+import dev.swarmsim.raft.storage.HeapDisk;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;
@@ -53,6 +59,17 @@ class GroupSettingsTest {
 
       assertEquals(7, group.machine("m3").orElseThrow().sum);
     }
+  }
+
+  @Test
+  void logHasTheFormatThatUsersDeploy() {
+    var self = new Member(new MemberId(1), "m1:1", "");
+    var simulated = RaftServerOptions.joiner(self, "group", new Storage.OnDisk(new HeapDisk()));
+    var deployed = RaftServerOptions.joiner(self, "group", new Storage.Files(Path.of("data")));
+
+    assertEquals(
+        deployed.build().reuseSegments(),
+        GroupSettings.FIXED.applyTo(simulated).build().reuseSegments());
   }
 
   @Test

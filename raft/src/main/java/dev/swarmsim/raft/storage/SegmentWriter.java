@@ -287,8 +287,7 @@ final class SegmentWriter {
   }
 
   private long reservedFor(long end) {
-    // Simulated disks keep their file lengths, on which the traces of their crashes depend.
-    if (buffer.size() >= LARGE_RECORD_BYTES && disk instanceof FileDisk) {
+    if (buffer.size() >= LARGE_RECORD_BYTES) {
       return end;
     }
     long least = Math.max(PAGE_BYTES, segmentBytes / FIRST_RESERVE_DIVISOR);
