@@ -58,6 +58,9 @@ public final class RequestDecoder {
               .formatted(MAX_ITEMS, type.name()));
     }
     var decoder = new TreeDecoder(keepsZeros);
+    if (!request.isAcknowledged()) {
+      decoder.requireMicros();
+    }
     Tree object;
     try {
       object = decoder.decode(type, body);

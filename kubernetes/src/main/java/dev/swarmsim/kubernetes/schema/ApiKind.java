@@ -122,7 +122,7 @@ public enum ApiKind {
 
   /**
    * Returns whether most clusters have no object of this kind, so that components watch it only
-   * from the first one on. The first rules of stored sessions have none of these kinds.
+   * from the first one on. That saves their watches in each run.
    */
   public boolean isRare() {
     return rare;

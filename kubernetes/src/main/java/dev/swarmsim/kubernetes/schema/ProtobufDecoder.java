@@ -1,5 +1,6 @@
 package dev.swarmsim.kubernetes.schema;
 
+import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -126,10 +127,10 @@ public final class ProtobufDecoder {
       case "IntOrString" ->
           first.value() == 0 ? (Object) last(parts, 2).value() : last(parts, 3).text();
       case "Time", "MicroTime" ->
-          Instant.ofEpochSecond(
+          Times.formatMicros(
+              Instant.ofEpochSecond(
                   Math.clamp(first.value(), 0, 1L << 37),
-                  Math.clamp(last(parts, 2).value(), 0, 999_999_999))
-              .toString();
+                  Math.clamp(last(parts, 2).value(), 0, 999_999_999)));
       default -> Tree.fromJson(json.apply(first.text()));
     };
   }

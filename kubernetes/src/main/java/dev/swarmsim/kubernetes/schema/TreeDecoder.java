@@ -30,6 +30,7 @@ public final class TreeDecoder {
   private final List<String> unknown = new ArrayList<>();
   private final Deque<Object> path = new ArrayDeque<>();
   private final boolean keepsZeros;
+  private boolean requiresMicros;
 
   /**
    * Creates a decoder for one request.
@@ -39,6 +40,11 @@ public final class TreeDecoder {
    */
   public TreeDecoder(boolean keepsZeros) {
     this.keepsZeros = keepsZeros;
+  }
+
+  /** Rejects a {@code MicroTime} without exactly six decimals, as an API server does. */
+  public void requireMicros() {
+    requiresMicros = true;
   }
 
   /** Returns the normal form of a tree that our own code has built. */
@@ -189,12 +195,15 @@ public final class TreeDecoder {
     return plain;
   }
 
-  private static String time(String text, String type) {
+  private String time(String text, String type) {
     try {
       if (Times.isCanonical(text, type.equals("MicroTime"))) {
         return text;
       }
       Instant time = OffsetDateTime.parse(text).toInstant();
+      if (requiresMicros && type.equals("MicroTime")) {
+        checkMicros(text);
+      }
       return type.equals("Time")
           ? time.truncatedTo(ChronoUnit.SECONDS).toString()
           : Times.formatMicros(time);
@@ -203,6 +212,16 @@ public final class TreeDecoder {
           "parsing time \"%s\" as \"2006-01-02T15:04:05Z07:00\": cannot parse \"%1$s\" as \"2006\""
               .formatted(text),
           malformed);
+    }
+  }
+
+  private static void checkMicros(String text) {
+    String rest = text.replaceFirst("^[^T]*T[0-9:]*", "");
+    if (!rest.matches("\\.[0-9]{6}[^0-9].*")) {
+      boolean longer = rest.matches("\\.[0-9]{7}.*");
+      throw new IllegalArgumentException(
+          "parsing time \"%s\" as \"2006-01-02T15:04:05.000000Z07:00\": cannot parse \"%s\" as \"%s\""
+              .formatted(text, longer ? rest.substring(7) : rest, longer ? "Z07:00" : ".000000"));
     }
   }
 

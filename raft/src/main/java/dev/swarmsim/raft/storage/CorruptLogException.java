@@ -3,9 +3,6 @@ package dev.swarmsim.raft.storage;
 /**
  * Thrown when a log has damage that a crash cannot explain. The member must not start: votes or
  * acknowledged entries may be missing, and guessing could violate safety.
- *
- * <p>The simulated {@code docker swarm init} prints the message, so rewording it changes trace
- * hashes.
  */
 public final class CorruptLogException extends RuntimeException {
   private static final long serialVersionUID = 1L;

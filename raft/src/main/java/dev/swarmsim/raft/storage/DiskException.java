@@ -1,11 +1,6 @@
 package dev.swarmsim.raft.storage;
 
-/**
- * Thrown when a disk operation fails. The message has the operation, path and cause.
- *
- * <p>The simulated {@code docker swarm init} prints the message, so rewording it changes trace
- * hashes.
- */
+/** Thrown when a disk operation fails. The message has the operation, path and cause. */
 public final class DiskException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

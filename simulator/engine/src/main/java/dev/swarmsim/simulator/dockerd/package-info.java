@@ -13,9 +13,8 @@
  * with Docker's status and message: thrown if the request itself is invalid, otherwise in the
  * returned future.
  *
- * <p>Every control request takes virtual time and is part of the trace hash. Therefore reading and
- * writing are separate methods, and a caller that has read an object does not read it again to
- * update it. Adding or reordering requests changes stored runs.
+ * <p>Every control request takes virtual time. Therefore reading and writing are separate methods,
+ * and a caller that has read an object does not read it again to update it.
  *
  * <p>This package has no state, knows no HTTP and prints nothing. Internal: not a supported API.
  */

@@ -28,10 +28,9 @@ final class ServiceInspectCommand extends InspectingCommand {
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
     var daemon = context.daemon();
-    return orEmpty(context, pretty, daemon.services().candidates(pretty ? List.of() : arguments()))
+    return orEmpty(context, pretty, daemon.services().candidates(arguments()))
         .thenCompose(
             services -> {
-              // Any service counts here, so that recorded runs keep their sequence of requests.
               boolean named =
                   pretty
                       && services.stream()
