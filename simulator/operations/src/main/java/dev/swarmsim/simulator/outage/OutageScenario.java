@@ -235,7 +235,7 @@ public final class OutageScenario {
             .build();
     long endNanos =
         Math.max(scenario.standardEndNanos(), scenario.steps().getLast().atNanos() + LEAD_NANOS);
-    // An outage that nobody has ended lasts as long as the selected time.
+    // An outage without a remedy lasts as long as the selected time.
     long selectedNanos = Math.min(timeOf(untilNanos.orElse(0L)), endNanos + QUIET_NANOS);
     return scenario.but().endsNanos(Math.max(endNanos, selectedNanos)).build();
   }
