@@ -2,15 +2,12 @@ package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.settings.ExecChecks;
-import dev.swarmsim.simulator.container.shell.Lookups;
 import dev.swarmsim.simulator.container.shell.Printed;
 import dev.swarmsim.simulator.container.shell.ProcessContext;
+import dev.swarmsim.simulator.container.shell.ProgramRule;
 import dev.swarmsim.simulator.container.shell.Script;
 import dev.swarmsim.simulator.container.shell.ScriptCommands;
 import dev.swarmsim.simulator.container.shell.Shell;
-import dev.swarmsim.simulator.container.tool.ContainerNetwork;
-import dev.swarmsim.simulator.container.tool.NetworkTool;
-import dev.swarmsim.simulator.container.tool.ToolStep;
 import dev.swarmsim.simulator.engine.HealthLog;
 import java.util.List;
 import java.util.Map;
@@ -21,9 +18,8 @@ import java.util.stream.Collectors;
 /**
  * One run of a health check's command, with the container's environment, files and network.
  *
- * <p>A check fails only for a reason that the simulation knows. It is assumed to pass if it reaches
- * a program that the shell lacks, or if it fails after it has read something unknown: the response
- * of a server that is not modelled, or one of the {@link UnknownInputs}.
+ * <p>A check fails only for a reason that the simulation knows. It has the same {@link ProgramRule}
+ * as a kubelet's probe.
  */
 final class CheckProcess {
   static final HealthLog.Result PASSED = new HealthLog.Result(0, "");
@@ -34,31 +30,28 @@ final class CheckProcess {
   private final ContainerHost host;
   private final List<String> test;
   private final NetworkLog network;
-  private final Lookups lookups = new Lookups();
+  private final ProgramRule rule;
   private final ProcessContext context;
-  private final Optional<Script> script;
+  private final Script script;
   private Optional<Shell> shell = Optional.empty();
 
   /** The files as of the latest step, and the number of own changes among them. */
   private Map<String, String> files;
 
   private int written;
-  private Optional<String> assumption = Optional.empty();
-
-  /** Whether the latest step of a network tool failed without any assumption. */
-  private boolean networkExplainsFailure;
 
   /** Creates a process whose start time is now, for a test of the type CMD or CMD-SHELL. */
   CheckProcess(Processes processes, ContainerHost host, List<String> test) {
     this.processes = processes;
     this.host = host;
     this.test = test;
-    this.network = new NetworkLog(processes, host, this::perform);
+    this.network = new NetworkLog(processes, host, true);
     this.files = processes.files();
     this.context = ProcessContexts.ofHealthCheck(processes.configured(), files, host.nowNanos());
     List<String> words = test.subList(1, test.size());
+    this.rule = ProgramRules.ofExec(ProgramRule.Role.PROBE, processes, files);
     this.script =
-        CommandModel.script(
+        Script.ofWords(
             isShellForm() && !words.isEmpty() ? List.of("sh", "-c", words.getFirst()) : words);
   }
 
@@ -77,32 +70,24 @@ final class CheckProcess {
           new HealthLog.Result(
               HealthProbe.NO_EXIT_CODE, ExecChecks.notFound(program).getMessage()));
     }
-    Optional<Shell> state = script.map(this::evaluate);
-    if (state.isEmpty() || state.get().unknown()) {
-      assumption =
-          Optional.of(
-              lookups.unsupported().stream()
-                  .findFirst()
-                  .map(UnknownInputs::program)
-                  .or(() -> assumption)
-                  .orElse("shell syntax that is not simulated"));
-      return Optional.of(PASSED);
-    }
-    return state.filter(Shell::ended).map(this::result);
+    Shell state = evaluate();
+    return state.ended() ? Optional.of(result(state)) : Optional.empty();
   }
 
-  /** Recognizes two user errors in the exec form: a whole command line, and a shell builtin. */
+  /** The exec form cannot run a builtin of the shell. */
   private boolean isNoProgram(String word) {
-    return word.contains(" ")
-        ? !word.startsWith("/") || word.matches(".* (-|https?://).*")
-        : word.isEmpty() || (ScriptCommands.isImplemented(word) && !Shell.isProgram(word));
+    return word.isEmpty()
+        || rule.lacksProgram().test(word)
+        || (ScriptCommands.isImplemented(word) && !Shell.isProgram(word));
   }
 
-  private Shell evaluate(Script parsed) {
+  private Shell evaluate() {
     long ageNanos = host.nowNanos() - context.startedAtNanos();
     shell.ifPresent(this::receiveChanges);
     if (shell.isEmpty() || !shell.get().resume(ageNanos)) {
-      shell = Optional.of(Shell.evaluate(parsed, context, network.live(), ageNanos, lookups));
+      shell =
+          Optional.of(
+              Shell.evaluate(script, context, network.live(), ageNanos, Long.MAX_VALUE, rule));
     }
     publishChanges(shell.get());
     return shell.get();
@@ -128,9 +113,7 @@ final class CheckProcess {
   private void publishChanges(Shell state) {
     List<FileChange> changes = state.changesAfter(written);
     written += changes.size();
-    if (changes.stream().anyMatch(change -> change.path().startsWith("/dev/tcp/"))) {
-      assumption = Optional.of("/dev/tcp");
-    } else if (!changes.isEmpty()) {
+    if (!changes.isEmpty()) {
       // A check that writes the same file each time must not fill the container's history.
       Map<String, String> after = state.files();
       if (changes.stream()
@@ -142,30 +125,8 @@ final class CheckProcess {
     }
   }
 
-  private Optional<ToolStep> perform(NetworkTool tool, ContainerNetwork inside) {
-    if (inside.isExternal(tool.host())) {
-      assumption = Optional.of("the host " + tool.host());
-      return Optional.empty();
-    }
-    networkExplainsFailure = true;
-    ToolStep step =
-        tool.step(
-            inside.assuming(
-                server -> {
-                  assumption = Optional.of(server);
-                  networkExplainsFailure = false;
-                }));
-    networkExplainsFailure &= step.status() != 0;
-    return Optional.of(step);
-  }
-
   private HealthLog.Result result(Shell ended) {
-    if (ended.status() != 0) {
-      assumption =
-          UnknownInputs.among(lookups, processes, context, ended.files())
-              .or(() -> assumption.filter(server -> !networkExplainsFailure));
-    }
-    if (assumption.isPresent()) {
+    if (assumption().isPresent()) {
       return PASSED;
     }
     String output = ended.printedAfter(0).stream().map(Printed::text).collect(Collectors.joining());
@@ -181,6 +142,6 @@ final class CheckProcess {
 
   /** Returns what the check needed and the simulation lacks, if it passed only by assumption. */
   Optional<String> assumption() {
-    return assumption;
+    return shell.filter(ended -> ended.status() == 0).flatMap(Shell::assumption);
   }
 }

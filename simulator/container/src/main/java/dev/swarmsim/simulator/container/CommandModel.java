@@ -9,7 +9,6 @@ import dev.swarmsim.simulator.container.shell.ProgramRule;
 import dev.swarmsim.simulator.container.shell.Script;
 import dev.swarmsim.simulator.container.shell.Shell;
 import dev.swarmsim.simulator.container.shell.ShellReader;
-import dev.swarmsim.simulator.engine.PodLabels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,22 +19,22 @@ import java.util.regex.Pattern;
  * Model of a container's command: its exit time, exit code, output and file changes.
  *
  * <p>A command is an argument list or {@code sh -c SCRIPT} (also bash, ash), evaluated by {@link
- * dev.swarmsim.simulator.container.shell}. A process that reaches an unsupported command keeps
- * running forever.
+ * dev.swarmsim.simulator.container.shell}. A {@link ProgramRule} decides what happens at an
+ * unsupported command.
  */
 public final class CommandModel {
   private static final Pattern SHELL = Pattern.compile("(/bin/|/usr/bin/)?(sh|bash|ash)");
   private static final long FOREVER = Long.MAX_VALUE;
   private static final Script NOTHING = new Script(List.of());
 
-  /** Empty if there is no command or it cannot be parsed. */
+  /** Empty if there is no command. */
   private final Optional<Script> script;
 
   private final ProcessContext context;
   private final NetworkAccess network;
   private final boolean init;
   private final long sigtermNanos;
-  private final Optional<ProgramRule> programRule;
+  private final ProgramRule programRule;
 
   private CommandModel(
       Optional<Script> script,
@@ -43,7 +42,7 @@ public final class CommandModel {
       NetworkAccess network,
       boolean init,
       long sigtermNanos,
-      Optional<ProgramRule> programRule) {
+      ProgramRule programRule) {
     this.programRule = programRule;
     this.script = script;
     this.context = context;
@@ -61,42 +60,26 @@ public final class CommandModel {
   public record End(long afterNanos, int code) {}
 
   /** Models a container's command in the given context. */
-  static CommandModel of(ContainerSpec spec, ProcessContext context) {
-    return new CommandModel(
-        script(isShell(spec) ? List.of("sh") : words(spec), PodLabels.isInPod(spec)),
-        context,
-        NetworkAccess.NONE,
-        spec.getInit(),
-        FOREVER,
-        Optional.empty());
-  }
-
-  /** Models the command of a pod's container. */
   static CommandModel of(ContainerSpec spec, ProcessContext context, ProgramRule programRule) {
-    List<String> words =
-        words(spec).isEmpty() && programRule.role() == ProgramRule.Role.TASK
-            ? List.of(PodPrograms.DEFAULT_COMMAND)
-            : words(spec);
+    List<String> words = isShell(spec) ? List.of("sh") : words(spec);
+    if (words.isEmpty() && programRule.role() == ProgramRule.Role.TASK) {
+      words = List.of(ProgramRules.DEFAULT_COMMAND);
+    }
     // The command sh reads more options, takes arguments, and reports the syntax that it lacks.
-    Optional<Script> script =
-        words.isEmpty()
-            ? Optional.empty()
-            : script(words, true)
-                .filter(plain -> words.size() == 3)
-                .or(() -> Optional.of(Script.ofWords(words)));
+    Optional<Script> script = words.size() == 3 ? script(words) : Optional.empty();
+    if (script.isEmpty() && !words.isEmpty()) {
+      script = Optional.of(Script.ofWords(words));
+    }
     return new CommandModel(
-        script, context, NetworkAccess.NONE, spec.getInit(), FOREVER, Optional.of(programRule));
+        script, context, NetworkAccess.NONE, spec.getInit(), FOREVER, programRule);
   }
 
   /** Models an argument list in an empty context. */
   public static CommandModel of(List<String> words) {
-    return of(words, new ProcessContext("", Map.of(), Map.of(), 0));
-  }
-
-  /** Models an argument list in the given context. */
-  static CommandModel of(List<String> words, ProcessContext context) {
-    return new CommandModel(
-        script(words), context, NetworkAccess.NONE, false, FOREVER, Optional.empty());
+    return of(
+        ContainerSpec.newBuilder().addAllArgs(words).build(),
+        new ProcessContext("", Map.of(), Map.of(), 0),
+        ProgramRule.DEFAULT);
   }
 
   /** Returns a container's command and arguments; empty if it uses the image's default. */
@@ -126,24 +109,20 @@ public final class CommandModel {
 
   /** Parses an argument list; empty if it is empty or has unsupported syntax. */
   static Optional<Script> script(List<String> words) {
-    return script(words, false);
-  }
-
-  private static Optional<Script> script(List<String> words, boolean jobs) {
     if (words.isEmpty()) {
       return Optional.empty();
     }
     if (words.size() >= 3
         && SHELL.matcher(words.getFirst()).matches()
         && words.get(1).matches("-[eux]*c")) {
-      return read(words.get(1).contains("e") ? "set -e; " + words.get(2) : words.get(2), jobs);
+      return read(words.get(1).contains("e") ? "set -e; " + words.get(2) : words.get(2));
     }
     return Optional.of(Script.ofWords(words));
   }
 
-  private static Optional<Script> read(String text, boolean jobs) {
+  private static Optional<Script> read(String text) {
     try {
-      return Optional.of(ShellReader.read(text, jobs));
+      return Optional.of(ShellReader.read(text));
     } catch (IllegalArgumentException notUnderstood) {
       return Optional.empty();
     }
@@ -210,7 +189,7 @@ public final class CommandModel {
     return evaluate(untilNanos).map(shell -> shell.changesAfter(0)).orElse(List.of());
   }
 
-  /** Evaluates the command up to a time since the start; empty if it cannot be parsed. */
+  /** Evaluates the command up to a time since the start; empty if there is none. */
   Optional<Shell> evaluate(long untilNanos) {
     return script.map(
         read -> Shell.evaluate(read, context, network, untilNanos, sigtermNanos, programRule));

@@ -13,7 +13,6 @@ import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
 import dev.swarmsim.simulator.engine.LogEntry;
 import dev.swarmsim.simulator.engine.LogLine;
-import dev.swarmsim.simulator.engine.PodLabels;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.time.WorldPart;
@@ -89,7 +88,7 @@ public final class ContainerLifecycle {
     this.behaviour =
         foreign
             ? withoutProcess(given)
-            : PodPrograms.withLabelledExit(given, task.getSpec().getContainer());
+            : ProgramRules.withLabelledExit(given, task.getSpec().getContainer());
     this.random = purpose -> host.randomStream(purpose, streamNames);
     this.timer = new OneShotTimer(host);
     this.startup =
@@ -210,7 +209,12 @@ public final class ContainerLifecycle {
     startup.start(
         () -> {
           StartChecks.run(
-              status.get(), program().image(), () -> files().all(), host.plan(), host::volume);
+              status.get(),
+              !behaviour.exits().isEmpty(),
+              program().image(),
+              () -> files().all(),
+              host.plan(),
+              host::volume);
           host.connectServers(status.get());
         },
         this::started,
@@ -302,7 +306,7 @@ public final class ContainerLifecycle {
    * supported API.
    */
   public Optional<ScriptedProbes.Result> scriptedProbe() {
-    if (scripted.isEmpty() && PodLabels.hasRole(task.getSpec().getContainer())) {
+    if (scripted.isEmpty()) {
       scripted = behaviour.health().map(model -> new ScriptedProbes(model, random.apply("health")));
     }
     return scripted.map(probes -> probes.probe(processes.ageNanos()));
@@ -325,8 +329,8 @@ public final class ContainerLifecycle {
   }
 
   /**
-   * Returns what the command of a pod's container needs and the simulation lacks, such as "the
-   * program perl". Internal: not a supported API.
+   * Returns what the container's command needs and the simulation lacks, such as "the program
+   * perl". Internal: not a supported API.
    */
   public Optional<String> assumption() {
     return processes.assumption();

@@ -35,7 +35,7 @@ public final class ExecProcess implements ProcessStdin {
   private final Map<String, String> initialFiles;
   private final List<StandardInput.Piece> input = new ArrayList<>();
   private final int pid;
-  private final Optional<ProgramRule> programRule;
+  private final ProgramRule programRule;
 
   /** Number of the main process's changes that {@link #initialFiles} includes. */
   private final int initialMainChanges;
@@ -66,15 +66,13 @@ public final class ExecProcess implements ProcessStdin {
     this.processes = processes;
     this.host = host;
     this.plan = plan;
-    this.network = new NetworkLog(processes, host);
+    this.network = new NetworkLog(processes, host, role == ProgramRule.Role.PROBE);
     this.reader = reader;
     this.timer = new OneShotTimer(host);
     this.script = Script.ofWords(plan.command());
     this.startedAtNanos = host.nowNanos();
     this.initialFiles = processes.files();
-    this.programRule =
-        PodPrograms.ofExec(
-            role, processes, path -> !UnknownInputs.isUnknownFile(path, processes, initialFiles));
+    this.programRule = ProgramRules.ofExec(role, processes, initialFiles);
     // With a terminal, reads block even if standard input is not attached.
     if (!plan.input() && !plan.terminal()) {
       input.add(new StandardInput.End(0));
@@ -175,7 +173,7 @@ public final class ExecProcess implements ProcessStdin {
             changes,
             new StandardInput(plan.terminal(), input),
             pid,
-            programRule.filter(rule -> rule.role() == ProgramRule.Role.PROBE).isEmpty());
+            programRule.role() == ProgramRule.Role.USER);
     return Shell.evaluate(script, context, network.live(), ageNanos(), Long.MAX_VALUE, programRule);
   }
 

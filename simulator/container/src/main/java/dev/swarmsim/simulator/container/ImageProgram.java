@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -145,9 +144,9 @@ public final class ImageProgram {
     return runsServerOf(originConfig());
   }
 
-  /** Returns whether a program is missing, if the image has only those of BusyBox. */
-  Optional<Predicate<String>> missingInBusyBox() {
-    return StartChecks.missingInBusyBox(created, image);
+  /** Returns whether the image has only the programs of BusyBox, and this is none of them. */
+  boolean lacks(String name) {
+    return StartChecks.isMissingInBusyBox(created, image, name);
   }
 
   private ImageConfig originConfig() {

@@ -7,7 +7,6 @@ import dev.swarmsim.simulator.container.tool.ToolStep;
 import dev.swarmsim.simulator.engine.Container;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Records the steps of one process's network tools, so that each evaluation gets the same results.
@@ -15,26 +14,16 @@ import java.util.Optional;
 final class NetworkLog {
   private final Processes processes;
   private final ContainerHost host;
-  private final Performer performer;
+
+  /** Whether servers that are not modelled respond with success, as they do to a health check. */
+  private final boolean assumesServers;
+
   private final List<NetworkAccess.Result> results = new ArrayList<>();
 
-  /** Performs a step of a tool; empty if its host is outside the simulation. */
-  interface Performer {
-    Optional<ToolStep> perform(NetworkTool tool, ContainerNetwork network);
-  }
-
-  NetworkLog(Processes processes, ContainerHost host) {
-    this(
-        processes,
-        host,
-        (tool, network) ->
-            network.isExternal(tool.host()) ? Optional.empty() : Optional.of(tool.step(network)));
-  }
-
-  NetworkLog(Processes processes, ContainerHost host, Performer performer) {
+  NetworkLog(Processes processes, ContainerHost host, boolean assumesServers) {
     this.processes = processes;
     this.host = host;
-    this.performer = performer;
+    this.assumesServers = assumesServers;
   }
 
   /** Returns access that leaves the network untouched, for logs and predictions. */
@@ -56,10 +45,12 @@ final class NetworkLog {
   private NetworkAccess.Result perform(NetworkTool tool) {
     Container container = processes.container();
     ContainerNetwork network = host.network().inside(container, ProcessContexts.hosts(container));
-    return performer
-        .perform(tool, network)
-        .<NetworkAccess.Result>map(NetworkAccess.Performed::new)
-        .orElseGet(NetworkAccess.NotSimulated::new);
+    if (network.isExternal(tool.host())) {
+      return new NetworkAccess.NotSimulated();
+    }
+    var assumed = new ArrayList<String>();
+    ToolStep step = tool.step(assumesServers ? network.assuming(assumed::add) : network);
+    return new NetworkAccess.Performed(step, assumed.stream().findFirst());
   }
 
   void clear() {

@@ -12,12 +12,12 @@ import dev.swarmsim.simulator.container.shell.ProcessContext;
 import dev.swarmsim.simulator.container.shell.StandardInput;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ExecPlan;
-import dev.swarmsim.simulator.engine.PodLabels;
 import dev.swarmsim.simulator.text.json.JsonView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Builds the host name, environment variables and files that a container's processes see. */
 final class ProcessContexts {
@@ -27,6 +27,8 @@ final class ProcessContexts {
   private static final int SHORT_ID = 12;
   private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
+  private static final Pattern BUSYBOX =
+      Pattern.compile("(docker.io/)?(library/)?busybox([:@].*)?");
   private static final String BUSYBOX_USERS =
 """
 root:x:0:0:root:/root:/bin/sh
@@ -75,8 +77,7 @@ nobody:x:65534:65534:nobody:/home:/bin/false
   static Map<String, String> files(Container container, Map<String, String> more) {
     var all = new TreeMap<>(standardFiles(container));
     ContainerSpec spec = container.task().getSpec().getContainer();
-    if (PodLabels.hasRole(spec)
-        && spec.getImage().matches("(docker.io/)?(library/)?busybox([:@].*)?")) {
+    if (BUSYBOX.matcher(spec.getImage()).matches()) {
       all.put("/etc/passwd", BUSYBOX_USERS);
     }
     all.putAll(more);

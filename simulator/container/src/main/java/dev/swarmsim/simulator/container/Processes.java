@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.archive.FileContent;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.MountTable;
 import dev.swarmsim.simulator.container.shell.NetworkAccess;
+import dev.swarmsim.simulator.container.shell.ProcessContext;
 import dev.swarmsim.simulator.container.shell.ProgramRule;
 import dev.swarmsim.simulator.container.shell.Shell;
 import dev.swarmsim.simulator.container.shell.StandardInput;
@@ -15,7 +16,6 @@ import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
 import dev.swarmsim.simulator.engine.ImageDefaults;
-import dev.swarmsim.simulator.engine.PodLabels;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.time.WorldPart;
 import java.util.ArrayList;
@@ -84,7 +84,7 @@ final class Processes {
     this.container = container;
     this.onInputChanged = onInputChanged;
     this.interrupted = interrupted;
-    this.network = new NetworkLog(this, host);
+    this.network = new NetworkLog(this, host, false);
   }
 
   /** Sets the image of the new container, and its secrets and configs. */
@@ -155,16 +155,14 @@ final class Processes {
 
   /** Returns a warning if the command of the new container cannot be simulated. */
   Optional<String> warning() {
-    return UnsupportedCommands.warning(
-        container(),
-        behaviour,
+    Container now = container();
+    ContainerSpec spec = now.task().getSpec().getContainer();
+    ProcessContext context =
         ProcessContexts.of(
-            container(),
-            mounts().mountOver(files, host.files()),
-            List.of(),
-            StandardInput.NONE,
-            false),
-        network.recorded());
+            now, mounts().mountOver(files, host.files()), List.of(), StandardInput.NONE, false);
+    ProgramRule asServer = ProgramRules.ofMain(ProgramRule.Role.SERVER, spec, program, behaviour);
+    return UnsupportedCommands.warning(
+        now, behaviour, CommandModel.of(spec, context, asServer).with(network.recorded()));
   }
 
   /** Returns the model of the main process, given the input and file changes so far. */
@@ -180,22 +178,16 @@ final class Processes {
         spec.getOpenStdin() || spec.getTty()
             ? new StandardInput(spec.getTty(), sent).since(now.startedAtNanos())
             : StandardInput.NONE;
-    Optional<ProgramRule> programRule = PodPrograms.ofMain(now, program, behaviour);
-    if (programRule.isPresent()) {
-      return CommandModel.of(
-              spec, ProcessContexts.of(now, files, foreignChanges, input, false), programRule.get())
-          .with(access)
-          .withSigterm(sigtermNanos);
-    }
-    boolean fullySimulated =
-        CommandModel.isInteractive(spec) || UnsupportedCommands.fail(now, behaviour);
+    ProgramRule.Role role = ProgramRules.role(now, program, behaviour);
     return CommandModel.of(
-            spec, ProcessContexts.of(now, files, foreignChanges, input, fullySimulated))
+            spec,
+            ProcessContexts.of(now, files, foreignChanges, input, role == ProgramRule.Role.USER),
+            ProgramRules.ofMain(role, spec, program, behaviour))
         .with(access)
         .withSigterm(sigtermNanos);
   }
 
-  /** Returns what the main process of a pod's container needs and the model lacks. */
+  /** Returns what the main process needs and the model lacks. */
   Optional<String> assumption() {
     if (!behaviour.exits().isEmpty()) {
       return Optional.empty();
@@ -205,9 +197,7 @@ final class Processes {
 
   /** Returns whether the main process counts as a server from its first unknown command on. */
   boolean assumesServer() {
-    return PodPrograms.ofMain(container(), program, behaviour)
-        .filter(rule -> rule.role() == ProgramRule.Role.SERVER)
-        .isPresent();
+    return ProgramRules.role(container(), program, behaviour) == ProgramRule.Role.SERVER;
   }
 
   /** Sends SIGTERM to the main process. */
@@ -421,11 +411,13 @@ final class Processes {
     files.putAll(mounted);
     // Secrets and configs are mounted last.
     files.putAll(initialFiles);
-    program.checkUnderInit(files);
+    if (behaviour.exits().isEmpty() || !program.image().isPublic()) {
+      program.checkUnderInit(files);
+    }
     if (mounts.sharesFiles() || mayUseNetwork()) {
       stepped = Optional.of(new SteppedProcess(this, host, mounts, onInputChanged));
       stepped.get().step();
-    } else if (PodLabels.hasRole(container().task().getSpec().getContainer())) {
+    } else {
       assumption = commandModel().evaluate(Long.MAX_VALUE).flatMap(Shell::assumption);
     }
   }

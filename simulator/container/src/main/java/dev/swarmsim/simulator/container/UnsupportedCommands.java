@@ -1,8 +1,6 @@
 package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
-import dev.swarmsim.simulator.container.shell.NetworkAccess;
-import dev.swarmsim.simulator.container.shell.ProcessContext;
 import dev.swarmsim.simulator.container.shell.ScriptCommands;
 import dev.swarmsim.simulator.container.shell.Shell;
 import dev.swarmsim.simulator.engine.Container;
@@ -20,6 +18,10 @@ import java.util.regex.Pattern;
  * <p>An unknown program may be a server, so its container keeps running. A command that consists
  * only of short-lived utilities fails as under {@code docker exec}, because its user waits for the
  * exit. Both cases produce a warning, unless the scenario defines the container's exits.
+ *
+ * <p>In a task of a Swarm service, even a utility counts as a server, as the manual promises. An
+ * imported swarm runs its commands, so a guessed exit would show a restart loop that it does not
+ * have.
  */
 final class UnsupportedCommands {
   private static final Pattern UTILITY =
@@ -58,8 +60,7 @@ final class UnsupportedCommands {
   }
 
   /** Returns the warning for a container that was just created, if it needs one. */
-  static Optional<String> warning(
-      Container container, Behaviour behaviour, ProcessContext context, NetworkAccess network) {
+  static Optional<String> warning(Container container, Behaviour behaviour, CommandModel asServer) {
     ContainerSpec spec = container.task().getSpec().getContainer();
     if (!applies(container, behaviour) || CommandModel.isInteractive(spec)) {
       return Optional.empty();
@@ -69,12 +70,7 @@ final class UnsupportedCommands {
       return Optional.of(Phrase.DEFAULT_COMMAND.with(spec.getImage()))
           .filter(text -> BASE_IMAGES.contains(ImageName.of(spec.getImage()).repository()));
     }
-    boolean unsupported =
-        CommandModel.of(spec, context)
-            .with(network)
-            .evaluate(Long.MAX_VALUE)
-            .map(Shell::unknown)
-            .orElse(true);
+    boolean unsupported = asServer.evaluate(Long.MAX_VALUE).map(Shell::unknown).orElse(true);
     Phrase phrase = fail(container, behaviour) ? Phrase.COMMAND_FAILS : Phrase.COMMAND_AS_SERVER;
     return unsupported ? Optional.of(phrase.with(String.join(" ", words))) : Optional.empty();
   }

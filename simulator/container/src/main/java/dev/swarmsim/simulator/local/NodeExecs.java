@@ -12,7 +12,6 @@ import dev.swarmsim.simulator.engine.Exec;
 import dev.swarmsim.simulator.engine.ExecOptions;
 import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
-import dev.swarmsim.simulator.engine.PodLabels;
 import dev.swarmsim.simulator.host.HostContainer;
 import dev.swarmsim.simulator.host.Terminal;
 import java.util.List;
@@ -193,11 +192,8 @@ public final class NodeExecs implements EngineExecs {
           entry.plan,
           entry.options.directory());
       String program = entry.plan.command().getFirst();
-      boolean ofPods =
-          program.matches("awk|mount|tar")
-              && PodLabels.hasRole(container.container().task().getSpec().getContainer());
       if (!Shell.isProgram(program)
-          && !ofPods
+          && !program.matches("mount|tar")
           && !files.hasScript(program, entry.options.directory())) {
         throw ExecChecks.notFound(program);
       }

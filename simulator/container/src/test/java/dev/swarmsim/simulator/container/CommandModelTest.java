@@ -8,6 +8,7 @@ import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.simulator.container.CommandModel.End;
 import dev.swarmsim.simulator.container.shell.Printed;
 import dev.swarmsim.simulator.container.shell.ProcessContext;
+import dev.swarmsim.simulator.container.shell.ProgramRule;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,8 +82,9 @@ final class CommandModelTest {
   void processWithoutHandlersIgnoresSigtermUnlessThereIsAnInit() {
     var sleep = ContainerSpec.newBuilder().addArgs("sleep").addArgs("1000");
 
-    assertTrue(CommandModel.of(sleep.build(), ALONE).ignoresSigterm());
-    assertFalse(CommandModel.of(sleep.setInit(true).build(), ALONE).ignoresSigterm());
+    assertTrue(CommandModel.of(sleep.build(), ALONE, ProgramRule.DEFAULT).ignoresSigterm());
+    assertFalse(
+        CommandModel.of(sleep.setInit(true).build(), ALONE, ProgramRule.DEFAULT).ignoresSigterm());
     assertFalse(CommandModel.of(List.of("nginx")).ignoresSigterm());
   }
 

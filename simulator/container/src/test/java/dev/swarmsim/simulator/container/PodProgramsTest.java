@@ -103,11 +103,11 @@ final class PodProgramsTest {
     assertEquals(Optional.empty(), container.assumption());
   }
 
-  private static ExecPlan plan(String... words) {
+  static ExecPlan plan(String... words) {
     return new ExecPlan(List.of(words), List.of(), false, true, true, true, "", false);
   }
 
-  private static ExecReader into(StringBuilder output) {
+  static ExecReader into(StringBuilder output) {
     return new ExecReader() {
       @Override
       public void printed(String text, boolean error) {
@@ -156,7 +156,7 @@ final class PodProgramsTest {
   @Test
   @Tag("slow")
   void loudScriptKeepsTheEndOfItsOutputAndStops() {
-    var rule = new ProgramRule(ProgramRule.Role.SERVER, name -> false, path -> true, true);
+    var rule = new ProgramRule(ProgramRule.Role.SERVER, name -> false, path -> true, true, true);
     Shell shell =
         CommandModel.of(
                 spec("server", "busybox", "for i in $(seq 500); do seq 99999; sleep 1; done")

@@ -2,11 +2,14 @@ package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.agent.ContainerEvent;
 import dev.swarmsim.simulator.container.files.HostFiles;
+import dev.swarmsim.simulator.container.tool.ContainerNetwork;
+import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.time.EventQueue;
 import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -94,7 +97,45 @@ final class TestContainerHost implements ContainerHost {
 
   @Override
   public MachineNetwork network() {
-    throw new AssertionError("the container used the network");
+    return new ClosedPorts();
+  }
+
+  /** A network without servers. */
+  private static final class ClosedPorts implements MachineNetwork {
+    @Override
+    public Route connect(String host, int port) {
+      return new Route.Closed();
+    }
+
+    @Override
+    public ContainerNetwork inside(Container container, String hostsFile) {
+      return new ContainerNetwork() {
+        @Override
+        public boolean isExternal(String host) {
+          return host.endsWith(".com");
+        }
+
+        @Override
+        public List<String> lookUp(String name) {
+          return List.of();
+        }
+
+        @Override
+        public List<String> resolve(String host) {
+          return List.of(host);
+        }
+
+        @Override
+        public OptionalLong pingNanos(String address) {
+          return OptionalLong.empty();
+        }
+
+        @Override
+        public ContainerNetwork.Attempt connect(String address, int port) {
+          return new ContainerNetwork.Reset();
+        }
+      };
+    }
   }
 
   @Override

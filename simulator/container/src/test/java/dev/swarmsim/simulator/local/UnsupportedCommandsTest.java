@@ -21,7 +21,7 @@ class UnsupportedCommandsTest {
     engine.reports(
         "run -d redis sh -c 'chown redis /d && exec redis-server'", 0, "runs until it is stopped");
     engine.reports(
-        "run -d busybox sh -c 'for i in $(seq 3); do work; done'", 0, "runs until it is stopped");
+        "run -d debian sh -c 'for i in $(seq 3); do work; done'", 0, "runs until it is stopped");
     engine.reports("run -d busybox", 0, "without a command");
     engine.pass(30);
     assertEquals(4, engine.docker("ps -q").lines().count());
@@ -30,7 +30,8 @@ class UnsupportedCommandsTest {
   @Test
   void pathsAreNormalizedAndTheMainProcessHasPidOne() {
     assertEquals(
-        "hostname\nhosts\nresolv.conf\n", engine.docker("run --rm busybox ls //etc/../etc/."));
+        "hostname\nhosts\npasswd\nresolv.conf\n",
+        engine.docker("run --rm busybox ls //etc/../etc/."));
     assertEquals("1\n/app\n", engine.docker("run --rm -w /app busybox sh -c 'echo $$; pwd'"));
   }
 }

@@ -2,10 +2,7 @@ package dev.swarmsim.simulator.engine;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
 
-/**
- * Recognizes the containers of a kubelet. They get parts of the container model that would change
- * the traces of recorded swarms.
- */
+/** The labels with which a kubelet marks its containers and passes on what their pod says. */
 public final class PodLabels {
   /** The label with the uid of a container's pod. */
   public static final String UID = "io.kubernetes.pod.uid";
@@ -26,9 +23,4 @@ public final class PodLabels {
 
   /** The label with an exit that overrules the command: its code, a space, and its nanoseconds. */
   public static final String EXIT = "dev.swarmsim.exit";
-
-  /** Returns whether a container has a role. Those that began under the first rules have none. */
-  public static boolean hasRole(ContainerSpec spec) {
-    return spec.containsLabels(ROLE);
-  }
 }

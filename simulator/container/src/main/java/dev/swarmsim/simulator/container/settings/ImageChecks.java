@@ -4,7 +4,6 @@ import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.simulator.archive.FileContent;
 import dev.swarmsim.simulator.archive.FileTrees;
-import dev.swarmsim.simulator.engine.PodLabels;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.image.ImageConfig;
 import dev.swarmsim.simulator.imported.HiddenValues;
@@ -28,19 +27,14 @@ final class ImageChecks {
   /** Empty if the image has unknown files. */
   private final Optional<SortedMap<String, String>> files;
 
-  /** Whether it runs an image whose programs are known, in a pod. */
+  private final Supplier<SortedMap<String, String>> simulatedFiles;
   private final boolean busyBox;
 
   ImageChecks(ContainerSpec given, Image image, Supplier<SortedMap<String, String>> files) {
     this.spec = image.isPublic() ? given : image.config().applyTo(given);
     this.files = isKnown(image) ? Optional.of(files.get()) : Optional.empty();
-    this.busyBox =
-        PodLabels.isInPod(given)
-            && image.isPublic()
-            && image
-                .origin()
-                .filter(name -> name.startsWith("busybox:") || name.startsWith("alpine:"))
-                .isPresent();
+    this.simulatedFiles = files;
+    this.busyBox = StartChecks.isBusyBox(image);
   }
 
   private static boolean isKnown(Image image) {
@@ -141,12 +135,10 @@ final class ImageChecks {
     return mayBeFile(path) ? Optional.empty() : Optional.of(notFound(program));
   }
 
-  /** Returns whether the image has only the programs of BusyBox. */
-  boolean isBusyBox() {
-    return busyBox;
-  }
-
-  /** A volume may supply a program: at its path, or in a directory of the container's own PATH. */
+  /**
+   * A volume may supply a program: at its path, or in a directory of the container's own PATH. So
+   * may a secret, a config or a copied file of that name.
+   */
   boolean isMissingInBusyBox(String program) {
     String path = FileTrees.resolve(spec.getDir(), program);
     boolean mayBeMounted =
@@ -157,9 +149,19 @@ final class ImageChecks {
             : spec.getEnvList().stream().anyMatch(entry -> entry.startsWith("PATH="))
                 || spec.getMountsList().stream()
                     .anyMatch(mount -> mount.getTarget().matches(".*bin(/.*)?|/usr(/local)?/?"));
+    String name = program.substring(program.lastIndexOf('/') + 1);
     return !mayBeMounted
         && !HiddenValues.isHidden(program)
-        && BusyBoxPrograms.lack(program.substring(program.lastIndexOf('/') + 1));
+        && BusyBoxPrograms.lack(name)
+        && addedPaths().noneMatch(file -> ("/" + file).endsWith("/" + name));
+  }
+
+  private Stream<String> addedPaths() {
+    return Stream.of(
+            spec.getSecretsList().stream().map(secret -> secret.getFile().getName()),
+            spec.getConfigsList().stream().map(config -> config.getFile().getName()),
+            simulatedFiles.get().keySet().stream())
+        .flatMap(paths -> paths);
   }
 
   /** Returns a command with the message and exit code of docker-init if the program is unusable. */

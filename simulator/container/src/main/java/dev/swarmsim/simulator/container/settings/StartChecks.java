@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -34,10 +33,13 @@ public final class StartChecks {
   /**
    * Checks a container.
    *
-   * @param files supplies its files, which are needed only if all files of its image are known
+   * @param files supplies its files
+   * @param scripted whether a scenario gives its exits, so that a public image may stand for any
+   *     program
    */
   public static void run(
       Container container,
+      boolean scripted,
       Image image,
       Supplier<SortedMap<String, String>> files,
       NodePlan machine,
@@ -70,7 +72,7 @@ public final class StartChecks {
     KernelChecks.environment(container.task().getSpec().getContainer().getEnvList());
     MountChecks.mounting(host, container);
     KernelChecks.values(settings);
-    if (!host.flag("Init")) {
+    if (!host.flag("Init") && !(scripted && image.isPublic())) {
       // With an init process, runc starts another program.
       inImage
           .programError()
@@ -97,10 +99,20 @@ public final class StartChecks {
     return new ImageChecks(container.task().getSpec().getContainer(), image, files).initFailure();
   }
 
-  /** Returns whether a program is missing, if a pod's image has only those of BusyBox. */
-  public static Optional<Predicate<String>> missingInBusyBox(Container container, Image image) {
-    var checks = new ImageChecks(container.task().getSpec().getContainer(), image, image::files);
-    return checks.isBusyBox() ? Optional.of(checks::isMissingInBusyBox) : Optional.empty();
+  /** Returns whether an image has only the programs of BusyBox. */
+  public static boolean isBusyBox(Image image) {
+    return image.isPublic()
+        && image
+            .origin()
+            .filter(name -> name.startsWith("busybox:") || name.startsWith("alpine:"))
+            .isPresent();
+  }
+
+  /** Returns whether a container of such an image lacks a program. */
+  public static boolean isMissingInBusyBox(Container container, Image image, String program) {
+    return isBusyBox(image)
+        && new ImageChecks(container.task().getSpec().getContainer(), image, image::files)
+            .isMissingInBusyBox(program);
   }
 
   /** Returns the exit code of a container whose start failed with this error. */

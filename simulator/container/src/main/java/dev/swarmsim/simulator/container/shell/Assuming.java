@@ -1,6 +1,9 @@
 package dev.swarmsim.simulator.container.shell;
 
+import dev.swarmsim.simulator.archive.FileContent;
+import dev.swarmsim.simulator.imported.HiddenValues;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -44,8 +47,14 @@ final class Assuming {
   private final ProgramRule programRule;
   private Optional<String> assumption = Optional.empty();
 
-  /** An unset variable that the image may have, and that may explain a failure. */
+  /** A variable or file whose real value is unknown, and that may explain a failure. */
   private Optional<String> doubt = Optional.empty();
+
+  /** Whether a probe has used a result after an assumption, which may explain a failure too. */
+  private boolean usedAssumption;
+
+  /** Whether the latest step of a network tool failed without any assumption. */
+  private boolean networkExplainsFailure;
 
   /** The number of enclosing conditions, pipes and substitutions. */
   private int observers;
@@ -65,24 +74,55 @@ final class Assuming {
 
   /** Returns whether nothing has been assumed or doubted, so that all values are the real ones. */
   boolean isCertain() {
-    return assumption.isEmpty() && doubt.isEmpty();
+    return assumption.isEmpty() && doubt.isEmpty() && !shell.isBuild();
   }
 
-  /** Returns whether the output goes to a log, and not to a user. */
-  boolean isUnattended() {
-    return programRule.role() != ProgramRule.Role.USER;
+  ProgramRule rule() {
+    return programRule;
   }
 
   void note(String unknown) {
-    if (isUnattended()) {
+    if (programRule.role() != ProgramRule.Role.USER) {
       assumption = assumption.or(() -> Optional.of(unknown));
     }
   }
 
-  void unset(String variable) {
-    if (!programRule.knowsVariables()) {
-      doubt = doubt.or(() -> Optional.of("the variable " + variable + " of the image"));
+  void doubt(String unknown) {
+    doubt = doubt.or(() -> Optional.of(unknown));
+  }
+
+  private boolean isProbe() {
+    return programRule.role() == ProgramRule.Role.PROBE;
+  }
+
+  void readVariable(String name, boolean hasDefault) {
+    String value = shell.scope().variables().get(name);
+    if (value == null && !programRule.knowsVariables() && (!hasDefault || isProbe())) {
+      doubt("the variable " + name + " of the image");
+    } else if (value != null && HiddenValues.isHidden(value)) {
+      doubt("the variable " + name);
     }
+  }
+
+  void readFile(String path, String text) {
+    readStatus();
+    boolean emptyAtStart = text.isEmpty() && shell.context().files().containsKey(path);
+    if (FileContent.isOmitted(text)
+        || HiddenValues.isHidden(text)
+        || (emptyAtStart && !programRule.knowsFile().test(path))) {
+      doubt("the file " + path);
+    }
+  }
+
+  /** A probe may expect an unknown program to fail, as in {@code pgrep backup && exit 1}. */
+  void readStatus() {
+    usedAssumption |= isProbe() && assumption.isPresent();
+  }
+
+  void performed(NetworkAccess.Performed result) {
+    result.assumedServer().ifPresent(this::note);
+    usedAssumption |= result.assumedServer().isPresent();
+    networkExplainsFailure = result.assumedServer().isEmpty() && result.step().status() != 0;
   }
 
   /** An assumed program may have written any file. */
@@ -92,8 +132,7 @@ final class Assuming {
 
   /** Returns whether a made-up response of a server would decide what the script does. */
   boolean dependsOnResponse() {
-    return (programRule.role() == ProgramRule.Role.TASK
-            || programRule.role() == ProgramRule.Role.PROBE)
+    return (programRule.role() == ProgramRule.Role.TASK || isProbe())
         && shell.outputs().isCaptured();
   }
 
@@ -118,7 +157,7 @@ final class Assuming {
         && !OF_THE_SHELL.contains(name)
         && !HARMLESS.contains(name)
         && !Builtins.known(name)
-        && programRule.lacksProgram().test(name)) {
+        && isMissing(name)) {
       shell.printError("sh: " + name + ": not found\n");
       shell.ended(NOT_FOUND);
       return replaces ? ControlFlow.EXIT : ControlFlow.NEXT;
@@ -127,20 +166,36 @@ final class Assuming {
         && words.stream().anyMatch(word -> word.matches("-[fF]"))) {
       return shell.clock().sleep(Long.MAX_VALUE);
     }
-    note(
-        name.contains(" ")
-            ? name
-            : Builtins.known(name) || name.equals("awk")
-                ? "this use of " + name
-                : "the program " + name);
+    note(describe(name));
     return !succeeds() || observers > 0 || replaces || OF_THE_SHELL.contains(name)
         ? ControlFlow.UNKNOWN
         : shell.clock().sleep(programRule.takesNanos());
   }
 
+  /** The script may have changed its directory or its PATH, or have written the program. */
+  private boolean isMissing(String name) {
+    if (name.matches("[^ ]*/[^ ]*")) {
+      return !shell.tree().exists(name)
+          && programRule.lacksProgram().test(shell.tree().resolve(name));
+    }
+    return Objects.equals(
+            shell.scope().variables().get("PATH"), shell.context().variables().get("PATH"))
+        && programRule.lacksProgram().test(name);
+  }
+
+  private static String describe(String name) {
+    if (HiddenValues.isHidden(name)) {
+      return "a command that the import left out";
+    }
+    return name.contains(" ")
+        ? name
+        : (Builtins.known(name) ? "this use of " : "the program ") + name;
+  }
+
   /** Ends a script with success if it could not be followed, or failed for a doubtful reason. */
   ControlFlow conclude(ControlFlow flow) {
-    if (!succeeds() || (flow != ControlFlow.UNKNOWN && (shell.status() == 0 || doubt.isEmpty()))) {
+    boolean doubtful = doubt.isPresent() || (usedAssumption && !networkExplainsFailure);
+    if (!succeeds() || (flow != ControlFlow.UNKNOWN && (shell.status() == 0 || !doubtful))) {
       return flow;
     }
     note(doubt.orElse("this script"));

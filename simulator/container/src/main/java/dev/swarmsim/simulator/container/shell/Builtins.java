@@ -93,7 +93,7 @@ final class Builtins {
     if (name.equals("wait") && shell.clock().lastJob() > 0) {
       return shell.clock().awaitJobs(rest);
     }
-    if (shell.assuming().isPresent() && shell.context().fullySimulated()) {
+    if (shell.context().fullySimulated()) {
       if (name.equals("tar")) {
         return new TarCommand(shell).run(rest);
       } else if (name.equals("mount") && rest.isEmpty()) {
@@ -105,10 +105,6 @@ final class Builtins {
       case "false" -> shell.ended(1);
       case "break" -> ControlFlow.BREAK;
       case "continue" -> ControlFlow.CONTINUE;
-      case "awk" ->
-          shell.assuming().isPresent()
-              ? tools.run(name, rest)
-              : scripts.execute(words.getFirst(), rest);
       case "cat" -> files.cat(rest);
       case "cd" -> files.changeDirectory(rest);
       case "cp", "mv" -> files.copy(name, rest);
@@ -243,7 +239,7 @@ final class Builtins {
   }
 
   private ControlFlow set(List<String> rest) {
-    for (String word : shell.assuming().isPresent() ? ScriptFiles.withShortOptions(rest) : rest) {
+    for (String word : ScriptFiles.withShortOptions(rest)) {
       if (!word.matches("-[eux]+")) {
         return ControlFlow.UNKNOWN;
       }
@@ -322,13 +318,10 @@ final class Builtins {
     return BigDecimal.valueOf(seconds * 1_000_000_000L);
   }
 
-  /**
-   * In a pod whose values are all known, a malformed test fails, as when a variable in it is empty.
-   */
+  /** If all values are known, a malformed test fails, as when a variable in it is empty. */
   private ControlFlow test(List<String> words) {
     Optional<String> error =
-        ConditionalExpression.error(words)
-            .filter(message -> shell.assuming().filter(Assuming::isCertain).isPresent());
+        ConditionalExpression.error(words).filter(message -> shell.assuming().isCertain());
     if (error.isPresent()) {
       shell.printError("sh: " + error.get() + "\n");
       return shell.ended(Shell.USAGE_ERROR);

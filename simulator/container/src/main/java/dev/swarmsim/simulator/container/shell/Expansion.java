@@ -65,7 +65,10 @@ final class Expansion {
                 .outputs()
                 .capture(
                     text,
-                    () -> shell.observed(() -> shell.scope().subshell(() -> shell.run(script)))),
+                    () ->
+                        shell
+                            .assuming()
+                            .observed(() -> shell.scope().subshell(() -> shell.run(script)))),
             () -> {
               value.accept(text.toString().stripTrailing());
               return ControlFlow.NEXT;
@@ -131,7 +134,10 @@ final class Expansion {
   private String variable(Word.Variable variable) {
     String value =
         switch (variable.name()) {
-          case "?" -> Integer.toString(shell.status());
+          case "?" -> {
+            shell.assuming().readStatus();
+            yield Integer.toString(shell.status());
+          }
           case "!" -> shell.clock().lastJob() == 0 ? "" : Integer.toString(shell.clock().lastJob());
           case "$" -> Integer.toString(shell.context().pid());
           case "@", "*" -> String.join(" ", shell.scope().arguments());
@@ -142,11 +148,7 @@ final class Expansion {
                   .findFirst()
                   .orElse("");
           default -> {
-            shell.lookups().ifPresent(all -> all.variables().add(variable.name()));
-            if (variable.fallback().isEmpty()
-                && !shell.scope().variables().containsKey(variable.name())) {
-              shell.assuming().ifPresent(rule -> rule.unset(variable.name()));
-            }
+            shell.assuming().readVariable(variable.name(), variable.fallback().isPresent());
             yield shell.scope().variables().getOrDefault(variable.name(), "");
           }
         };

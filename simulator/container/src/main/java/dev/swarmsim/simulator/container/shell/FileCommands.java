@@ -37,6 +37,8 @@ final class FileCommands {
   private void printError(String path, String text) {
     if (shell.tree().isKnown(path)) {
       shell.printError(text + "\n");
+    } else {
+      shell.assuming().doubt("the file " + path);
     }
   }
 

@@ -22,7 +22,7 @@ final class FileTree {
   private static final String OF_LINUX =
       "/((bin|dev|etc|home|lib|lib64|media|mnt|opt|proc|root|run|sbin|srv|sys|usr|var)(/.*)?|tmp)?";
 
-  /** Directories that a pod's {@code ls /} shows, although the model has no file in them. */
+  /** Directories that {@code ls /} shows, although the model has no file in them. */
   private static final List<String> IN_EVERY_IMAGE =
       List.of(
           "/bin", "/dev", "/etc", "/home", "/lib", "/proc", "/root", "/sys", "/tmp", "/usr",
@@ -58,14 +58,8 @@ final class FileTree {
     files.apply(change);
   }
 
-  private String resolve(String path) {
+  String resolve(String path) {
     return UnixPaths.resolve(directory, path);
-  }
-
-  private String lookUp(String path) {
-    String absolute = resolve(path);
-    shell.lookups().ifPresent(all -> all.paths().add(absolute));
-    return absolute;
   }
 
   String directory() {
@@ -92,6 +86,9 @@ final class FileTree {
 
   /** Writes or appends redirected output. */
   void write(FileChange.Kind kind, String path, String text) {
+    if (path.startsWith("/dev/tcp/")) {
+      shell.assuming().note("/dev/tcp");
+    }
     if (!path.equals("/dev/null")) {
       change(kind, resolve(path), text, "sh: can't create " + path);
     }
@@ -155,16 +152,18 @@ final class FileTree {
   }
 
   Optional<String> text(String path) {
-    return files.text(lookUp(path));
+    Optional<String> text = files.text(resolve(path));
+    text.ifPresent(content -> shell.assuming().readFile(resolve(path), content));
+    return text;
   }
 
   boolean exists(String path) {
     return !path.isEmpty()
-        && (lookUp(path).equals(directory) || !files.paths(resolve(path)).isEmpty());
+        && (resolve(path).equals(directory) || !files.paths(resolve(path)).isEmpty());
   }
 
   boolean isFile(String path) {
-    return files.isFile(lookUp(path));
+    return files.isFile(resolve(path));
   }
 
   boolean isDirectory(String path) {
@@ -175,19 +174,19 @@ final class FileTree {
    * Returns whether the model decides if a path exists, rather than the image, which is unknown.
    */
   boolean isKnown(String path) {
-    if (shell.assumesSuccess()) {
-      return exists(path) || shell.assuming().orElseThrow().knowsMissing(resolve(path));
+    if (shell.assuming().succeeds()) {
+      boolean known = exists(path) || shell.assuming().knowsMissing(resolve(path));
+      if (!known) {
+        shell.assuming().note("the file " + path);
+      }
+      return known;
     }
-    return context.fullySimulated()
-        || shell.lookups().isPresent()
-        || exists(path)
-        || context.mounts().isMounted(resolve(path));
+    return context.fullySimulated() || exists(path) || context.mounts().isMounted(resolve(path));
   }
 
-  /** Stops a script of a pod that tests a file which its image or an assumed program may have. */
+  /** Stops a script that tests a file which its image or an assumed program may have. */
   void requireKnown(String path) {
-    if (shell.assumesSuccess() && !isKnown(path)) {
-      shell.assuming().orElseThrow().note("the file " + path);
+    if (shell.assuming().succeeds() && !isKnown(path)) {
       throw new IllegalArgumentException(path);
     }
   }
@@ -212,9 +211,9 @@ final class FileTree {
   /** Returns the sorted names in a directory, without hidden ones. */
   List<String> list(String path) {
     String prefix = UnixPaths.asDirectory(resolve(path));
-    boolean ofPod = prefix.equals("/") && shell.assuming().isPresent();
+    boolean ofImage = prefix.equals("/") && !shell.assuming().rule().knowsFile().test("/bin");
     return Stream.concat(
-            files.paths(prefix).stream(), ofPod ? IN_EVERY_IMAGE.stream() : Stream.empty())
+            files.paths(prefix).stream(), ofImage ? IN_EVERY_IMAGE.stream() : Stream.empty())
         .map(entry -> entry.substring(prefix.length()).split("/", 2)[0])
         .filter(name -> !name.isEmpty() && !name.startsWith("."))
         .distinct()

@@ -35,6 +35,9 @@ final class Interpreter {
 
   private ControlFlow step(Script script, int index) {
     Script.Step step = script.steps().get(index);
+    if (step.joint() != Script.Joint.ALWAYS) {
+      shell.assuming().readStatus();
+    }
     boolean skipped =
         switch (step.joint()) {
           case ALWAYS -> false;
@@ -47,7 +50,11 @@ final class Interpreter {
     if (++steps > Shell.MAX_STEPS) {
       return ControlFlow.SUSPENDED;
     }
-    return continuation.ifNext(nested(step.command()), () -> checkStatus(script, index));
+    ControlFlow flow =
+        step.negated()
+            ? shell.assuming().observed(() -> nested(step.command()))
+            : nested(step.command());
+    return continuation.ifNext(flow, () -> checkStatus(script, index));
   }
 
   private ControlFlow checkStatus(Script script, int index) {
@@ -90,11 +97,17 @@ final class Interpreter {
                       .outputs()
                       .redirect(
                           redirected.redirections(), expansion, () -> run(redirected.command())));
-      case ShellCommand.Pipe pipe -> shell.observed(() -> pipe(pipe));
+      case ShellCommand.Pipe pipe -> shell.assuming().observed(() -> pipe(pipe));
       case ShellCommand.Background(var job) ->
-          job instanceof ShellCommand.Simple simple
-              ? shell.guarded(() -> expanded(simple.words(), builtins::runInBackground))
-              : ControlFlow.UNKNOWN;
+          continuation.then(
+              job instanceof ShellCommand.Simple simple
+                  ? shell.guarded(() -> expanded(simple.words(), builtins::runInBackground))
+                  : ControlFlow.UNKNOWN,
+              flow ->
+                  flow == ControlFlow.UNKNOWN
+                      ? shell.reject(
+                          "swarmsim runs only sleep in the background", Shell.USAGE_ERROR)
+                      : flow);
       case ShellCommand.Loop loop -> loop(loop);
       case ShellCommand.Each each -> each(each);
       case ShellCommand.Choice choice -> choice(choice, 0);
@@ -157,21 +170,19 @@ final class Interpreter {
 
   private ControlFlow execute(List<String> words) {
     ControlFlow flow = builtins.run(words);
-    if (shell.assuming().isPresent() && !shell.context().fullySimulated()) {
+    if (!shell.isBuild() && !shell.context().fullySimulated()) {
       // Also after a suspension, so that a resumed script decides as one that is evaluated again.
       return continuation.then(
-          flow, end -> end == ControlFlow.UNKNOWN ? shell.assuming().get().unknown(words) : end);
+          flow, end -> end == ControlFlow.UNKNOWN ? shell.assuming().unknown(words) : end);
     }
     return flow == ControlFlow.UNKNOWN ? unknown(words) : flow;
   }
 
   private ControlFlow unknown(List<String> words) {
-    shell.lookups().ifPresent(all -> all.unsupported().add(words.getFirst()));
     if (shell.assume(words.getFirst())) {
       return shell.ended(0);
     }
     return Builtins.known(words.getFirst())
-            || (shell.assuming().isPresent() && words.getFirst().equals("awk"))
         ? shell.reject(Phrase.SHELL_ARGUMENTS.with(words.getFirst()), Shell.USAGE_ERROR)
         : shell.reject(words.getFirst() + ": not found", NOT_FOUND);
   }
@@ -185,7 +196,7 @@ final class Interpreter {
     boolean before = shell.scope().isStrict();
     shell.scope().strict(false);
     return continuation.then(
-        shell.observed(() -> run(condition)),
+        shell.assuming().observed(() -> run(condition)),
         flow -> {
           shell.scope().strict(before);
           return flow;

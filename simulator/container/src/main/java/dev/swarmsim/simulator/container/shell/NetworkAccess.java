@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.container.shell;
 
 import dev.swarmsim.simulator.container.tool.NetworkTool;
 import dev.swarmsim.simulator.container.tool.ToolStep;
+import java.util.Optional;
 
 /**
  * The results of a process's network tools. A script is evaluated many times, but each step of a
@@ -18,7 +19,7 @@ public interface NetworkAccess {
   sealed interface Result {}
 
   /** The step has used the network. */
-  record Performed(ToolStep step) implements Result {}
+  record Performed(ToolStep step, Optional<String> assumedServer) implements Result {}
 
   /** The step is in the future. */
   record Pending() implements Result {}

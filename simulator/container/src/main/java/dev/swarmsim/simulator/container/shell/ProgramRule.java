@@ -3,21 +3,28 @@ package dev.swarmsim.simulator.container.shell;
 import java.util.function.Predicate;
 
 /**
- * The one rule for what a process of a pod cannot run: assume by its role.
+ * The one rule for what a process cannot run: assume by its role.
  *
  * <p>A server runs from the first unknown command on. Any other process is meant to end. There, an
  * unknown command succeeds and the script continues, unless the script uses its output or tests it
  * with {@code if} or a loop; then the whole script succeeds. What the model knows still fails.
  *
  * @param lacksProgram whether the image is known not to have a program
- * @param knowsFile whether a path that the model lacks is known not to exist
+ * @param knowsFile whether a path that is missing or empty in the model really is so
  * @param knowsVariables whether all variables of the image are known
+ * @param rotatesLog whether only the end of a long output is kept
  */
 public record ProgramRule(
     Role role,
     Predicate<String> lacksProgram,
     Predicate<String> knowsFile,
-    boolean knowsVariables) {
+    boolean knowsVariables,
+    boolean rotatesLog) {
+
+  /** The rule for a script without a container. */
+  public static final ProgramRule DEFAULT =
+      new ProgramRule(Role.SERVER, name -> false, path -> true, false, false);
+
   /** How long an assumed command takes, except in a probe. */
   private static final long TAKES_NANOS = 1_000_000_000L;
 
@@ -26,11 +33,11 @@ public record ProgramRule(
     SERVER,
     /** An init container, or a container of a job. */
     TASK,
-    /** Another container whose script has only short-lived utilities. */
+    /** Another container of a pod, whose script has only short-lived utilities. */
     UTILITY,
-    /** A probe or a hook. */
+    /** A health check, a probe or a hook. */
     PROBE,
-    /** A command of {@code kubectl exec}. Nothing is assumed, since its user reads the output. */
+    /** A typed command, as of {@code exec}. Nothing is assumed, since its user reads the output. */
     USER
   }
 

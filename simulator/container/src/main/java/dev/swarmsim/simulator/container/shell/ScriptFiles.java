@@ -20,7 +20,7 @@ final class ScriptFiles {
 
   /** Runs {@code sh}: interactively, with {@code -c}, or on a file. */
   ControlFlow sh(List<String> given) {
-    List<String> words = shell.assuming().isPresent() ? withShortOptions(given) : given;
+    List<String> words = withShortOptions(given);
     if (words.stream().allMatch(word -> word.matches("-[il]"))) {
       return shell.stdin().commands();
     }
@@ -72,7 +72,7 @@ final class ScriptFiles {
   }
 
   private ControlFlow run(String text, String flags, List<String> arguments) {
-    Script script = ShellReader.read(text, shell.assuming().isPresent());
+    Script script = ShellReader.read(text);
     return shell
         .scope()
         .subshell(

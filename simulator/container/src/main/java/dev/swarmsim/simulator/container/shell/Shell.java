@@ -44,16 +44,18 @@ public final class Shell {
   /** The unsupported commands that were assumed to succeed; empty unless that is allowed. */
   private Optional<List<String>> assumed = Optional.empty();
 
-  /** Present if the caller judges what the script has looked up. */
-  private Optional<Lookups> lookups = Optional.empty();
-
-  /** Present in a pod. */
-  private Optional<Assuming> assuming = Optional.empty();
+  private final Assuming assuming;
 
   private int status;
   private ControlFlow end = ControlFlow.NEXT;
 
-  private Shell(ProcessContext context, NetworkAccess network, long untilNanos, long sigtermNanos) {
+  private Shell(
+      ProcessContext context,
+      NetworkAccess network,
+      long untilNanos,
+      long sigtermNanos,
+      ProgramRule rule) {
+    this.assuming = new Assuming(this, rule);
     this.context = context;
     this.network = network;
     this.clock = new ShellClock(this, context, untilNanos);
@@ -73,75 +75,36 @@ public final class Shell {
    */
   public static Shell evaluate(
       Script script, ProcessContext context, long untilNanos, long sigtermNanos) {
-    return evaluate(script, context, NetworkAccess.NONE, untilNanos, sigtermNanos);
+    return evaluate(
+        script, context, NetworkAccess.NONE, untilNanos, sigtermNanos, ProgramRule.DEFAULT);
   }
 
-  /** Evaluates a script whose network tools work. */
-  public static Shell evaluate(
-      Script script,
-      ProcessContext context,
-      NetworkAccess network,
-      long untilNanos,
-      long sigtermNanos) {
-    return evaluate(script, context, network, untilNanos, sigtermNanos, Optional.empty());
-  }
-
-  /**
-   * Evaluates a script as if the context had all files and variables, and records its lookups. It
-   * stops at an unsupported command.
-   */
-  public static Shell evaluate(
-      Script script,
-      ProcessContext context,
-      NetworkAccess network,
-      long untilNanos,
-      Lookups lookups) {
-    var shell = new Shell(context, network, untilNanos, Long.MAX_VALUE);
-    shell.lookups = Optional.of(lookups);
-    shell.start(script);
-    return shell;
-  }
-
-  /** Evaluates a script by the rule for programs that it cannot run, if it is one of a pod. */
+  /** Evaluates a script with a network, and a rule for the programs that it cannot run. */
   public static Shell evaluate(
       Script script,
       ProcessContext context,
       NetworkAccess network,
       long untilNanos,
       long sigtermNanos,
-      Optional<ProgramRule> programRule) {
-    var shell = new Shell(context, network, untilNanos, sigtermNanos);
-    shell.assuming = programRule.map(rule -> new Assuming(shell, rule));
+      ProgramRule programRule) {
+    var shell = new Shell(context, network, untilNanos, sigtermNanos, programRule);
     shell.start(script);
     return shell;
   }
 
-  Optional<Assuming> assuming() {
+  Assuming assuming() {
     return assuming;
   }
 
-  /** Returns whether the script ends with success where it cannot be followed. */
-  boolean assumesSuccess() {
-    return assuming.isPresent() && assuming.get().succeeds();
-  }
-
-  /** Runs a command whose status or output the script examines. */
-  ControlFlow observed(Supplier<ControlFlow> command) {
-    return assuming.isPresent() ? assuming.get().observed(command) : command.get();
-  }
-
-  /** Returns the first thing that a script of a pod needed and the model lacks. */
+  /** Returns the first thing that a script needed and the model lacks. */
   public Optional<String> assumption() {
-    return assuming.flatMap(Assuming::assumption);
-  }
-
-  Optional<Lookups> lookups() {
-    return lookups;
+    return assuming.assumption();
   }
 
   /** Evaluates a script to its end. Unsupported commands succeed without output, as in a build. */
   public static Shell evaluateAssuming(Script script, ProcessContext context) {
-    var shell = new Shell(context, NetworkAccess.NONE, Long.MAX_VALUE, Long.MAX_VALUE);
+    var shell =
+        new Shell(context, NetworkAccess.NONE, Long.MAX_VALUE, Long.MAX_VALUE, ProgramRule.DEFAULT);
     shell.assumed = Optional.of(new ArrayList<>());
     shell.start(script);
     return shell;
@@ -149,16 +112,17 @@ public final class Shell {
 
   private void start(Script script) {
     tree.advanceTo(context.startedAtNanos());
-    end =
-        assuming.isPresent()
-            ? continuation.then(run(script), assuming.get()::conclude)
-            : run(script);
+    end = continuation.then(run(script), assuming::conclude);
     tree.advanceTo(Long.MAX_VALUE);
   }
 
   /** Returns the names of the commands that were assumed to succeed, in order. */
   public List<String> assumed() {
     return Collections.unmodifiableList(assumed.orElse(List.of()));
+  }
+
+  boolean isBuild() {
+    return assumed.isPresent();
   }
 
   /** Records that a command is assumed to succeed, and returns whether that is allowed. */
@@ -169,7 +133,7 @@ public final class Shell {
 
   /** Returns whether a command must not guess about files that only the real image has. */
   boolean needsExactOutput() {
-    return assumed.isPresent() || interpreter.writesToPipe() || assumesSuccess();
+    return assumed.isPresent() || interpreter.writesToPipe() || assuming.succeeds();
   }
 
   /**
@@ -350,12 +314,10 @@ public final class Shell {
    */
   ControlFlow reject(String why, int code) {
     if (!context.fullySimulated() || assumed.isPresent()) {
-      assuming.ifPresent(
-          rule ->
-              rule.note(
-                  "this script ("
-                      + why.lines().findFirst().orElse("").replaceFirst("(?<=.{100}).+", "...")
-                      + ")"));
+      assuming.note(
+          "this script ("
+              + why.lines().findFirst().orElse("").replaceFirst("(?<=.{100}).+", "...")
+              + ")");
       return ControlFlow.UNKNOWN;
     }
     printError("sh: " + why + "\n");

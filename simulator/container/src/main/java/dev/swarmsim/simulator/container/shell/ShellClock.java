@@ -22,10 +22,10 @@ final class ShellClock {
   private static final int MAX_CHARACTERS = 1 << 25;
 
   /**
-   * Further characters for the whole life of a process of a pod, which is evaluated again for each
-   * look at its log.
+   * Further characters for the whole life of a process, which is evaluated again for each look at
+   * its log.
    */
-  private static final long MAX_CHARACTERS_IN_POD = 1 << 26;
+  private static final long MAX_TOTAL_CHARACTERS = 1 << 26;
 
   private final Shell shell;
   private final long characterLimit;
@@ -153,9 +153,7 @@ final class ShellClock {
   String counted(String text) {
     characters += text.length();
     allCharacters += text.length();
-    if (characters > characterLimit
-        || (shell.assuming().isPresent()
-            && allCharacters > MAX_CHARACTERS_IN_POD + characterLimit)) {
+    if (characters > characterLimit || allCharacters > MAX_TOTAL_CHARACTERS + characterLimit) {
       throw new Expansion.SuspendedException();
     }
     return text;

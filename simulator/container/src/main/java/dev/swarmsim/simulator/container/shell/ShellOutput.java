@@ -156,9 +156,7 @@ final class ShellOutput {
 
   private void show(String text, boolean error) {
     int limit =
-        shell.assuming().filter(Assuming::isUnattended).isPresent()
-            ? MAX_LOG_CHARACTERS_IN_POD
-            : MAX_KEPT_CHARACTERS;
+        shell.assuming().rule().rotatesLog() ? MAX_LOG_CHARACTERS_IN_POD : MAX_KEPT_CHARACTERS;
     boolean cut = limit == MAX_LOG_CHARACTERS_IN_POD && text.length() > limit;
     pieces.add(
         new Printed(shell.nanos(), cut ? text.substring(text.length() - limit) : text, error));

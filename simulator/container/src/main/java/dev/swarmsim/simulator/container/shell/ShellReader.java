@@ -25,17 +25,11 @@ public final class ShellReader {
   /**
    * Parses a script.
    *
-   * @throws IllegalArgumentException if it is malformed or uses input from a file, background
-   *     commands, functions or {@code case}
+   * @throws IllegalArgumentException if it is malformed or uses input from a file, functions or
+   *     {@code case}
    */
   public static Script read(String text) {
-    return read(text, false);
-  }
-
-  /** Parses a script; with {@code jobs}, also one with background commands. */
-  public static Script read(String text, boolean jobs) {
     var in = new WordReader(text);
-    in.hasJobs = jobs;
     Script script = new ShellReader(in).script(Set.of());
     if (!in.atEnd()) {
       throw in.syntaxError();
@@ -60,7 +54,7 @@ public final class ShellReader {
         joint = Script.Joint.IF_TRUE;
       } else if (in.accept("||")) {
         joint = Script.Joint.IF_FALSE;
-      } else if (in.hasJobs && joint == Script.Joint.ALWAYS && in.accept("&")) {
+      } else if (joint == Script.Joint.ALWAYS && in.accept("&")) {
         steps.add(
             new Script.Step(
                 joint, false, new ShellCommand.Background(steps.removeLast().command())));

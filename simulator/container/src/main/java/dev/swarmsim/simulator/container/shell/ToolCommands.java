@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.container.shell;
 
 import dev.swarmsim.simulator.container.files.FileChange;
-import dev.swarmsim.simulator.container.tool.Awk;
 import dev.swarmsim.simulator.container.tool.HttpReply;
 import dev.swarmsim.simulator.container.tool.NetworkTool;
 import dev.swarmsim.simulator.container.tool.NetworkTools;
@@ -27,16 +26,9 @@ final class ToolCommands {
 
   ControlFlow run(String name, List<String> arguments) {
     try {
-      if (!NetworkTools.has(name)) {
-        return filter(
-            name, name.equals("awk") ? Awk.parse(arguments) : TextFilters.parse(name, arguments));
-      }
-      NetworkTool tool = NetworkTools.parse(name, arguments);
-      // Outside a pod, a health check with this option is assumed, and stored sessions depend on
-      // that.
-      return tool.printsHeaders() && shell.assuming().isEmpty()
-          ? ControlFlow.UNKNOWN
-          : steps(name, tool);
+      return NetworkTools.has(name)
+          ? steps(name, NetworkTools.parse(name, arguments))
+          : filter(name, TextFilters.parse(name, arguments));
     } catch (UnsupportedArgumentsException unsupported) {
       return ControlFlow.UNKNOWN;
     }
@@ -97,23 +89,26 @@ final class ToolCommands {
         return ControlFlow.SUSPENDED;
       }
       return switch (shell.network().step(steps++, shell.clock().nowNanos(), tool)) {
-        case NetworkAccess.Performed(ToolStep step) ->
-            shell.continuation().ifNext(shell.clock().sleep(step.waitNanos()), () -> finish(step));
+        case NetworkAccess.Performed result -> {
+          shell.assuming().performed(result);
+          yield shell
+              .continuation()
+              .ifNext(shell.clock().sleep(result.step().waitNanos()), () -> finish(result.step()));
+        }
         case NetworkAccess.Pending pending -> ControlFlow.SUSPENDED;
-        case NetworkAccess.NotSimulated external ->
-            shell
-                .continuation()
-                .ifNext(
-                    shell.reject(Phrase.SHELL_INTERNET.with(name, tool.host()), 1),
-                    () -> ControlFlow.BREAK);
+        case NetworkAccess.NotSimulated external -> {
+          shell.assuming().note("the host " + tool.host());
+          ControlFlow flow = shell.reject(Phrase.SHELL_INTERNET.with(name, tool.host()), 1);
+          yield shell.continuation().ifNext(flow, () -> ControlFlow.BREAK);
+        }
       };
     }
 
     private ControlFlow finish(ToolStep step) {
       if ((HttpReply.hasPlaceholder(step.stdout())
               || (tool.printsHeaders() && step.stderr().contains("  HTTP/")))
-          && shell.assuming().filter(Assuming::dependsOnResponse).isPresent()) {
-        shell.assuming().get().note("the response of " + tool.host());
+          && shell.assuming().dependsOnResponse()) {
+        shell.assuming().note("the response of " + tool.host());
         return ControlFlow.UNKNOWN;
       }
       shell.printError(step.stderr());

@@ -28,9 +28,6 @@ final class WordReader {
   private int at;
   private int depth;
 
-  /** Whether {@code &} and {@code $!} are read. */
-  boolean hasJobs;
-
   WordReader(String text) {
     this.text = text;
   }
@@ -225,7 +222,7 @@ final class WordReader {
       at = end + 1;
       return variable(inside, quoted);
     }
-    if (hasJobs && accept("!")) {
+    if (accept("!")) {
       return new Word.Variable("!", Optional.empty(), quoted);
     }
     Matcher name = here(NAME);

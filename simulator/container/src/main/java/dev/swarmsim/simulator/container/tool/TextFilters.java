@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 public final class TextFilters {
   private static final Map<String, Function<List<String>, TextFilter>> ALL =
       Map.of(
+          "awk",
+          Awk::parse,
           "cut",
           TextFilters::cut,
           "grep",

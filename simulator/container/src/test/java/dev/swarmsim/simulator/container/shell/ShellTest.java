@@ -93,7 +93,12 @@ final class ShellTest {
   @Test
   void unsupportedSyntaxRejectsTheWholeScript() {
     for (String script :
-        List.of("echo a |", "sleep 1 & wait", "echo 'open", "case a in a) ;; esac", "if true")) {
+        List.of(
+            "echo a |",
+            "true && sleep 1 & wait",
+            "echo 'open",
+            "case a in a) ;; esac",
+            "if true")) {
       assertThrows(IllegalArgumentException.class, () -> ShellReader.read(script), script);
     }
   }

@@ -14,7 +14,6 @@ import dev.swarmsim.simulator.container.tool.HttpReply;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
-import dev.swarmsim.simulator.engine.PodLabels;
 import dev.swarmsim.simulator.host.StandaloneContainer;
 import dev.swarmsim.simulator.local.ContainerServers;
 import java.util.List;
@@ -198,11 +197,9 @@ record ContainerProbes(PodHost host, Timers timers) {
   /** Returns whether a web server has a configuration, which may answer paths that have no file. */
   private static boolean isConfigured(StandaloneContainer container) {
     ContainerSpec spec = container.container().task().getSpec().getContainer();
-    return PodLabels.hasRole(spec)
-        && spec.getMountsList().stream()
-            .anyMatch(
-                mount ->
-                    mount.getTarget().matches("/etc/nginx(/.*)?|/usr/local/apache2/conf(/.*)?"));
+    return spec.getMountsList().stream()
+        .anyMatch(
+            mount -> mount.getTarget().matches("/etc/nginx(/.*)?|/usr/local/apache2/conf(/.*)?"));
   }
 
   private void exec(
@@ -210,7 +207,6 @@ record ContainerProbes(PodHost host, Timers timers) {
       List<String> command,
       long timeoutNanos,
       BiConsumer<PodRuntime.Health, String> done) {
-    boolean hasRole = PodLabels.hasRole(container.container().task().getSpec().getContainer());
     var reader =
         new ExecReader() {
           private final StringBuilder output = new StringBuilder();
@@ -229,13 +225,10 @@ record ContainerProbes(PodHost host, Timers timers) {
               return;
             }
             Optional<String> assumed =
-                hasRole
-                    ? process
-                        .assumption()
-                        .filter(unknown -> exitCode == 0)
-                        .map(unknown -> "swarmsim cannot run " + unknown)
-                    : Optional.of(output.toString())
-                        .filter(text -> exitCode != 0 && text.contains("swarmsim"));
+                process
+                    .assumption()
+                    .filter(unknown -> exitCode == 0)
+                    .map(unknown -> "swarmsim cannot run " + unknown);
             finish(
                 assumed.isPresent()
                     ? PodRuntime.Health.ASSUMED

@@ -33,6 +33,7 @@ final class Assumptions {
           Assumptions::image,
           Assumptions::bindSources,
           Assumptions::healthCheck,
+          Assumptions::jobCommand,
           Assumptions::observedFailure,
           Assumptions::hiddenValues,
           Assumptions::listedSettings,
@@ -192,6 +193,14 @@ final class Assumptions {
                 Optional.of("its health check passes, as it did before the import")
                     .filter(text -> observed))
         .filter(text -> startsTasks())
+        .stream();
+  }
+
+  private Stream<String> jobCommand() {
+    return plan
+        .after()
+        .jobAssumption(service)
+        .map(needed -> "its tasks succeed; they need " + needed + ", which is not simulated")
         .stream();
   }
 

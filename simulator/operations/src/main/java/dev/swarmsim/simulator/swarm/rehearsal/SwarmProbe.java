@@ -85,12 +85,11 @@ final class SwarmProbe {
     return new WorldFacts(world).writable();
   }
 
-  /** Returns what a task's health check needs and the simulation lacks. */
-  Optional<String> healthAssumption(Task task) {
+  /** Returns the lifecycle of a task's container, which may have exited. */
+  Optional<ContainerLifecycle> lifecycle(Task task) {
     return machine(task.getNodeId())
         .map(Machine::containers)
-        .flatMap(runtime -> runtime.tasks().of(task.getId()).flatMap(runtime::lifecycleOf))
-        .flatMap(ContainerLifecycle::healthAssumption);
+        .flatMap(runtime -> runtime.tasks().of(task.getId()).flatMap(runtime::lifecycleOf));
   }
 
   /** Returns whether a task's container has a health check, from its service or its image. */

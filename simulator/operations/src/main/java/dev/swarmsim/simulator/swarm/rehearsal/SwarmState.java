@@ -16,6 +16,7 @@ import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.assumption.UserAssumptions;
+import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.rehearsal.NodeInventory;
 import dev.swarmsim.simulator.scenario.ClusterWords;
@@ -47,6 +48,7 @@ public final class SwarmState implements NodeInventory<Node> {
   private final Set<String> up = new HashSet<>();
   private final Map<String, List<Task>> running = new HashMap<>();
   private final Map<String, String> healthAssumptions = new HashMap<>();
+  private final Map<String, String> jobAssumptions = new HashMap<>();
   private final Set<String> probed = new HashSet<>();
   private final RestartLoops.Status loops;
   private final List<Service> intermittent = new ArrayList<>();
@@ -100,9 +102,20 @@ public final class SwarmState implements NodeInventory<Node> {
                       .getContainer()
                       .getHealthCheck()
                       .equals(service.getSpec().getTask().getContainer().getHealthCheck()))
-          .flatMap(task -> probe.healthAssumption(task).stream())
+          .flatMap(
+              task -> probe.lifecycle(task).flatMap(ContainerLifecycle::healthAssumption).stream())
           .findFirst()
           .ifPresent(needed -> healthAssumptions.put(service.getId(), needed));
+      for (Task task : store.tasksOfService(service.getId())) {
+        if (task.hasJobIteration()
+            && task.getStatus().getState() == TaskState.COMPLETE
+            && task.getSpec().equals(service.getSpec().getTask())) {
+          probe
+              .lifecycle(task)
+              .flatMap(ContainerLifecycle::assumption)
+              .ifPresent(needed -> jobAssumptions.put(service.getId(), needed));
+        }
+      }
     }
     // After --force-new-cluster, the dropped managers keep their role but have no vote.
     Set<String> members = probe.members();
@@ -257,6 +270,11 @@ public final class SwarmState implements NodeInventory<Node> {
   /** Returns what a service's health check needs, if it has passed only by assumption. */
   public Optional<String> healthAssumption(Service service) {
     return Optional.ofNullable(healthAssumptions.get(service.getId()));
+  }
+
+  /** Returns what the completed tasks of a job need and the simulation lacks. */
+  public Optional<String> jobAssumption(Service service) {
+    return Optional.ofNullable(jobAssumptions.get(service.getId()));
   }
 
   /** Returns whether a service's containers run a health check, its own or that of its image. */

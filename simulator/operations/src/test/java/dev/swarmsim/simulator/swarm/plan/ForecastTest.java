@@ -68,6 +68,16 @@ class ForecastTest {
   }
 
   @Test
+  void jobThatCannotRunIsAssumedAtItsService() {
+    Advice advice =
+        deploy(
+            TestSwarms.after("managers: 1", "node ls"),
+            "services: {db: {image: shop/app, command: migrate, deploy: {mode: replicated-job}}}");
+
+    assertMentions("assumed: its tasks succeed; they need the program migrate", advice);
+  }
+
+  @Test
   void rejectedDeploymentMayHaveChangedAnyOtherService() {
     String stack = "services: {a: {image: nginx, ports: [%s]}, b: {image: nginx, user: %s}}";
     Rehearsal swarm =

@@ -1,0 +1,150 @@
+package dev.swarmsim.simulator.container;
+
+import dev.swarmsim.scheduler.model.ContainerSpec;
+import dev.swarmsim.simulator.archive.FileTrees;
+import dev.swarmsim.simulator.container.files.MountTable;
+import dev.swarmsim.simulator.container.settings.StartChecks;
+import dev.swarmsim.simulator.container.shell.ProgramRule;
+import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.PodLabels;
+import dev.swarmsim.simulator.scenario.Behaviour;
+import dev.swarmsim.simulator.scenario.Distribution;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Gives the processes of a container their {@link ProgramRule}, and applies its labelled exit. */
+final class ProgramRules {
+  /** Stands for the default command of an image that is not well known. */
+  static final String DEFAULT_COMMAND = "the image's own command";
+
+  /** The directories of which the model does not know the files, even in BusyBox. */
+  private static final Pattern OF_LINUX =
+      Pattern.compile("/(s?bin|dev|etc|lib|proc|sys|usr|var)(/.*)?");
+
+  /** The directories of a node that hold the volumes which start empty. */
+  private static final Pattern VOLUMES = Pattern.compile("/var/(lib/kubelet/pods|local-path)/.*");
+
+  private static final Pattern KERNEL = Pattern.compile("/(dev|proc|sys)(/.*)?");
+  private static final Pattern SYSTEM = Pattern.compile("/(s?bin|etc|lib|opt|run|usr|var)(/.*)?");
+
+  private ProgramRules() {}
+
+  /** Returns the role of the main process. */
+  static ProgramRule.Role role(Container container, ImageProgram program, Behaviour behaviour) {
+    ContainerSpec spec = container.task().getSpec().getContainer();
+    boolean job =
+        container.task().hasJobIteration()
+            || spec.getLabelsOrDefault(PodLabels.ROLE, "").equals(PodLabels.TASK);
+    if (CommandModel.isInteractive(spec)) {
+      return ProgramRule.Role.USER;
+    } else if (job && !program.runsWellKnownServer() && behaviour.exits().isEmpty()) {
+      return ProgramRule.Role.TASK;
+    } else if (UnsupportedCommands.fail(container, behaviour)) {
+      // The user of "docker run" waits for the output, so a success without it would mislead.
+      // A kubelet reads only the exit code.
+      return PodLabels.isInPod(spec) ? ProgramRule.Role.UTILITY : ProgramRule.Role.USER;
+    }
+    return ProgramRule.Role.SERVER;
+  }
+
+  /** Returns the rule for the main process. A scenario's exits may describe any program. */
+  static ProgramRule ofMain(
+      ProgramRule.Role role, ContainerSpec spec, ImageProgram program, Behaviour behaviour) {
+    return new ProgramRule(
+        role,
+        name -> behaviour.exits().isEmpty() && !name.equals(DEFAULT_COMMAND) && program.lacks(name),
+        path -> mainKnowsFile(path, MountTable.of(spec), program),
+        !program.hasUnknownBase(),
+        // A kubelet rotates logs, and Docker by default does not.
+        PodLabels.isInPod(spec));
+  }
+
+  private static boolean mainKnowsFile(String path, MountTable mounts, ImageProgram program) {
+    if (mounts.isMounted(path)) {
+      return mounts.startsEmpty(path)
+          || mounts.toHost(path).filter(VOLUMES.asMatchPredicate()).isPresent();
+    }
+    return path.startsWith("/tmp/")
+        || ((StartChecks.isBusyBox(program.image()) || program.image().origin().isEmpty())
+            && !OF_LINUX.matcher(path).matches());
+  }
+
+  /**
+   * Returns the rule for an exec, a health check, a probe or a hook that starts with these files.
+   */
+  static ProgramRule ofExec(ProgramRule.Role role, Processes processes, Map<String, String> files) {
+    return new ProgramRule(
+        role,
+        name -> execLacksProgram(name, processes),
+        path -> execKnowsFile(path, processes, files),
+        !processes.program().hasUnknownBase(),
+        false);
+  }
+
+  private static boolean execLacksProgram(String name, Processes processes) {
+    if (name.contains(" ")) {
+      // A common user error: a whole command line in place of the program.
+      return !name.startsWith("/") || name.matches(".* (-|https?://).*");
+    }
+    ImageProgram program = processes.program();
+    return program.lacks(name)
+        && !(program.repository().equals("alpine") && mayHaveInstalledPackages(processes));
+  }
+
+  private static boolean mayHaveInstalledPackages(Processes processes) {
+    return processes
+        .evaluate()
+        .filter(main -> main.unknown() || main.assumption().isPresent())
+        .isPresent();
+  }
+
+  private static boolean execKnowsFile(
+      String path, Processes processes, Map<String, String> files) {
+    if (files.containsKey(path)) {
+      // Docker has no empty secrets or configs: these were imported without their data.
+      return !files.get(path).isEmpty() || !processes.injectedFiles().containsKey(path);
+    }
+    if (path.equals("/dev/null")
+        || path.startsWith("/run/secrets/")
+        || processes.wasDeleted(path)) {
+      return true;
+    }
+    ImageProgram program = processes.program();
+    String directory = FileTrees.parent(path);
+    boolean filledByBuild =
+        program.image().files().keySet().stream()
+            .anyMatch(file -> FileTrees.parent(file).equals(directory));
+    boolean ofImage =
+        SYSTEM.matcher(path).matches() && program.image().origin().isPresent() && !filledByBuild;
+    return !KERNEL.matcher(path).matches()
+        && !ofImage
+        && (!processes.runsServer() || program.runsWellKnownDefault());
+  }
+
+  /** Returns a behaviour with the exit of a container's label, if it has one. */
+  static Behaviour withLabelledExit(Behaviour given, ContainerSpec spec) {
+    String label = spec.getLabelsOrDefault(PodLabels.EXIT, "");
+    if (!label.matches("[0-9]{1,3} ([0-9]{1,18}|never)")) {
+      return given;
+    }
+    String[] parts = label.split(" ", 2);
+    boolean never = parts[1].equals("never");
+    var exit =
+        new Behaviour.Exit(
+            new Distribution.Fixed(never ? 0 : Long.parseLong(parts[1])),
+            Integer.parseInt(parts[0]),
+            never ? 0 : 1,
+            Long.MAX_VALUE);
+    return new Behaviour(
+        given.image(),
+        given.creation(),
+        given.start(),
+        given.starting(),
+        given.stop(),
+        List.of(exit),
+        given.memory(),
+        given.health(),
+        given.logs());
+  }
+}
