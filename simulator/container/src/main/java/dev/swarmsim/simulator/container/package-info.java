@@ -15,7 +15,7 @@
  *       and why running out of memory gives exit code 137.
  *   <li>{@link StopReaction}: the reaction to SIGTERM.
  *   <li>{@link ContainerHealth}, {@link HealthProbe}: health checks. {@link CheckProcess} runs one,
- *       and {@link UnknownInputs} decides whether its failure is certain.
+ *       and {@link ProgramRules} says what is assumed of it, as of every process.
  *   <li>{@link CommandModel}, {@link Logs}: what the command does and prints.
  *   <li>{@link Processes}, {@link ExecProcess}, {@link Attachment}: exec and attach. All processes
  *       share the container's files.

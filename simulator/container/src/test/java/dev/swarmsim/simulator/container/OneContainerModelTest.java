@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class OneContainerModelTest {
   private static final long SECOND = 1_000_000_000L;
 
-  private enum Place {
+  enum Place {
     SWARM,
     DOCKER_RUN,
     POD
@@ -84,6 +84,7 @@ final class OneContainerModelTest {
           -c              # psql                             # 127 sh: psql: not found
           -c              # echo up; httpd -f                # runs up
           -c              # echo up; httpd -f & wait         # runs up
+          -c              # date >/tmp/d & sleep 1d          # runs
           -c              # cd /app; ./serve                 # runs
           -c              # PATH=/app; serve                 # runs
           -c              # /from-config                     # runs

@@ -9,7 +9,8 @@ public final class ScriptCommands {
   private ScriptCommands() {}
 
   /**
-   * Returns the words of each simple command. A part that needs expansion is shown as {@code $}.
+   * Returns the words of each simple command. A part that needs expansion is shown as {@code $},
+   * and a background job as {@code &}.
    */
   public static Stream<List<String>> of(Script script) {
     return script.steps().stream().flatMap(step -> of(step.command()));
@@ -24,7 +25,7 @@ public final class ScriptCommands {
       case ShellCommand.Loop loop -> Stream.concat(of(loop.condition()), of(loop.body()));
       case ShellCommand.Redirected redirected -> of(redirected.command());
       case ShellCommand.Pipe pipe -> Stream.concat(of(pipe.writer()), of(pipe.reader()));
-      case ShellCommand.Background background -> of(background.command());
+      case ShellCommand.Background background -> Stream.of(List.of("&"));
       case ShellCommand.Each each -> of(each.body());
       case ShellCommand.Group group -> of(group.script());
       case ShellCommand.Choice choice ->
