@@ -6,7 +6,7 @@ about: >-
   that changes nothing else.
 cluster: {managers: 1, workers: 2}
 services:
-  batch: {exits: {after: 2s, code: 0}}
+  batch: {exits: {after: 7s, code: 0}}
   everywhere: {exits: {after: 1s, code: 0}}
 steps:
   - {at: 30s, id: go, on: m1, docker: service create --detach --name batch --mode replicated-job --replicas 5 --max-concurrent 2 alpine}
@@ -20,6 +20,8 @@ expect:
   always:
     - one-task-per-slot
     - task-transitions
+  at:
+    - {time: 44s, that: "running(batch) > 0"}
   never:
     - {that: "running(batch) > 2"}
   eventually:

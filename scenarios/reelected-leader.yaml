@@ -10,6 +10,8 @@ steps:
   - {at: 30s, crash: m3}
   - {at: 59s, on: m1, docker: service ps web, lacks: Shutdown}
   - {at: 60s, pause: m1, for: 40s}
+  # Otherwise m1 sometimes learns of the new term before it writes.
+  - {at: 60s, partition: [[m1], [m2]], for: 42s}
   - {at: 7m, on: m1, docker: service ps web, shows: Shutdown}
 expect:
   always:

@@ -222,6 +222,21 @@ expect:
   - {at: 31s, crash: cp3}
   - {at: 60s, explain: etcd, shows: [reset no machine, "cp3:/var/lib/etcd"]}
   - {at: 61s, on: cp2, kubeadm: join --control-plane, refused: may be the only copy}
+expect:
+  always: [{from: 9s, to: 30s, that: node(w1) == ready}]
+""");
+  }
+
+  @Test
+  void joinWarnsOfDataInADirectoryThatEtcdNoLongerUses() throws ScenarioException {
+    passes(
+        THREE,
+        LATER
+            +
+"""
+  - {at: 20s, replace: [cp1, cp3]}
+  - {at: 30s, on: cp2, etcd: --data-dir /wrong}
+  - {at: 60s, on: cp2, kubeadm: join --control-plane, refused: may be the only copy}
 """);
   }
 }

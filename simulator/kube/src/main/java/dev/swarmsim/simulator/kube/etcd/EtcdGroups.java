@@ -126,7 +126,12 @@ public final class EtcdGroups {
         group.history().beganEmpty() == shown.history().beganEmpty()
             ? group.history().number() > shown.history().number()
             : shown.history().beganEmpty();
-    if (preferred || leaderOf(shown).isEmpty() || !hasServer(shown)) {
+    // An election is no reason to turn to a group without the data.
+    boolean lost =
+        group.history().beganEmpty()
+            ? live(shown).count() <= shown.table().voters().size() / 2
+            : leaderOf(shown).isEmpty();
+    if (preferred || lost || !hasServer(shown)) {
       events.show(group.history());
     }
   }

@@ -110,8 +110,9 @@ final class KubeadmJoin {
       run.note(
           "run kubeadm reset --force first"
               + (node.etcdPod().group().isEmpty()
+                      && node.etcdPod().copiesOfCluster().findAny().isEmpty()
                   ? ""
-                  : ", but copy the data directory of etcd before that: a reset deletes it, and it"
+                  : ", but copy each data directory of etcd before that: a reset deletes it, and it"
                       + " may be the only copy"));
       throw new ToolException(PHASE + "preflight: preflight checks failed");
     }
