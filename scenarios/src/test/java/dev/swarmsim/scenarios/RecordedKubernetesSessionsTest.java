@@ -29,11 +29,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -45,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ValueSource(ints = {0, 1, 2})
 class RecordedKubernetesSessionsTest {
   private static final Path RECORDED = Path.of("src/test/resources/recorded");
+  private static final long TO_THE_END = TimeUnit.DAYS.toNanos(1);
   private static final String CORE = "/api/v1/namespaces/default/";
   private static final String DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments/";
 
@@ -252,12 +255,47 @@ class RecordedKubernetesSessionsTest {
     assertEquals(List.of(), names("/apis/apps/v1/namespaces/default/deployments"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"lagging", "stalled"})
+  void memberThatLagsTodayHasTheWritesWhenItIsForced(String session) throws Exception {
+    resume("38a71d5", session);
+
+    assertEquals(List.of("a", "b", "c", "kube-root-ca.crt"), names(CORE + "configmaps"));
+  }
+
+  @Test
+  void writesThatDisksAreTooSlowForTodayAreKept() throws Exception {
+    resume("38a71d5", "slow");
+
+    assertEquals(List.of("a", "b", "c", "d", "e", "kube-root-ca.crt"), names(CORE + "configmaps"));
+  }
+
+  @Test
+  void patchesOnSlowDisksAreAppliedOnceAndInOrder() throws Exception {
+    resume("38a71d5", "appends");
+
+    assertEquals(
+        IntStream.rangeClosed(0, 6).mapToObj(number -> "example.com/" + number).toList(),
+        get(CORE + "configmaps/list").texts("metadata.finalizers"));
+  }
+
+  @Test
+  void diskIsStillSlowAfterAResumeDuringItsFault() throws Exception {
+    resume("38a71d5", "slow", TimeUnit.SECONDS.toNanos(20));
+
+    assertTrue(world.cluster().cluster().infrastructure().machine("cp1").disk().faults().isSlow());
+  }
+
   private List<String> labels(String key) {
     return pods("web").stream().map(pod -> pod.labels().text(key)).sorted().toList();
   }
 
-  /** Restores a session as {@code serve --resume} does, and lets its last changes settle. */
   private void resume(String release, String session) throws Exception {
+    resume(release, session, TO_THE_END);
+  }
+
+  /** Restores a session as {@code serve --resume --at} does, and lets its last changes settle. */
+  private void resume(String release, String session, long atNanos) throws Exception {
     SessionFile past =
         SessionFile.read(
             RECORDED.resolve("kubernetes-%s/%s/session.jsonl".formatted(release, session)));
@@ -279,11 +317,11 @@ class RecordedKubernetesSessionsTest {
             EngineServer.handlers(scenario.cluster(), reader),
             Journal.NONE);
 
-    RestoreResult restored = world.restore(past, Long.MAX_VALUE, () -> false);
+    RestoreResult restored = world.restore(past, header.beginsNanos() + atNanos, () -> false);
     // Longer than a pod's grace period of 30 s.
     world.cluster().runTo(world.cluster().nowNanos() + TimeUnit.SECONDS.toNanos(40));
 
-    assertEquals(past.calls(), restored.requests());
+    assertEquals(atNanos == TO_THE_END, past.calls() == restored.requests());
     // A read may find a pod that was gone by then, or the reverse. No write may end otherwise.
     assertEquals(
         List.of(),
@@ -292,7 +330,7 @@ class RecordedKubernetesSessionsTest {
                 one ->
                     !one.matches(
                         "(?s)call \\d+, GET .*|.*(the drain also needs|left out an owner|is exempt"
-                            + " from Pod Security).*"))
+                            + " from Pod Security|disks work normally).*"))
             .toList());
     assertEquals(List.of(), world.live().violations().first());
   }

@@ -27,6 +27,12 @@ public record ApiRequest(
    */
   public static final String ACKNOWLEDGED = "acknowledged";
 
+  /**
+   * The option of a write that did not time out in a stored session. It waits for etcd without a
+   * limit, because a retry after a timeout could apply it twice. {@link #ACKNOWLEDGED} implies it.
+   */
+  public static final String PATIENT = "patient";
+
   /** The option of a write that a stored session sent before there was Pod Security admission. */
   public static final String WITHOUT_POD_SECURITY = "withoutPodSecurity";
 

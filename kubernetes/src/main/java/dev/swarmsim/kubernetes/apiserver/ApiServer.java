@@ -329,6 +329,7 @@ public final class ApiServer {
       etcd.commit(
           puts,
           0,
+          request.isAcknowledged() || request.options().has(ApiRequest.PATIENT),
           (ending, revision) -> {
             unstoredPods -= newPods;
             release.run();
@@ -397,7 +398,7 @@ public final class ApiServer {
             .toList();
     expired.forEach(event -> handle(ApiRequest.delete(ApiKind.EVENT, event), result -> {}));
     if (compactTo > 0) {
-      etcd.commit(List.of(), compactTo, (ending, revision) -> {});
+      etcd.commit(List.of(), compactTo, false, (ending, revision) -> {});
     }
     compactTo = cache.revision();
     if (cache.objects().unsorted(ApiKind.EVENT).isEmpty()) {

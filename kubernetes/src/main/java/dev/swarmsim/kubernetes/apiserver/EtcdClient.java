@@ -29,7 +29,12 @@ public interface EtcdClient {
     void ended(Ending ending, long revision);
   }
 
-  void commit(List<StoreTransaction.Put> puts, long compactTo, Callback callback);
+  /**
+   * Commits a transaction, at most once.
+   *
+   * @param patient whether to repeat the proposal until it has a result, instead of timing out
+   */
+  void commit(List<StoreTransaction.Put> puts, long compactTo, boolean patient, Callback callback);
 
   /** Waits until the member has all that was committed before the call. */
   void catchUp(Callback callback);

@@ -96,7 +96,8 @@ public final class LoneServer implements EtcdClient, Timers, ApiClient {
   }
 
   @Override
-  public void commit(List<StoreTransaction.Put> puts, long compactTo, Callback callback) {
+  public void commit(
+      List<StoreTransaction.Put> puts, long compactTo, boolean patient, Callback callback) {
     after(
         Times.MILLISECOND,
         () -> {

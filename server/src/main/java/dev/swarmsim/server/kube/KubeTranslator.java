@@ -112,6 +112,7 @@ public final class KubeTranslator {
     query.remove("resourceVersion");
     if (succeeded) {
       headers.put(KubeCredentials.ACKNOWLEDGED, "true");
+      query.remove("timeout");
       query.computeIfPresent("fieldValidation", (name, given) -> List.of("Ignore"));
       if (headers.getOrDefault("content-type", "").contains("apply-patch")) {
         query.put("force", List.of("true"));

@@ -3,6 +3,7 @@ package dev.swarmsim.server.saved;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.kube.KubectlCommands;
+import dev.swarmsim.server.kube.ReplayDisks;
 import dev.swarmsim.server.observed.ClientCommand;
 import dev.swarmsim.server.observed.ClientCommands;
 import dev.swarmsim.server.observed.SecretValues;
@@ -89,6 +90,8 @@ public final class SessionScenario implements Journal {
     if (apis.containsKey(words[0])) {
       hasClients = true;
       pending.put(calls, translate(apis.get(words[0]), words[1], request));
+    } else if (endpoint.equals(ReplayDisks.ENDPOINT)) {
+      omissions.add("a change of the disks' speed for a write of another version");
     } else if (!endpoint.equals("control")) {
       omissions.add("a request to a published port");
     }

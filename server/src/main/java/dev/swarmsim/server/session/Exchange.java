@@ -25,6 +25,11 @@ record Exchange(SessionLine.Call call, Optional<SessionLine.Response> response) 
     return succeeded() && !reads && !isControl();
   }
 
+  /** Returns whether the recorded response came within a virtual time. */
+  boolean tookLessThan(long nanos) {
+    return response.filter(known -> known.atNanos() - call.mark().atNanos() < nanos).isPresent();
+  }
+
   /** Returns whether the request only advanced virtual time. */
   boolean isSkip() {
     return isControl() && call.request().path().equals("/skip");

@@ -188,6 +188,7 @@ final class JournalReplayer {
     while (pendingWrites > 0 && stage.nowNanos() < latest) {
       advance(stage.nowNanos() + RETRY_NANOS);
     }
+    kubernetes.ifPresent(KubeReplay::finish);
   }
 
   private boolean isOver() {
@@ -278,8 +279,7 @@ final class JournalReplayer {
             && kubernetes.filter(replay -> replay.mayEndOtherwise(recorded)).isPresent();
     if ((translatesEarly || comparison.diverged())
         && kubernetes.isPresent()
-        && KubeReplay.takes(recorded)) {
-      kubernetes.get().begin(recorded);
+        && kubernetes.get().begin(recorded)) {
       return;
     }
     pendingWrites += comparison.diverged() && recorded.isRetryable() ? 1 : 0;

@@ -7,6 +7,7 @@ import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.kube.KubeTranslator;
 import dev.swarmsim.server.kube.KubectlRequest;
+import dev.swarmsim.server.kube.ReplayDisks;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.tools.ToolClient;
 import dev.swarmsim.simulator.kubectl.Replayed;
@@ -30,7 +31,8 @@ import java.util.regex.Pattern;
  * <p>A write that was rejected is not sent. One that was acknowledged is {@linkplain KubeTranslator
  * translated and forced}, and the replay waits at its recorded response until it has succeeded, so
  * that later requests find it. One with an unknown outcome is sent as it was. Of the reads, only
- * those of a single object are sent and compared.
+ * those of a single object are sent and compared. {@link ReplayDisks} keeps slow disks from losing
+ * a write.
  */
 final class KubeReplay {
   /** Time for a write to succeed: more than a process needs to start and to take over a lease. */
@@ -38,12 +40,15 @@ final class KubeReplay {
 
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /** etcd's timeout for a request is this and two election timeouts. */
+  private static final long MIN_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
   /** The commands that do nothing but write objects, so that a dry run has their output. */
   private static final Pattern WRITES =
       Pattern.compile(
           "(?:-\\S+ +(?:[^-\\s]\\S*"
-              + " +)??)*(?:annotate|apply|create|expose|label|patch|replace|scale|set|taint|run(?!.*"
-              + " -(?:i|-stdin|-rm|-attach))) ");
+              + " +)??)*(?:annotate|apply|create|expose|label|patch|replace|rollout"
+              + " +undo|scale|set|taint|run(?!.* -(?:i|-stdin|-rm|-attach))) ");
 
   private static final Pattern UNAVAILABLE =
       Pattern.compile(
@@ -67,6 +72,7 @@ final class KubeReplay {
   private final JournalReplayer.Comparison comparison;
   private final BiConsumer<Exchange, HttpResponse> onResponse;
   private final KubeTranslator translator;
+  private final ReplayDisks disks;
   private final Map<Long, List<HttpRequest>> drains;
 
   /** The first tries of the writes that have yet to be settled, by number; never iterated. */
@@ -74,6 +80,8 @@ final class KubeReplay {
 
   /** The name generated for a client's object, by the recorded response; never iterated. */
   private final Map<ResponseDigest, String> generated = new HashMap<>();
+
+  private boolean hasNotedDisks;
 
   /**
    * Creates a replay.
@@ -91,6 +99,7 @@ final class KubeReplay {
     this.comparison = comparison;
     this.onResponse = onResponse;
     this.translator = new KubeTranslator(stage, isFirstFormat());
+    this.disks = new ReplayDisks(stage, world.endpoint(ReplayDisks.ENDPOINT));
     this.drains = FinishedDrains.of(exchanges);
   }
 
@@ -116,7 +125,7 @@ final class KubeReplay {
   }
 
   /** Returns whether a request went to an API server, the built-in kubectl or a tool of etcd. */
-  static boolean takes(Exchange recorded) {
+  private static boolean takes(Exchange recorded) {
     return recorded.call().endpoint().startsWith("kube-apiserver ")
         || (recorded.isControl() && recorded.call().request().path().equals("/kubectl"))
         || isTool(recorded);
@@ -141,10 +150,33 @@ final class KubeReplay {
     return withBody(step, translator.translate(step.body()));
   }
 
-  /** Called at the time of a recorded request. */
-  void begin(Exchange recorded) {
+  /** Called at the time of each recorded request. Returns false if the caller must replay it. */
+  boolean begin(Exchange recorded) {
+    if (recorded.call().endpoint().equals(ReplayDisks.ENDPOINT)) {
+      // An earlier resume has sent it, and this one decides for itself.
+      finish();
+      return true;
+    }
+    if (isTool(recorded) || (recorded.isControl() && !takes(recorded))) {
+      // A fault, a snapshot or a forced cluster can leave only the data of one member.
+      disks.awaitCopies();
+    }
+    if (takes(recorded)) {
+      repeat(recorded);
+    }
+    return takes(recorded);
+  }
+
+  /** Called at the end of the journal, which can lie between the two switches of the disks. */
+  void finish() {
+    if (unsettled.isEmpty()) {
+      disks.resumeDelays();
+    }
+  }
+
+  private void repeat(Exchange recorded) {
     HttpRequest request = recorded.call().request();
-    boolean reads = request.method().matches("GET|HEAD") && !isUpgrade(recorded);
+    boolean reads = reads(recorded);
     if (reads ? !translator.namesObject(request) || request.flag("watch") : wasRejected(recorded)) {
       return;
     }
@@ -164,9 +196,19 @@ final class KubeReplay {
   /** Called at the time of a recorded response. Advances time until the write has succeeded. */
   void settle(Exchange recorded) {
     CompletableFuture<HttpResponse> pending = unsettled.remove(recorded.call().number());
+    if (pending != null) {
+      // A fault may have begun since the request.
+      prepareDisks(recorded);
+      settle(recorded, pending);
+      finish();
+    }
+  }
+
+  private void settle(Exchange recorded, CompletableFuture<HttpResponse> firstTry) {
+    CompletableFuture<HttpResponse> pending = firstTry;
     long deadline = stage.nowNanos() + PATIENCE_NANOS;
     boolean mayBeApplied = false;
-    while (pending != null && stage.await(pending, PATIENCE_NANOS)) {
+    while (await(pending, PATIENCE_NANOS)) {
       HttpResponse response = pending.join();
       int status = ResponseDigest.of(response).status();
       if (mayBeApplied
@@ -188,6 +230,28 @@ final class KubeReplay {
       conclude(recorded, response);
       return;
     }
+    // It stays in the API server, and is stored if a later step brings the quorum back.
+    CompletableFuture<?> unused = pending.thenAccept(late -> onResponse.accept(recorded, late));
+  }
+
+  private boolean await(CompletableFuture<?> response, long limitNanos) {
+    boolean done = stage.await(response, limitNanos);
+    // The new journal replays a request only after all events of its time.
+    stage.runTo(stage.nowNanos());
+    return done;
+  }
+
+  /** Returns whether the disks now work normally despite a fault. */
+  private boolean prepareDisks(Exchange recorded) {
+    boolean suspended = disks.prepareWrite();
+    if (suspended && !hasNotedDisks) {
+      hasNotedDisks = true;
+      comparison.noted(
+          recorded,
+          "slow and stalled disks work normally while this request and later writes are repeated",
+          stage);
+    }
+    return suspended;
   }
 
   private void conclude(Exchange recorded, HttpResponse response) {
@@ -206,12 +270,12 @@ final class KubeReplay {
           "%s is exempt from Pod Security until you remove its annotation %s, so that it keeps its pods"
               .formatted(patch.path(), SimAnnotations.POD_SECURITY),
           stage);
-      stage.await(world.endpoint(serverOf(recorded)).handle(patch), PATIENCE_NANOS);
+      await(world.endpoint(serverOf(recorded)).handle(patch), PATIENCE_NANOS);
     }
     for (HttpRequest list : drains.getOrDefault(recorded.call().number(), List.of())) {
       for (HttpRequest eviction : translator.evictions(list)) {
         comparison.noted(recorded, "the drain also needs POST " + eviction.path(), stage);
-        stage.await(world.endpoint(recorded.call().endpoint()).handle(eviction), PATIENCE_NANOS);
+        await(world.endpoint(recorded.call().endpoint()).handle(eviction), PATIENCE_NANOS);
       }
     }
   }
@@ -220,7 +284,6 @@ final class KubeReplay {
    * Returns the API server of a request; for the built-in kubectl, that beside the leader of etcd.
    */
   private String serverOf(Exchange recorded) {
-
     return recorded.isControl()
         ? "kube-apiserver " + translator.leader()
         : recorded.call().endpoint();
@@ -230,8 +293,9 @@ final class KubeReplay {
     return recorded.response().map(SessionLine.Response::digest);
   }
 
-  private static boolean isUpgrade(Exchange recorded) {
-    return recorded.call().request().header("upgrade").isPresent();
+  private static boolean reads(Exchange recorded) {
+    HttpRequest request = recorded.call().request();
+    return request.method().matches("GET|HEAD") && request.header("upgrade").isEmpty();
   }
 
   /**
@@ -246,7 +310,7 @@ final class KubeReplay {
                 response ->
                     response.digest().status() < 500
                         || (response.digest().status() != 504
-                            && response.atNanos() - recorded.call().mark().atNanos() < RETRY_NANOS))
+                            && recorded.tookLessThan(RETRY_NANOS)))
             .isPresent();
   }
 
@@ -282,6 +346,7 @@ final class KubeReplay {
   private CompletableFuture<HttpResponse> send(Exchange recorded) {
     HttpRequest request = recorded.call().request();
     HttpHandler endpoint = world.endpoint(recorded.call().endpoint());
+    boolean disksChanged = recorded.succeeded() && !reads(recorded) && prepareDisks(recorded);
     if (isTool(recorded)) {
       return endpoint.handle(request);
     } else if (!recorded.isControl()) {
@@ -289,18 +354,20 @@ final class KubeReplay {
           translator.translate(
               request, recorded.succeeded(), note -> comparison.noted(recorded, note, stage)));
     }
+    boolean wasInTime = recorded.tookLessThan(MIN_TIMEOUT_NANOS);
     // The journal lacks the exit code of a command. But if a forced dry run succeeds and prints
     // what the recording has, then the command was acknowledged.
     String flags =
         (isFirstFormat() ? Replayed.FIRST_FORMAT.flag() : "")
-            + (hadPodSecurity() ? "" : Replayed.WITHOUT_POD_SECURITY.flag());
+            + (hadPodSecurity() ? "" : Replayed.WITHOUT_POD_SECURITY.flag())
+            + (wasInTime ? Replayed.PATIENT.flag() : "");
     if (recorded.succeeded() && WRITES.matcher(KubectlRequest.of(request).line()).lookingAt()) {
       String forced = flags + Replayed.ACKNOWLEDGED.flag();
       CompletableFuture<HttpResponse> dry =
           endpoint.handle(command(request, forced + Replayed.REHEARSED.flag()));
-      if (stage.await(dry, RETRY_NANOS)
-          && succeeds(dry.join())
-          && isRecorded(recorded, dry.join())) {
+      // A command that took long may have had no quorum, so it waits for an election at most.
+      long limitNanos = wasInTime ? PATIENCE_NANOS : disksChanged ? MIN_TIMEOUT_NANOS : RETRY_NANOS;
+      if (await(dry, limitNanos) && succeeds(dry.join()) && isRecorded(recorded, dry.join())) {
         flags = forced;
       }
     }

@@ -2,6 +2,7 @@ package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.server.kube.ReplayDisks;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.live.ThreadedHost;
 import dev.swarmsim.server.live.WorldHost;
@@ -186,7 +187,13 @@ public final class SessionWorld {
    */
   public HttpHandler endpoint(String name) {
     return endpoints.computeIfAbsent(
-        name, known -> new RecordingHandler(known, handlerFactory.apply(live, known), live, input));
+        name, known -> new RecordingHandler(known, handler(known), live, input));
+  }
+
+  private HttpHandler handler(String name) {
+    return name.equals(ReplayDisks.ENDPOINT) && header.kubernetes().isPresent()
+        ? ReplayDisks.handler(stage)
+        : handlerFactory.apply(live, name);
   }
 
   /** Returns an id by which a page notices that another world is served at its address. */

@@ -89,12 +89,12 @@ public final class KubectlCli implements CommandClient {
         // kubeadm leaves no kubeconfig on a worker, so kubectl tries its default address.
         throw ApiConnection.refused("localhost:8080");
       }
+      long timeoutNanos = Replayed.ACKNOWLEDGED.isSet(line) ? 0 : line.nanos("request-timeout");
       run =
           new KubectlRun(
               line,
               files,
-              new ApiConnection(
-                  infrastructure, node, () -> servers.apply(node), line.nanos("request-timeout")));
+              new ApiConnection(infrastructure, node, () -> servers.apply(node), timeoutNanos));
     } catch (KubectlException rejected) {
       return new Running(
           CompletableFuture.completedFuture(new Result(rejected.exitCode(), "", rejected.alone())),

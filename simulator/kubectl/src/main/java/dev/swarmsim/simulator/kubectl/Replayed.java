@@ -17,6 +17,8 @@ public enum Replayed {
 
   /** Writes have the option {@link ApiRequest#ACKNOWLEDGED}. */
   ACKNOWLEDGED,
+  /** Writes have the option {@link ApiRequest#PATIENT}. */
+  PATIENT,
   /** Writes are dry runs, but the output does not say so. */
   REHEARSED;
 
@@ -31,12 +33,13 @@ public enum Replayed {
 
   /** Returns a request as the flags of a line want it sent. */
   static ApiRequest adapt(KubectlLine line, ApiRequest given) {
-    ApiRequest request =
-        WITHOUT_POD_SECURITY.isSet(line)
-            ? given.with(ApiRequest.WITHOUT_POD_SECURITY, "true")
-            : given;
-    ApiRequest forced =
-        ACKNOWLEDGED.isSet(line) ? request.with(ApiRequest.ACKNOWLEDGED, "true") : request;
-    return REHEARSED.isSet(line) && !request.isRead() ? forced.with("dryRun", "All") : forced;
+    ApiRequest request = WITHOUT_POD_SECURITY.mark(line, given, ApiRequest.WITHOUT_POD_SECURITY);
+    request = ACKNOWLEDGED.mark(line, request, ApiRequest.ACKNOWLEDGED);
+    request = PATIENT.mark(line, request, ApiRequest.PATIENT);
+    return REHEARSED.isSet(line) && !request.isRead() ? request.with("dryRun", "All") : request;
+  }
+
+  private ApiRequest mark(KubectlLine line, ApiRequest request, String option) {
+    return isSet(line) ? request.with(option, "true") : request;
   }
 }

@@ -23,6 +23,7 @@ public final class DiskFaultState {
   private int failingCalls;
   private Optional<RandomGenerator> misdirection = Optional.empty();
   private boolean stalled;
+  private boolean delaysSuspended;
   private long slowed;
   private long failed;
   private long waited;
@@ -65,7 +66,22 @@ public final class DiskFaultState {
 
   /** Returns whether a fault slows the disk or its machine. */
   public boolean isSlow() {
-    return slowdown() > 1 || latency.isPresent();
+    return !delaysSuspended && (slowdown() > 1 || latency.isPresent());
+  }
+
+  /**
+   * Lets a slow or stalled disk work normally, or ends that. Its faults stay, and can begin and end
+   * meanwhile.
+   */
+  public void suspendDelays(boolean suspended) {
+    delaysSuspended = suspended;
+    stall(stalled);
+    notifyIfRecovered();
+  }
+
+  /** Returns the last argument of {@link #suspendDelays}. */
+  public boolean areDelaysSuspended() {
+    return delaysSuspended;
   }
 
   /** Replaces the disk's usual latency, before any factor; empty to end that. */
@@ -76,15 +92,15 @@ public final class DiskFaultState {
   }
 
   ToLongFunction<RandomGenerator> latencyOr(ToLongFunction<RandomGenerator> usual) {
-    return latency.orElse(usual);
+    return isSlow() ? latency.orElse(usual) : usual;
   }
 
   long meanLatencyOr(long usualNanos) {
-    return latency.isPresent() ? meanLatencyNanos : usualNanos;
+    return isSlow() && latency.isPresent() ? meanLatencyNanos : usualNanos;
   }
 
   double slowdown() {
-    return machineSlowness * ownSlowness;
+    return delaysSuspended ? 1 : machineSlowness * ownSlowness;
   }
 
   /** Returns whether the next write, or its sync, gets an error. */
@@ -94,9 +110,7 @@ public final class DiskFaultState {
 
   private void notifyIfRecovered() {
     if (!isSlow()) {
-      List<Runnable> ended = List.copyOf(lagging);
-      lagging.clear();
-      ended.forEach(Runnable::run);
+      runAndClear(lagging);
     }
   }
 
@@ -145,22 +159,31 @@ public final class DiskFaultState {
 
   /** Stalls the disk: no sync completes until {@link #release}. */
   public void stall() {
-    stalled = true;
-    changed.run();
+    stall(true);
   }
 
   /** Ends a stall and runs the waiting callbacks. */
   public void release() {
-    stalled = false;
+    stall(false);
+  }
+
+  private void stall(boolean value) {
+    stalled = value;
     changed.run();
-    List<Runnable> resumed = List.copyOf(waiting);
-    waiting.clear();
-    resumed.forEach(Runnable::run);
+    if (!stalled()) {
+      runAndClear(waiting);
+    }
+  }
+
+  private static void runAndClear(List<Runnable> callbacks) {
+    List<Runnable> due = List.copyOf(callbacks);
+    callbacks.clear();
+    due.forEach(Runnable::run);
   }
 
   /** Returns whether the disk is stalled. */
   public boolean stalled() {
-    return stalled;
+    return stalled && !delaysSuspended;
   }
 
   /** Registers a callback for the end of the stall. */

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -167,6 +168,27 @@ public final class EtcdGroups {
         .max(Comparator.comparingLong(member -> member.raft().term()));
   }
 
+  /**
+   * Returns a test of whether the members that a leader reaches have all entries applied so far.
+   */
+  public BooleanSupplier caughtUp() {
+    var behind = new LinkedHashMap<EtcdMember, Long>();
+    for (EtcdGroup group : groups) {
+      long index = live(group).mapToLong(EtcdMember::appliedIndex).max().orElse(0);
+      live(group).filter(this::isReachedByLeader).forEach(member -> behind.put(member, index));
+    }
+    return () ->
+        behind.entrySet().stream().allMatch(one -> one.getKey().appliedIndex() >= one.getValue());
+  }
+
+  private boolean isReachedByLeader(EtcdMember member) {
+    return leaderOf(member.group())
+        .flatMap(
+            leader ->
+                leader.table().member(member.id()).filter(peer -> links.isConnected(leader, peer)))
+        .isPresent();
+  }
+
   /** Returns the members of a group that run and are not paused. */
   Stream<EtcdMember> live(EtcdGroup group) {
     return pods.values().stream()
@@ -187,6 +209,11 @@ public final class EtcdGroups {
   /** Returns the pods that have been asked for, in that order. */
   public Collection<EtcdPod> pods() {
     return Collections.unmodifiableCollection(pods.values());
+  }
+
+  /** Names the directories of all machines that have objects of the cluster. */
+  public List<String> copiesOfCluster() {
+    return pods.values().stream().flatMap(EtcdPod::copiesOfCluster).toList();
   }
 
   /** Notifies the links and the checks that machines, processes or links have changed. */

@@ -214,17 +214,26 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
   }
 
   @Override
-  public void commit(List<StoreTransaction.Put> puts, long compactTo, Callback callback) {
-    long id = port.nextId();
+  public void commit(
+      List<StoreTransaction.Put> puts, long compactTo, boolean patient, Callback callback) {
+    commit(new KubeMessage.Commit(port.nextId(), puts, compactTo), patient, callback);
+  }
+
+  private void commit(KubeMessage.Commit commit, boolean patient, Callback callback) {
     request(
-        id,
-        new KubeMessage.Commit(id, puts, compactTo),
+        commit.id(),
+        commit,
         (ending, revision) -> {
           if (timedOut != (ending == Ending.TIMED_OUT)) {
             timedOut = !timedOut;
             infrastructure.changes().report(WorldPart.MACHINES);
           }
-          callback.ended(ending, revision);
+          if (patient && ending == Ending.TIMED_OUT) {
+            // The first copy in the log gets the reply for this id, and later ones conflict.
+            commit(commit, true, callback);
+          } else {
+            callback.ended(ending, revision);
+          }
         });
   }
 
