@@ -54,6 +54,11 @@ record KubeWritePath(KubeSoftware cluster) implements WritePath {
   }
 
   @Override
+  public boolean leaderSendsFirst() {
+    return true;
+  }
+
+  @Override
   public Optional<FactReason> rejection() {
     return new EtcdSpace(cluster).rejectsWrites()
         ? Optional.of(FactReason.Kind.NO_SPACE.of())

@@ -27,6 +27,51 @@ expect:
 """);
   }
 
+  /** Followers that sync as long as their leader count no ticks meanwhile, so it stays. */
+  @Test
+  void equallySlowDisksLeaveTheClusterWritable() throws ScenarioException {
+    passes(
+        THREE,
+"""
+steps:
+  - {at: 20s, slow-disk: [cp1, cp2, cp3], sync: 1s}
+  - {at: 30s, on: cp1, kubectl: create configmap first}
+  - {at: 45s, on: cp2, kubectl: create configmap second}
+  - {at: 60s, on: cp3, kubectl: create configmap third}
+expect:
+  always: [{from: 19s, to: 70s, that: leader == cp1 and writable}]
+""");
+  }
+
+  @Test
+  void disksThatMakeAWriteTimeOutMakeWritableFalseBeforeIt() throws ScenarioException {
+    passes(
+        THREE,
+"""
+steps:
+  - {at: 20s, slow-disk: [cp1, cp2, cp3], sync: 2s}
+  - {at: 24s, on: cp1, kubectl: create configmap first, refused: request timed out}
+expect:
+  always: [{from: 21s, to: 60s, that: not writable}]
+""");
+  }
+
+  @Test
+  void patientWriteOutlastsTheTimeoutAndIsAppliedOnce() throws ScenarioException {
+    passes(
+        ONE,
+"""
+steps:
+  - {at: 10s, kubectl: create deployment web --image nginx --port 80}
+  - {at: 20s, stall: cp1, for: 20s}
+  - at: 20s
+    kubectl: >-
+      --replayed=PATIENT patch deployment web --type json
+      -p '[{"op": "add", "path": "/spec/template/spec/containers/0/ports/-", "value": {"containerPort": 81}}]'
+  - {at: 50s, kubectl: "get deployment web -o jsonpath=<{.spec.template.spec.containers[0].ports[*].containerPort}>", shows: <80 81>}
+""");
+  }
+
   /** The server needs another 2.8 s to start, and a leader gives up after 10 s. */
   @ParameterizedTest
   @CsvSource({"100ms, 0 0", "500ms, 0 0", "2s, 0 0", "5s, 0 0", "10s, 1 1"})

@@ -108,10 +108,21 @@ public final class Writability {
     }
     if (blocks
         && disk(decisive).meanSyncNanos() >= electionNanos
-        && disk(centre).meanSyncNanos() >= electionNanos) {
+        && isLeaderTooSlow(decisive, electionNanos)) {
       return Optional.of(slowness(decisive, voters));
     }
     return path.rejection().or(() -> obstacleOfClients(reached, decisive));
+  }
+
+  /** Decides that for a quorum whose syncs take longer than an election timeout. */
+  private boolean isLeaderTooSlow(String decisive, long electionNanos) {
+    long syncNanos = disk(centre).meanSyncNanos();
+    if (!path.leaderSendsFirst()) {
+      return syncNanos >= electionNanos;
+    }
+    // Its followers count no ticks while they sync too, so it stays. But such disks are never idle:
+    // on the leader and on the follower, a write waits for the sync in progress and for its own.
+    return 2 * (syncNanos + disk(decisive).meanSyncNanos()) >= path.timeoutNanos();
   }
 
   /**

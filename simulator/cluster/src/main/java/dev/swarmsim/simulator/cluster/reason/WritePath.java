@@ -32,6 +32,13 @@ public interface WritePath {
   /** Returns whether a live member leads, and accepts proposals. */
   boolean leads(String node);
 
+  /**
+   * Returns whether a leader sends a batch before it syncs, so that its followers sync meanwhile.
+   */
+  default boolean leaderSendsFirst() {
+    return false;
+  }
+
   /** Returns why the store rejects the writes that Raft commits. */
   default Optional<FactReason> rejection() {
     return Optional.empty();
