@@ -50,6 +50,11 @@ final class DataDirectory {
     return group;
   }
 
+  /** Returns false for a cluster that began empty, and for a new member that has nothing yet. */
+  boolean hasClusterObjects() {
+    return !group.history().beganEmpty() && (appliedIndex > 0 || !first.equals(DurableState.EMPTY));
+  }
+
   /** Returns the member as it was when the directory was created. Its ids never change. */
   EtcdPeer self() {
     return self;

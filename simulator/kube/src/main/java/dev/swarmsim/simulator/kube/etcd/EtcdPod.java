@@ -106,8 +106,20 @@ public final class EtcdPod {
   /** Names its directories with objects of the cluster, as in {@code cp1:/var/lib/etcd}. */
   public Stream<String> copiesOfCluster() {
     return directories.keySet().stream()
-        .filter(path -> !directories.get(path).group().history().beganEmpty())
+        .filter(path -> directories.get(path).hasClusterObjects())
         .map(path -> machine + ":" + path);
+  }
+
+  /**
+   * Returns whether its manifest names a directory without the cluster's objects, in which it has
+   * begun another cluster, or while it has them elsewhere. A member that only joins has neither.
+   */
+  public boolean hasStartedEmpty() {
+    if (flags.isEmpty() || data().filter(DataDirectory::hasClusterObjects).isPresent()) {
+      return false;
+    }
+    return group().filter(group -> group.history().beganEmpty()).isPresent()
+        || copiesOfCluster().findAny().isPresent();
   }
 
   /** Deletes a data directory, if it exists. No member may use it. */

@@ -6,7 +6,6 @@ import dev.swarmsim.simulator.explain.Quantities;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.etcd.EtcdMember;
-import dev.swarmsim.simulator.kube.etcd.EtcdPod;
 import dev.swarmsim.simulator.kube.wire.MessagePort;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,7 +112,8 @@ record MemberReasons(KubeSoftware cluster) {
   }
 
   Stream<Conclusion> conclusions() {
-    return Stream.of(ofCertificates(), ofEmptyStart().or(this::ofStaleCaches), ofOtherClusters())
+    Optional<Conclusion> emptyStart = EmptyStart.of(cluster).map(EmptyStart::conclusion);
+    return Stream.of(ofCertificates(), emptyStart.or(this::ofStaleCaches), ofOtherClusters())
         .flatMap(Optional::stream);
   }
 
@@ -144,32 +144,6 @@ record MemberReasons(KubeSoftware cluster) {
                     + " kubelets; or restore with --bump-revision and --mark-compacted"));
   }
 
-  private Optional<Conclusion> ofEmptyStart() {
-    List<String> empty = cluster.controlPlanes().stream().filter(this::beganEmpty).toList();
-    if (empty.isEmpty()) {
-      return Optional.empty();
-    }
-    List<String> copies = cluster.etcd().pods().stream().flatMap(EtcdPod::copiesOfCluster).toList();
-    return Optional.of(
-        new Conclusion(
-            "etcd on %s has started without data, so it lacks the cluster's earlier objects"
-                .formatted(Quantities.names(empty)),
-            "etcd begins a new cluster in an empty data directory",
-            copies.isEmpty()
-                ? "restore a snapshot"
-                : "reset no machine, and delete nothing: the data is in %s; start etcd with its former --data-dir, or restore from one of these"
-                    .formatted(Quantities.names(copies))));
-  }
-
-  private boolean beganEmpty(String name) {
-    return cluster
-        .node(name)
-        .etcdPod()
-        .group()
-        .filter(group -> group.history().beganEmpty())
-        .isPresent();
-  }
-
   private Optional<Conclusion> ofOtherClusters() {
     if (cluster.etcd().shown().history().beganEmpty()) {
       return Optional.empty();
@@ -178,7 +152,7 @@ record MemberReasons(KubeSoftware cluster) {
         cluster.liveMembers().stream()
             .filter(
                 name -> cluster.node(name).etcd().orElseThrow().group() != cluster.etcd().shown())
-            .filter(name -> !beganEmpty(name))
+            .filter(name -> !cluster.node(name).etcdPod().hasStartedEmpty())
             .toList();
     return others.isEmpty()
         ? Optional.empty()

@@ -3,9 +3,12 @@ package dev.swarmsim.simulator.kube.recovery;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.explain.Conclusion;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.kube.etcd.EtcdGroups;
 import dev.swarmsim.simulator.kube.etcd.EtcdMember;
+import dev.swarmsim.simulator.kube.explain.EmptyStart;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.recovery.RecoveryWay;
@@ -47,7 +50,7 @@ public final class EtcdRecovery {
     this.down = state.controlPlanes().stream().filter(name -> !up.contains(name)).toList();
     this.data =
         new JsonObject()
-            .put("quorum", state.hasQuorum())
+            .put("quorum", hasQuorum())
             .put("managersUp", up)
             .put("managersDown", down)
             .put("ways", List.of());
@@ -88,11 +91,15 @@ public final class EtcdRecovery {
     Facts facts = rehearsal.software().facts();
     String count =
         facts.managersUp() + " of " + Prose.count(facts.managers(), "etcd member") + " up";
-    if (state.hasQuorum()) {
+    Optional<EmptyStart> emptyStart = EmptyStart.of(rehearsal.software());
+    if (emptyStart.filter(this::comesFirst).isPresent()) {
+      return answer(
+          Tone.WARNING, describe(emptyStart.get()) + " Then run recover again, if it is needed.");
+    } else if (state.hasQuorum()) {
       return answer(
           Tone.GOOD,
-          "The cluster has a quorum (%s). If machines have failed since the import, name them with --down."
-              .formatted(count));
+          "The cluster has a quorum (%s). If machines have failed since the import, name them with --down.%s"
+              .formatted(count, emptyStart.map(found -> " " + describe(found)).orElse("")));
     } else if (state.spareManagers() >= 0) {
       String cause =
           rehearsal
@@ -138,6 +145,28 @@ public final class EtcdRecovery {
         Optional.of(ways.getLast().worst().run()));
   }
 
+  /** A cluster that began empty takes writes too, but that is not the quorum that was lost. */
+  private boolean hasQuorum() {
+    EtcdGroups etcd = rehearsal.software().etcd();
+    return state.hasQuorum()
+        && (EmptyStart.of(rehearsal.software()).isEmpty()
+            || (!etcd.shown().history().beganEmpty() && etcd.leaderOf(etcd.shown()).isPresent()));
+  }
+
+  /** Returns whether each way would keep or copy an empty directory in place of the real one. */
+  private boolean comesFirst(EmptyStart start) {
+    KubeSoftware software = rehearsal.software();
+    return !hasQuorum()
+        && (up.isEmpty()
+            || start.machines().stream()
+                .anyMatch(name -> software.node(name).inaccessible().isEmpty()));
+  }
+
+  private static String describe(EmptyStart start) {
+    Conclusion found = start.conclusion();
+    return "%s. To repair that, %s.".formatted(found.effect(), found.remedy());
+  }
+
   private Advice answer(Tone tone, String verdict) {
     return new Advice(
         TITLE, tone, verdict, List.of(), data.build(), Optional.of(rehearsal.scenario()));
@@ -152,8 +181,13 @@ public final class EtcdRecovery {
     List<String> running = withData.stream().filter(up::contains).toList();
     List<String> candidates = running.isEmpty() ? withData : running;
     if (candidates.isEmpty()) {
+      List<String> copies = software.etcd().copiesOfCluster();
       throw new RehearsalException(
-          "no control plane of this cluster has data of etcd; only a snapshot can bring it back");
+          copies.isEmpty()
+              ? "no control plane of this cluster has data of etcd; only a snapshot can bring it"
+                  + " back"
+              : "no control plane uses data of etcd, but the cluster's data is in %s; delete nothing, and restore from one of these"
+                  .formatted(Prose.list(copies)));
     }
     Optional<String> chosen = named.map(state::node).map(state::name);
     if (chosen.filter(name -> !candidates.contains(name)).isPresent()) {

@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EtcdRecoveryTest {
   private static final String WEB = TestClusters.deployment("web", 2, "100m", "");
@@ -83,6 +85,53 @@ class EtcdRecoveryTest {
     assertTrue(
         ofWays(advice, "losses").get(1).toString().contains("default/pinned"),
         advice.data()::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, cp1, ''",
+    "3, cp1, cp2 cp3",
+    "3, cp2, cp1 cp3",
+    "3, cp2, cp3",
+    "5, cp2, cp1 cp3 cp4"
+  })
+  void mistypedDataDirectoryIsRepairedBeforeAnythingElse(int size, String mistyped, String lost) {
+    Advice advice =
+        recover(
+            withWrongDirectory(size, mistyped), lost.isEmpty() ? new String[0] : lost.split(" "));
+
+    assertEquals(Tone.WARNING, advice.tone());
+    assertEquals(false, advice.data().get("quorum"));
+    assertEquals(List.of(), ofWays(advice, "name"));
+    assertSays("delete nothing", advice);
+    assertSays(mistyped + ":/var/lib/etcd", advice);
+  }
+
+  @Test
+  void mistypedDataDirectoryOfAMinorityIsNamed() {
+    Advice advice = recover(withWrongDirectory(3, "cp2"));
+
+    assertEquals(Tone.GOOD, advice.tone());
+    assertSays("etcd on cp2 was started without data", advice);
+  }
+
+  @Test
+  void mistypedDataDirectoryOfALostMachineDoesNotStopTheRecovery() {
+    Advice advice = recover(withWrongDirectory(3, "cp2"), "cp2", "cp3");
+
+    assertEquals(true, ofWays(advice, "works").get(1));
+  }
+
+  private static ScenarioSpec withWrongDirectory(int size, String machine) {
+    return TestSwarms.read(
+        """
+        scenario: 1
+        name: typo
+        cluster: {orchestrator: kubernetes, control-planes: %d, workers: 1}
+        steps:
+          - {at: 5s, on: %s, etcd: --data-dir /typo}
+        """
+            .formatted(size, machine));
   }
 
   @Test

@@ -1,0 +1,36 @@
+package dev.swarmsim.simulator.kube.explain;
+
+import dev.swarmsim.simulator.explain.Conclusion;
+import dev.swarmsim.simulator.explain.Quantities;
+import dev.swarmsim.simulator.kube.KubeSoftware;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The control planes whose etcd was started on an empty data directory by mistake.
+ *
+ * @param copies the directories of all machines that have the cluster's objects
+ */
+public record EmptyStart(List<String> machines, List<String> copies) {
+  /** Returns empty if there is no such control plane. */
+  public static Optional<EmptyStart> of(KubeSoftware cluster) {
+    List<String> machines =
+        cluster.controlPlanes().stream()
+            .filter(name -> cluster.node(name).etcdPod().hasStartedEmpty())
+            .toList();
+    List<String> copies = cluster.etcd().copiesOfCluster();
+    return machines.isEmpty() ? Optional.empty() : Optional.of(new EmptyStart(machines, copies));
+  }
+
+  /** Returns what has happened, and a remedy that deletes nothing. */
+  public Conclusion conclusion() {
+    return new Conclusion(
+        "etcd on %s was started without data, so it lacks the cluster's earlier objects"
+            .formatted(Quantities.names(machines)),
+        "etcd reads only the directory in --data-dir, and takes an empty one for a first start",
+        copies.isEmpty()
+            ? "restore a snapshot"
+            : "reset no machine, and delete nothing: the data is in %s; start etcd with its former --data-dir, or restore from one of these"
+                .formatted(Quantities.names(copies)));
+  }
+}
