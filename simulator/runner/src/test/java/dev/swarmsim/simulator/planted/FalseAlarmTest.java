@@ -103,6 +103,14 @@ class FalseAlarmTest {
                 "boolean obstructed = false;",
                 "boolean obstructed = false; List<String> live = links.liveMembers();")),
         fix(
+            "forced-learner",
+            "no write has succeeded",
+            new SourceBug(
+                "simulator/kube",
+                "dev.swarmsim.simulator.kube.plugin.KubeConvergence",
+                " && !leaves(pod)",
+                "")),
+        fix(
             "shrinking-rollout",
             "available pods",
             new SourceBug(

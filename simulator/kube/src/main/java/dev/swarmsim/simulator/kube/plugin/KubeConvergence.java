@@ -7,7 +7,9 @@ import dev.swarmsim.simulator.kube.EtcdSpace;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.check.Unconverged;
+import dev.swarmsim.simulator.kube.etcd.EtcdFlags;
 import dev.swarmsim.simulator.kube.etcd.EtcdGroup;
+import dev.swarmsim.simulator.kube.etcd.EtcdPod;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +42,14 @@ final class KubeConvergence implements LivenessGoal {
     EtcdGroup shown = cluster.etcd().shown();
     return managers.stream()
         .map(name -> cluster.node(name).etcdPod())
-        .allMatch(pod -> pod.isVoterOf(shown) && pod.certificates().areValid());
+        .allMatch(pod -> pod.isVoterOf(shown) && pod.certificates().areValid() && !leaves(pod));
+  }
+
+  /** Returns whether a member's next start forces a new cluster, without its present peers. */
+  private static boolean leaves(EtcdPod pod) {
+    return pod.started().isEmpty()
+        && pod.flags().orElseThrow().isOn(EtcdFlags.FORCE)
+        && pod.group().orElseThrow().table().voters().size() > 1;
   }
 
   /** No cluster recovers from a restore by itself, so this restarts what an operator would. */
