@@ -26,9 +26,10 @@ test("a link of version 2 opens whole", async () => {
 });
 
 test("another trace is told apart from another outcome, and from an unknown one", () => {
-  assert.match(describeDifference(NEW_LINK, "a.b.c.d.e.f.0", "0.6.0"), /Only its trace differs.*swarmsim 0.5.0-1a2b3c4, and this site has 0.6.0/);
-  assert.match(describeDifference(NEW_LINK, "1.b.c.1.e.f.0", "0.6.0"), /differs in the quorum and the numbers of replicas\./);
-  assert.match(describeDifference(LINK, "a.b.c.d.e.f.0", "0.6.0"), /is not known/);
+  assert.match(describeDifference(NEW_LINK, "a.b.c.d.e.f.0", "0.6.0").text, /Only its trace differs.*swarmsim 0.5.0-1a2b3c4, and this site has 0.6.0/);
+  assert.match(describeDifference(NEW_LINK, "1.b.c.1.e.f.0", "0.6.0").text, /differs in the quorum and the numbers of replicas\./);
+  assert.match(describeDifference(LINK, "a.b.c.d.e.f.0", "0.6.0").text, /is not known/);
+  assert.deepEqual(["a.b.c.d.e.f.0", "1.b.c.1.e.f.0", undefined].map(outcome => describeDifference(NEW_LINK, outcome, "0.6.0").same), [true, false, false]);
 });
 
 test("a link that 38a71d5 shared opens whole", async () => {

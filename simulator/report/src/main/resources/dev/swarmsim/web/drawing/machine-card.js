@@ -20,7 +20,7 @@ const OVERDUE = .85;
  */
 function lookOf({manager, member, state: power, cutOff, status}, state, {words}) {
   if (power !== "up" || manager && !member?.running) return power === "off" ? "off" : "stopped";
-  if (manager) return member?.stale ? "stale" : state.replace("pre-", "");
+  if (manager) return member?.stale ? "stale" : member?.separate ? "apart" : state.replace("pre-", "");
   return cutOff || state === words.markedDown ? "apart" : !status ? "outside" : "";
 }
 

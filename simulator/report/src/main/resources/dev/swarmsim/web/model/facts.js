@@ -37,7 +37,7 @@ export function machineState(machine, {words, workerState}) {
   const {state, manager, member} = machine;
   if (state !== "up") return {off: "no power", killed: words.killed, paused: "paused"}[state];
   if (!manager) return workerState(machine);
-  return !member?.running ? words.noMember : member.stale ? "stale leader" : member.role;
+  return !member?.running ? words.noMember : member.stale ? "stale leader" : member.separate ? "other cluster" : member.role;
 }
 
 /**
@@ -136,6 +136,7 @@ export function whyRole({machines, quorum, orchestrator, words}, machine) {
   if (!member?.running || !quorum) {
     return [`${name} cannot vote: ${machineState(machine, orchestrator)}.`, `It counts towards the number of ${words.voter}s until it is ${words.leaves}.`];
   }
+  if (member.separate) return [`${name} leads a separate cluster, with other data.`, "Its vote does not count for the cluster that is shown."];
   const needed = `${member.need} of ${quorum.voters.length} ${words.voter}s`;
   if (member.stale) {
     return [`${name} no longer reaches ${needed}, so it can commit nothing.`, "It steps down when it has had no replies for an election timeout."];

@@ -87,6 +87,8 @@ function memberAt(recording, name, quorum, t) {
     ...raft, commit, last,
     running: !!recording.value("member", name, t) && recording.value("machine", name, t) === "up",
     stale: !!quorum?.stale.includes(name),
+    separate: !!quorum && raft.role === "leader" && ![quorum.leader, quorum.rival, ...quorum.stale].includes(name)
+      && quorum.voters.some(voter => (recording.value("raft", voter, t) ?? raft).group !== raft.group),
     terms: recording.value("terms", name, t) ?? [],
   };
 }

@@ -39,6 +39,7 @@
  * @typedef {object} Member
  * @property {boolean} running
  * @property {boolean} stale whether it acts as leader without a quorum
+ * @property {boolean} separate whether it leads another Raft group, which does not count as the cluster
  * @property {string} role
  * @property {number} term
  * @property {string} vote

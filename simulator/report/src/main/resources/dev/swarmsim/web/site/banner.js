@@ -24,12 +24,19 @@ export class Banner {
    * @param {Record<string, () => unknown>} actions by the labels of their buttons
    */
   show(text, actions = {OK: () => this.hide()}) {
+    this.#element.classList.remove("warning");
     this.#element.hidden = false;
     this.#actions = actions;
     setText(this.#text, text);
     // A button that is replaced while it is pressed would lose the click.
     if (!differs(this.#buttons, Object.keys(actions))) return;
     setChildren(this.#buttons, Object.keys(actions).map(label => html("button", {type: "button", onclick: () => this.#actions[label]()}, label)));
+  }
+
+  /** @param {string} text */
+  warn(text) {
+    this.show(text);
+    this.#element.classList.add("warning");
   }
 
   hide() {

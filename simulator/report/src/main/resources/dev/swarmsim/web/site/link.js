@@ -65,16 +65,18 @@ export async function readLink(fragment, shipped) {
  * @param {Link} link
  * @param {string | undefined} outcome that of the run on this site
  * @param {string} version that of this site
+ * @returns {{text: string, same: boolean}} same if only the trace differs
  */
 export function describeDifference(link, outcome, version) {
   const origin = link.by === version ? `The link names this site's version, ${version}, so it may have been edited.`
     : `The link was made with ${link.by ? `swarmsim ${link.by}` : "a version that it does not name"}, and this site has ${version}.`;
-  if (!link.outcome || !outcome) return `This is not exactly the run that was shared, and whether its outcome differs is not known. ${origin}`;
+  if (!link.outcome || !outcome) return {same: false, text: `This is not exactly the run that was shared, and whether its outcome differs is not known. ${origin}`};
   const theirs = link.outcome.split("."), ours = outcome.split(".");
   const different = PARTS.filter((_, index) => theirs[index] !== ours[index]);
   const list = new Intl.ListFormat("en-GB");
-  return different.length ? `This run has another outcome than the one that was shared. It differs in ${list.format(different)}. ${origin}`
+  const text = different.length ? `This run has another outcome than the one that was shared. It differs in ${list.format(different)}. ${origin}`
     : `This run has the outcome that was shared: the same quorum, leader, nodes, replicas and exit codes at this time. Only its trace differs, so times, names and messages may too. ${origin}`;
+  return {same: !different.length, text};
 }
 
 const quoted = (text = "") => JSON.stringify(text.slice(0, 40));

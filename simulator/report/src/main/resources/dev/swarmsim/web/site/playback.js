@@ -69,8 +69,8 @@ export class Playback {
       page.notify("The page plays the steps. To test the expectations, choose Scenarios, then Check.");
       await page.player.resume();
     } else {
-      const arrival = await this.#arrival(id, at, link);
-      if (run === this.#latest) this.#banner.show([arrival, ...notes.slice(1)].join(" "));
+      const {same, text} = await this.#arrival(id, at, link);
+      if (run === this.#latest) this.#banner[same ? "show" : "warn"]([text, ...notes.slice(1)].join(" "));
     }
     return "";
   }
@@ -82,7 +82,7 @@ export class Playback {
    */
   async #arrival(branch, at, link) {
     if (!link.hash || link.hash === this.#page.state.hash) {
-      return `This is the ${link.hash ? "shared run" : "scenario"} at ${clockText(at)}. Press Play to continue, or go back in the timeline.`;
+      return {same: true, text: `This is the ${link.hash ? "shared run" : "scenario"} at ${clockText(at)}. Press Play to continue, or go back in the timeline.`};
     }
     this.#banner.show("Comparing this run with the link…", {});
     const own = link.outcome ? await request("GET", `link?at=${at}us`, branch) : null;
