@@ -2,12 +2,15 @@ package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.simulator.catalog.CatalogEntry;
+import dev.swarmsim.simulator.container.files.UnixPaths;
 import dev.swarmsim.simulator.container.settings.StartChecks;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.image.ImageConfig;
+import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.registry.Htpasswd;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +29,18 @@ public final class ImageProgram {
   /** Default commands that read standard input, and so exit immediately without it. */
   private static final Set<String> INTERPRETERS =
       Set.of("/bin/bash", "/bin/sh", "bash", "irb", "jshell", "node", "python3", "sh", "zsh");
+
+  /** Ports that well-known servers open without exposing them, or for a flag that has no number. */
+  private static final Pattern UNEXPOSED_PORTS =
+      Pattern.compile(
+          "traefik:8080|mongo:2701[89]|prom/alertmanager:9094|influxdb:8088|tomcat:8005"
+              + "|nginxproxy/nginx-proxy:443|redis:26379|(adminer|drupal|phpmyadmin):9000");
+
+  /** Mount points that hold no configuration which a server reads by default. */
+  private static final Pattern WITHOUT_CONFIGURATION =
+      Pattern.compile(
+          "/etc/(hostname|hosts|localtime|resolv.conf|timezone)|/(dev|run|tmp|var/(cache|lib/postgresql|log|run)"
+              + "|usr/share/nginx/html|usr/local/apache2/htdocs|docker-entrypoint-initdb.d)(/.*)?");
 
   private final Image image;
   private final Container created;
@@ -225,5 +240,41 @@ public final class ImageProgram {
         || Stream.concat(
                 CommandModel.words(configured()).stream(), configured().getEnvList().stream())
             .anyMatch(Pattern.compile("(?<!\\d)" + port + "(?!\\d)").asPredicate());
+  }
+
+  /**
+   * Returns whether the container is known not to listen on a port: it runs the server of a
+   * well-known image, and has no configuration that may name the port. A health check or a probe
+   * assumes a server on any other port. Internal: not a supported API.
+   */
+  public boolean rulesOut(int port) {
+    // Manifests often name the server as the command, which bypasses the image's entrypoint.
+    boolean namesServer =
+        given.getCommandCount() > 0
+            && image.config().process().getArgsList().indexOf(given.getCommand(0)) == 0;
+    return !mayListenOn(port)
+        && image.isPublic()
+        && (runsWellKnownServer() || namesServer)
+        && !UNEXPOSED_PORTS.matcher(repository() + ":" + port).matches()
+        && !mayReadConfiguration();
+  }
+
+  private boolean mayReadConfiguration() {
+    var paths = new ArrayList<String>();
+    given.getMountsList().forEach(mount -> paths.add(mount.getTarget()));
+    given.getConfigsList().forEach(config -> paths.add(config.getFile().getName()));
+    given.getSecretsList().stream()
+        .map(secret -> UnixPaths.resolve("/run/secrets", secret.getFile().getName()))
+        .forEach(paths::add);
+    paths.replaceAll(path -> UnixPaths.resolve("/", path));
+    paths.removeAll(image.config().volumes());
+    return !paths.stream().allMatch(WITHOUT_CONFIGURATION.asMatchPredicate())
+        || CommandModel.words(given).stream()
+            .anyMatch(word -> word.matches("(?s).*(/|\\.conf).*") || HiddenValues.isHidden(word))
+        || given.getEnvList().stream()
+            .anyMatch(
+                entry ->
+                    entry.matches("(?s)[^=]*CONF[^=]*=.*")
+                        || HiddenValues.isHidden(entry.substring(entry.indexOf('=') + 1)));
   }
 }

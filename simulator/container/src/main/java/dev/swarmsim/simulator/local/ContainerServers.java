@@ -35,6 +35,11 @@ public final class ContainerServers {
     return route.container().runsServer() && route.container().program().mayListenOn(route.port());
   }
 
+  /** Returns whether a health check or a probe finds or assumes a server on a port. */
+  public static boolean mayListen(ContainerLifecycle container, int port) {
+    return container.runsServer() && !container.program().rulesOut(port);
+  }
+
   /**
    * Returns whether the responses on a port are the real ones: those of a registry, or of a web
    * server that has the user's files and its default configuration.

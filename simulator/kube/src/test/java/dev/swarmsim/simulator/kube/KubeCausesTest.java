@@ -9,6 +9,8 @@ import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code explain} names the cause of a trouble on Kubernetes, and its remedy works. */
 final class KubeCausesTest {
@@ -32,6 +34,36 @@ final class KubeCausesTest {
                 .loggedTo(line -> log.append(line.text()).append('\n')));
     assertEquals(List.of(), result.failures());
     return log.toString();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"tcpSocket: {port: 81}", "exec: {command: [curl, -f, 'localhost:81']}"})
+  void probeAssumesAPortOnlyIfAConfigurationMayNameIt(String probe) throws ScenarioException {
+    run(
+        "managers: 1, workers: 1",
+        """
+        files:
+          pods.yaml: |
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: plain}
+            spec: {containers: [{name: web, image: nginx, readinessProbe: {PROBE}}]}
+            ---
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: configured}
+            spec:
+              volumes: [{name: site, configMap: {name: site}}]
+              containers:
+                - {name: web, image: nginx, readinessProbe: {PROBE}, volumeMounts: [{name: site, mountPath: /etc/nginx/conf.d}]}
+        steps:
+          - {at: 5s, kubectl: create configmap site}
+          - {at: 6s, kubectl: apply -f pods.yaml}
+          - {at: 30s, kubectl: get pod plain, shows: 0/1}
+          - {at: 30s, kubectl: get pod configured, shows: 1/1}
+          - {at: 30s, explain: configured, shows: a server on port 81}
+        """
+            .replace("PROBE", probe));
   }
 
   @Test

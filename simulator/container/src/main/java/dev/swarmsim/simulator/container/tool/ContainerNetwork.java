@@ -43,7 +43,12 @@ public interface ContainerNetwork {
 
   /** An open connection. The server returns no response if it does not speak HTTP. */
   record Accepted(long roundTripNanos, Function<HttpCall, Optional<HttpReply>> server)
-      implements Attempt {}
+      implements Attempt {
+    /** Returns a connection to an assumed server, which responds with success. */
+    public static Accepted assumed(long roundTripNanos) {
+      return new Accepted(roundTripNanos, call -> Optional.of(HttpReply.text(200, "")));
+    }
+  }
 
   /** Nothing listens on the port. */
   record Reset() implements Attempt {}

@@ -24,6 +24,8 @@ public final class NetworkTools {
               LookupTool::nslookup,
               "ping",
               PingTool::of,
+              "redis-cli",
+              RedisPing::new,
               "wget",
               Wget::new));
   private static final Pattern NAME =

@@ -173,8 +173,12 @@ record ContainerProbes(PodHost host, Timers timers) {
             : "";
     if (!(sandbox.map(one -> PodNetwork.toPod(one, port)).orElseGet(Route.Closed::new)
         instanceof Route.Open open)) {
-      done.accept(
-          PodRuntime.Health.FAILED, url + "dial tcp " + target + ": connect: connection refused");
+      if (sandbox.filter(one -> one.mayListen(port)).isPresent()) {
+        done.accept(PodRuntime.Health.ASSUMED, "swarmsim assumes a server on port " + port);
+      } else {
+        done.accept(
+            PodRuntime.Health.FAILED, url + "dial tcp " + target + ": connect: connection refused");
+      }
     } else if (handler.has("tcpSocket")) {
       done.accept(PodRuntime.Health.PASSED, "");
     } else {

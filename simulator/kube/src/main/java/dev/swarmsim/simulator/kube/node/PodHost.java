@@ -14,6 +14,7 @@ import dev.swarmsim.simulator.host.MachinePlatform;
 import dev.swarmsim.simulator.host.StandaloneContainer;
 import dev.swarmsim.simulator.host.TaskBehaviours;
 import dev.swarmsim.simulator.kube.wire.ProcessTimers;
+import dev.swarmsim.simulator.local.ContainerServers;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.SimMachine;
 import dev.swarmsim.simulator.scenario.expression.WorkloadName;
@@ -59,6 +60,11 @@ public final class PodHost {
     /** Returns the pod's containers that run. */
     public List<StandaloneContainer> running() {
       return host.containersOf(pod.uid()).filter(one -> one.container().state().alive()).toList();
+    }
+
+    /** Returns whether a probe assumes a server on a port that no container names. */
+    boolean mayListen(int port) {
+      return running().stream().anyMatch(one -> ContainerServers.mayListen(one.lifecycle(), port));
     }
   }
 

@@ -106,7 +106,7 @@ public final class PodNetwork {
 
               @Override
               public ContainerNetwork inside(Container container, String hostsFile) {
-                return new PodTraffic(host, container, hostsFile);
+                return new PodTraffic(host, container, hostsFile, Optional.empty());
               }
             });
   }

@@ -8,13 +8,18 @@ import dev.swarmsim.simulator.engine.Container;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
  * The names, pings and connections of one container. One that belongs to no pod uses its node's
  * network.
+ *
+ * @param assumed present for a probe; receives a description of each server that it assumes
  */
-record PodTraffic(PodHost host, Container container, String hostsFile) implements ContainerNetwork {
+record PodTraffic(
+    PodHost host, Container container, String hostsFile, Optional<Consumer<String>> assumed)
+    implements ContainerNetwork {
   private static final Pattern PRIVATE =
       Pattern.compile("(0|10|127|192\\.168|198\\.1[89]|172\\.(1[6-9]|2[0-9]|3[01]))\\..*");
 
@@ -94,13 +99,26 @@ record PodTraffic(PodHost host, Container container, String hostsFile) implement
   }
 
   @Override
+  public ContainerNetwork assuming(Consumer<String> receiver) {
+    return new PodTraffic(host, container, hostsFile, Optional.of(receiver));
+  }
+
+  @Override
   public ContainerNetwork.Attempt connect(String address, int port) {
     return switch (host.network().route(host, ownAddress(), target(address), port)) {
       case Route.Open open ->
           new ContainerNetwork.Accepted(
               host.network().roundTripNanos(host.name(), open.node()),
               call -> host.network().exchange(host, target(address), open, call));
-      case Route.Closed closed -> new ContainerNetwork.Reset();
+      case Route.Closed closed -> {
+        Optional<PodHost.Sandbox> pod =
+            target(address).equals(ownAddress()) ? sandbox() : host.network().pod(address);
+        if (assumed.isEmpty() || pod.filter(one -> one.mayListen(port)).isEmpty()) {
+          yield new ContainerNetwork.Reset();
+        }
+        assumed.get().accept("a server on port " + port);
+        yield ContainerNetwork.Accepted.assumed(0);
+      }
       case Route.Silent silent -> new ContainerNetwork.Dropped();
       case Route.UnknownHost unknown -> new ContainerNetwork.Dropped();
     };

@@ -2,24 +2,20 @@ package dev.swarmsim.simulator.world.traffic;
 
 import dev.swarmsim.simulator.container.Route;
 import dev.swarmsim.simulator.container.tool.ContainerNetwork;
-import dev.swarmsim.simulator.container.tool.HttpReply;
 import dev.swarmsim.simulator.local.ContainerServers;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
  * The network of a health check. Names and routes are the real ones, but a server that is not
- * modelled responds with success on any port: the program of an image, a process of a machine, or a
- * host in the private network around the swarm.
+ * modelled responds with success: the program of an image on each port that it may have, a process
+ * of a machine, or a host in the private network around the swarm.
  *
  * @param assumed receives a description of each such server
  */
 record AssumedServers(ContainerTraffic network, Consumer<String> assumed)
     implements ContainerNetwork {
-  private static final HttpReply SUCCESS = HttpReply.text(200, "");
-
   @Override
   public boolean isExternal(String host) {
     return network.isExternal(host);
@@ -54,24 +50,17 @@ record AssumedServers(ContainerTraffic network, Consumer<String> assumed)
   @Override
   public ContainerNetwork.Attempt connect(String address, int port) {
     Route route = network.route(address, port);
-    if (route instanceof Route.Open open && open.container().runsServer()) {
-      return accepted(address, open);
+    if (route instanceof Route.Open open
+        && ContainerServers.mayListen(open.container(), port)
+        && !ContainerServers.isModelled(open)) {
+      assumed.accept("a server on port " + port);
+      return Accepted.assumed(network.traffic().roundTripNanos(open.node()));
     }
     if (route instanceof Route.Closed || network.isBesideSwarm(address)) {
       assumed.accept("a server at " + address + ":" + port);
-      return new ContainerNetwork.Accepted(0, call -> Optional.of(SUCCESS));
+      return Accepted.assumed(0);
     }
     return network.attempt(address, route);
-  }
-
-  private ContainerNetwork.Accepted accepted(String address, Route.Open open) {
-    boolean modelled = ContainerServers.isModelled(open);
-    if (!modelled) {
-      assumed.accept("a server on port " + open.port());
-    }
-    return new ContainerNetwork.Accepted(
-        network.traffic().roundTripNanos(open.node()),
-        call -> modelled ? network.exchange(address, open, call) : Optional.of(SUCCESS));
   }
 
   @Override

@@ -52,7 +52,7 @@ class HealthCheckTest extends SingleEngineFixture {
           busybox sleep 1d ~ wget -qO- localhost:81      ~ 1 wget: can't connect to remote host (127.0.0.1): Connection refused
           shop/app sleep 1d ~ test -f /tmp/alive         ~ 1
           postgres         ~ pg_isready || exit 1        ~ 0
-          nginx            ~ curl -f localhost:81/up | grep -q ok ~ 0
+          nginx            ~ curl -f localhost/up | grep -q ok ~ 0
           nginx            ~ test -f /var/run/nginx.pid  ~ 0
           nginx            ~ nc -z 192.168.200.1 5432    ~ 0
           nginx            ~ curl -f example.com         ~ 0
@@ -63,6 +63,43 @@ class HealthCheckTest extends SingleEngineFixture {
   void checkFailsOnlyForAKnownReason(String container, String check, String result) {
     start(check, container);
     assertEquals(result, firstProbe());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '~',
+      textBlock =
+          """
+          nginx                                       ~ curl -f http://localhost:81  ~ 7
+          nginx                                       ~ wget -q -O- localhost:8080   ~ 1
+          redis                                       ~ redis-cli -p 6380 ping       ~ 1
+          redis                                       ~ redis-cli ping | grep PONG   ~ 0
+          redis --appendonly yes                      ~ nc -z localhost 6380         ~ 1
+          --mount src=data,dst=/data redis            ~ nc -z localhost 6380         ~ 1
+          --secret key -e PW=/run/secrets/key mysql   ~ nc -z localhost 3307         ~ 1
+          --entrypoint redis-server redis             ~ nc -z localhost 6380         ~ 1
+          redis --port 6380                           ~ redis-cli -p 6380 ping       ~ 0
+          --secret key redis /run/secrets/key         ~ redis-cli -p 6380 ping       ~ 0
+          --secret src=key,target=/etc/my.cnf mysql   ~ nc -z localhost 3307         ~ 0
+          --config site nginx                         ~ curl -f localhost:81         ~ 0
+          --mount src=conf,dst=/etc/nginx nginx       ~ curl -f localhost:81         ~ 0
+          -e PGPORT=5433 postgres                     ~ nc -z localhost 5433         ~ 0
+          -e PGPORT=hidden:0123abcd postgres          ~ nc -z localhost 5433         ~ 0
+          traefik --ping                              ~ wget -qO- localhost:8080/ping ~ 0
+          nginx my-server                             ~ curl -f localhost:81         ~ 0
+          shop/app                                    ~ curl -f localhost:81         ~ 0
+          """)
+  void checkFailsOnAPortThatTheServerCannotHave(String container, String check, String code) {
+    docker("secret create key - <<< 'x'");
+    docker("config create site - <<< 'x'");
+    start(check, container);
+    assertEquals(code, firstProbe().split(" ", 2)[0]);
+  }
+
+  @Test
+  void standaloneContainerFailsItsCheckOnAWrongPort() {
+    docker("run -d --health-cmd 'nc -z localhost 81'" + FAST + "nginx");
+    assertEquals("1", firstProbe());
   }
 
   @ParameterizedTest
