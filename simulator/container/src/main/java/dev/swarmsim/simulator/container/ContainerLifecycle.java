@@ -344,6 +344,15 @@ public final class ContainerLifecycle {
     return processes.assumesServer();
   }
 
+  /** Returns {@link #assumption} and its outcome as a sentence. Internal: not a supported API. */
+  public Optional<String> describeAssumption() {
+    String outcome = assumesServer() ? "keeps running" : "succeeds after 1s";
+    return assumption()
+        .map(
+            unknown ->
+                "swarmsim cannot run %s, and assumes that it %s".formatted(unknown, outcome));
+  }
+
   /** Attaches a client to the main process's future output and returns its standard input. */
   public ProcessStdin attach(ExecReader reader) {
     return processes.attach(reader);

@@ -107,6 +107,22 @@ public final class Troubles {
     return container.isPresent() && container.get().state().alive();
   }
 
+  /**
+   * Returns the containers of the chosen tasks, also those that ended. Internal: not a supported
+   * API.
+   */
+  public List<ContainerLifecycle> containersOf(Predicate<Task> chosen) {
+    var found = new ArrayList<ContainerLifecycle>();
+    for (Machine machine : world.machines().all()) {
+      for (Container container : machine.containers().tasks().all()) {
+        if (chosen.test(container.task())) {
+          machine.containers().lifecycleOf(container).ifPresent(found::add);
+        }
+      }
+    }
+    return found;
+  }
+
   private boolean reachesMajority(String manager) {
     List<String> live = world.liveManagers();
     return live.stream().filter(other -> linked(manager, other)).count() > live.size() / 2;

@@ -8,6 +8,7 @@ import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.archive.FileContent;
 import dev.swarmsim.simulator.catalog.CatalogEntry;
+import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.container.ImageStore;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.engine.Container;
@@ -444,15 +445,7 @@ final class DockerRuntime implements PodRuntime {
         .standalone()
         .of(id)
         .map(StandaloneContainer::lifecycle)
-        .flatMap(
-            one ->
-                one.assumption()
-                    .map(
-                        unknown ->
-                            "swarmsim cannot run %s, and assumes that it %s"
-                                .formatted(
-                                    unknown,
-                                    one.assumesServer() ? "keeps running" : "succeeds after 1s")));
+        .flatMap(ContainerLifecycle::describeAssumption);
   }
 
   @Override

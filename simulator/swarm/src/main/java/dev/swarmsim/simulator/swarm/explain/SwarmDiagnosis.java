@@ -14,7 +14,6 @@ import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.Troubles;
-import dev.swarmsim.simulator.world.node.Machine;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -49,16 +48,10 @@ public record SwarmDiagnosis(SimWorld world, Supplier<Optional<StoreView>> liveS
   }
 
   private List<ContainerLifecycle> containersOf(String service) {
-    var found = new ArrayList<ContainerLifecycle>();
-    for (Machine machine : world.machines().all()) {
-      for (Container container : machine.containers().tasks().all()) {
-        if (container.state().alive()
-            && container.task().getServiceAnnotations().getName().equals(service)) {
-          machine.containers().withId(container.id()).ifPresent(one -> found.add(one.lifecycle()));
-        }
-      }
-    }
-    return found;
+    return new Troubles(world)
+        .containersOf(task -> task.getServiceAnnotations().getName().equals(service)).stream()
+            .filter(ContainerLifecycle::runs)
+            .toList();
   }
 
   private List<FactReason> ofService(StoreView store, Service service, Goal goal) {

@@ -1,8 +1,11 @@
 package dev.swarmsim.simulator.swarm.explain;
 
+import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.placement.Placed;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.check.SwarmObserver;
+import dev.swarmsim.simulator.container.ContainerLifecycle;
+import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.explain.Conclusion;
 import dev.swarmsim.simulator.explain.ElectionRecorder;
 import dev.swarmsim.simulator.explain.ExplanationText;
@@ -19,7 +22,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Records the tasks and services of a swarm with their reasons. May be asked at any time. */
@@ -147,6 +153,8 @@ public final class SwarmReasons implements Reasons, SwarmObserver {
       explainService(subject, text);
     } else if (!tasks(subject).isEmpty()) {
       tasks(subject).forEach(history -> explainTask(history, text));
+      Set<String> ids = tasks(subject).stream().map(TaskHistory::id).collect(Collectors.toSet());
+      explainAssumptions(task -> ids.contains(task.getId()), text);
       taskConclusions(tasks(subject)).forEach(text::conclude);
     } else if (subject.equals(NODES) && troubles.isPresent()) {
       List<Trouble> found = troubles.get().ofNodes();
@@ -186,7 +194,24 @@ public final class SwarmReasons implements Reasons, SwarmObserver {
                   new HistoryEvent(
                       last.timeNanos(), history.name() + " " + last.what(), last.why()));
             });
+    explainAssumptions(task -> task.getServiceAnnotations().getName().equals(name), text);
     serviceConclusions(name).forEach(text::conclude);
+  }
+
+  /** Lists what is assumed of the commands and health checks of running tasks and of jobs. */
+  private void explainAssumptions(Predicate<Task> chosen, ExplanationText text) {
+    var lines = new TreeSet<String>();
+    for (ContainerLifecycle one :
+        troubles.map(known -> known.containersOf(chosen)).orElse(List.of())) {
+      if (one.runs() || one.task().hasJobIteration()) {
+        one.describeAssumption().ifPresent(lines::add);
+        one.healthAssumption()
+            .filter(needed -> one.container().orElseThrow().health() == Container.Health.HEALTHY)
+            .map("the health check passes; it needs %s, which is not simulated"::formatted)
+            .ifPresent(lines::add);
+      }
+    }
+    lines.forEach(line -> text.now("assumed: " + line));
   }
 
   private void explainTask(TaskHistory history, ExplanationText text) {

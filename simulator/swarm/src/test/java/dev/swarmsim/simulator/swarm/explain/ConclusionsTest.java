@@ -59,6 +59,27 @@ class ConclusionsTest {
       delimiter = '|',
       textBlock =
           """
+          --health-cmd pg_isready postgres | api | the health check passes; it needs the program pg_isready
+          --health-cmd pg_isready postgres | api.1 | the health check passes; it needs the program pg_isready
+          --mode replicated-job shop/app migrate | api | the program migrate, and assumes that it succeeds
+          shop/app serve | api | the program serve, and assumes that it keeps running
+          --health-cmd true nginx | api |
+          """)
+  void assumptionsAreListedOnce(String options, String subject, String assumed)
+      throws ScenarioException {
+    run(PAIR, docker(5, CREATE + "--replicas 2 " + options));
+
+    List<String> lines =
+        recorder.of(subject).stream().filter(line -> line.contains("assumed: ")).toList();
+    assertEquals(assumed == null ? 0 : 1, lines.size(), lines::toString);
+    assertTrue(lines.stream().allMatch(line -> line.contains(assumed)), lines::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
           --image api:late --update-failure-action rollback --update-parallelism 0 | no longer monitored | --update-monitor 5s
           --image api:early | was paused | --update-failure-action pause
           --image api:early --update-failure-action rollback | was rolled back | action rollback
