@@ -34,7 +34,12 @@ public final class ImageProgram {
   private static final Pattern UNEXPOSED_PORTS =
       Pattern.compile(
           "traefik:8080|mongo:2701[89]|prom/alertmanager:9094|influxdb:8088|tomcat:8005"
-              + "|nginxproxy/nginx-proxy:443|redis:26379|(adminer|drupal|phpmyadmin):9000");
+              + "|nginxproxy/nginx-proxy:443|redis:26379");
+
+  /** Tags that name only a version or a base system. Others, such as fpm, may have other ports. */
+  private static final Pattern PLAIN_TAG =
+      Pattern.compile(
+          "([-.0-9v]|latest|stable|mainline|lts|alpine|slim|bullseye|bookworm|trixie|jammy|noble)*+");
 
   /** Mount points that hold no configuration which a server reads by default. */
   private static final Pattern WITHOUT_CONFIGURATION =
@@ -254,6 +259,7 @@ public final class ImageProgram {
             && image.config().process().getArgsList().indexOf(given.getCommand(0)) == 0;
     return !mayListenOn(port)
         && image.isPublic()
+        && PLAIN_TAG.matcher(ImageName.of(given.getImage()).tag()).matches()
         && (runsWellKnownServer() || namesServer)
         && !UNEXPOSED_PORTS.matcher(repository() + ":" + port).matches()
         && !mayReadConfiguration();

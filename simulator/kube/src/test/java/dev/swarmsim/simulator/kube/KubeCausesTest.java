@@ -56,10 +56,19 @@ final class KubeCausesTest {
               volumes: [{name: site, configMap: {name: site}}]
               containers:
                 - {name: web, image: nginx, readinessProbe: {PROBE}, volumeMounts: [{name: site, mountPath: /etc/nginx/conf.d}]}
+            ---
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: declared}
+            spec:
+              volumes: [{name: site, configMap: {name: site}}]
+              containers:
+                - {name: web, image: nginx, ports: [{containerPort: 8080}], readinessProbe: {PROBE}, volumeMounts: [{name: site, mountPath: /etc/nginx/conf.d}]}
         steps:
           - {at: 5s, kubectl: create configmap site}
           - {at: 6s, kubectl: apply -f pods.yaml}
           - {at: 30s, kubectl: get pod plain, shows: 0/1}
+          - {at: 30s, kubectl: get pod declared, shows: 0/1}
           - {at: 30s, kubectl: get pod configured, shows: 1/1}
           - {at: 30s, explain: configured, shows: a server on port 81}
         """

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.kube.node;
 
 import dev.swarmsim.kubernetes.object.Addresses;
 import dev.swarmsim.kubernetes.object.Owners;
+import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.proxy.ServiceRoutes;
 import dev.swarmsim.simulator.container.SharedMemory;
@@ -62,9 +63,13 @@ public final class PodHost {
       return host.containersOf(pod.uid()).filter(one -> one.container().state().alive()).toList();
     }
 
-    /** Returns whether a probe assumes a server on a port that no container names. */
+    /**
+     * Returns whether a probe assumes a server on a port that no container names. Unlike a service
+     * of Docker, a pod can list its ports, and a probe beside that list is most likely a typo.
+     */
     boolean mayListen(int port) {
-      return running().stream().anyMatch(one -> ContainerServers.mayListen(one.lifecycle(), port));
+      return Pods.allContainers(pod).stream().allMatch(one -> one.trees("ports").isEmpty())
+          && running().stream().anyMatch(one -> ContainerServers.mayListen(one.lifecycle(), port));
     }
   }
 

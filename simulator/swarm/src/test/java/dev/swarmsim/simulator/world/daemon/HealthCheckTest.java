@@ -86,6 +86,8 @@ class HealthCheckTest extends SingleEngineFixture {
           -e PGPORT=5433 postgres                     ~ nc -z localhost 5433         ~ 0
           -e PGPORT=hidden:0123abcd postgres          ~ nc -z localhost 5433         ~ 0
           traefik --ping                              ~ wget -qO- localhost:8080/ping ~ 0
+          wordpress:6-fpm                             ~ nc -z localhost 9000         ~ 0
+          nginx:1.27-alpine                           ~ nc -z localhost 9000         ~ 1
           nginx my-server                             ~ curl -f localhost:81         ~ 0
           shop/app                                    ~ curl -f localhost:81         ~ 0
           """)
