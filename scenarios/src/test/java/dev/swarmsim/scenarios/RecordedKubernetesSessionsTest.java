@@ -280,6 +280,14 @@ class RecordedKubernetesSessionsTest {
   }
 
   @Test
+  void rollbackFindsItsHistoryAndASkippedOneStaysSkipped() throws Exception {
+    resume("38a71d5", "undo");
+
+    assertEquals(
+        "nginx:1", container(get(DEPLOYMENTS + "web").tree("spec.template")).text("image"));
+  }
+
+  @Test
   void diskIsStillSlowAfterAResumeDuringItsFault() throws Exception {
     resume("38a71d5", "slow", TimeUnit.SECONDS.toNanos(20));
 

@@ -17,8 +17,9 @@ import java.util.function.BooleanSupplier;
  * Brings the writes of a stored session to the disks of etcd, in a world that has diverged.
  *
  * <p>Another version may commit nothing on disks that were fast enough in the recording, or have
- * another leader and so other members that lag. Therefore slow and stalled disks work normally
- * while a write is repeated, and all connected members get it before the next fault.
+ * another leader and so other members that lag. Therefore slow and stalled disks work normally from
+ * a write under such a fault to the last one, and all connected members get it before the next
+ * fault.
  */
 public final class ReplayDisks {
   /** The endpoint that switches the disks, so that the new journal has it. No port serves it. */
@@ -61,10 +62,15 @@ public final class ReplayDisks {
   /** Called before each try of a write. Returns whether the delays of disks are now suspended. */
   public boolean prepareWrite() {
     hasNewWrites = true;
-    if (disks(stage).stream().anyMatch(disk -> disk.isSlow() || disk.stalled())) {
+    if (disks(stage).stream().anyMatch(disk -> disk.hasDelays() && !disk.areDelaysSuspended())) {
       send("/normal");
     }
     return areSuspended();
+  }
+
+  /** Returns whether a fault slows or stalls a disk, even if that is suspended. */
+  public boolean haveFaults() {
+    return disks(stage).stream().anyMatch(DiskFaultState::hasDelays);
   }
 
   private boolean areSuspended() {

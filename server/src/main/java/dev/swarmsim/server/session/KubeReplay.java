@@ -1,5 +1,15 @@
 package dev.swarmsim.server.session;
 
+import static dev.swarmsim.server.session.KubeOutcomes.digest;
+import static dev.swarmsim.server.session.KubeOutcomes.fails;
+import static dev.swarmsim.server.session.KubeOutcomes.failsOtherwise;
+import static dev.swarmsim.server.session.KubeOutcomes.isRecorded;
+import static dev.swarmsim.server.session.KubeOutcomes.isTool;
+import static dev.swarmsim.server.session.KubeOutcomes.reads;
+import static dev.swarmsim.server.session.KubeOutcomes.succeeds;
+import static dev.swarmsim.server.session.KubeOutcomes.text;
+import static dev.swarmsim.server.session.KubeOutcomes.wasRejected;
+
 import dev.swarmsim.kubernetes.object.SimAnnotations;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.server.http.HttpHandler;
@@ -9,10 +19,7 @@ import dev.swarmsim.server.kube.KubeTranslator;
 import dev.swarmsim.server.kube.KubectlRequest;
 import dev.swarmsim.server.kube.ReplayDisks;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
-import dev.swarmsim.simulator.kube.tools.ToolClient;
 import dev.swarmsim.simulator.kubectl.Replayed;
-import dev.swarmsim.simulator.run.Stage;
-import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import dev.swarmsim.simulator.text.json.Json;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +28,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -45,22 +51,12 @@ final class KubeReplay {
 
   /** The commands that do nothing but write objects, so that a dry run has their output. */
   private static final Pattern WRITES =
-      Pattern.compile(
-          "(?:-\\S+ +(?:[^-\\s]\\S*"
-              + " +)??)*(?:annotate|apply|create|expose|label|patch|replace|rollout"
-              + " +undo|scale|set|taint|run(?!.* -(?:i|-stdin|-rm|-attach))) ");
+      command(
+          "annotate|apply|create|expose|label|patch|replace|rollout +undo|scale|set|taint"
+              + "|run(?!.* -(?:i|-stdin|-rm|-attach))");
 
-  private static final Pattern UNAVAILABLE =
-      Pattern.compile(
-          "was refused|Unable to connect|etcdserver|\\((Timeout|ServiceUnavailable)\\)");
-
-  /** The changes by etcdctl whose errors {@link #hadError} recognizes. */
-  private static final Pattern ETCD_WRITES =
-      Pattern.compile("member +(add|(remove|promote|update) .*[0-9a-f]{16})|alarm +disarm");
-
-  private static final Pattern ETCD_NOT_YET =
-      Pattern.compile(
-          "deadline exceeded|timed out|unhealthy cluster|in sync with|not enough started");
+  /** Further commands whose output shows what they have written. */
+  private static final Pattern OTHER_WRITES = command("cordon|delete|rollout +restart|uncordon");
 
   /** Finds what the admission plug-ins act on that came with Pod Security. */
   private static final Pattern ADMITTED_OTHERWISE =
@@ -73,6 +69,7 @@ final class KubeReplay {
   private final BiConsumer<Exchange, HttpResponse> onResponse;
   private final KubeTranslator translator;
   private final ReplayDisks disks;
+  private final long lastWrite;
   private final Map<Long, List<HttpRequest>> drains;
 
   /** The first tries of the writes that have yet to be settled, by number; never iterated. */
@@ -100,7 +97,17 @@ final class KubeReplay {
     this.onResponse = onResponse;
     this.translator = new KubeTranslator(stage, isFirstFormat());
     this.disks = new ReplayDisks(stage, world.endpoint(ReplayDisks.ENDPOINT));
+    this.lastWrite =
+        exchanges.stream()
+            .filter(one -> takes(one) && one.succeeded() && !reads(one))
+            .mapToLong(one -> one.call().number())
+            .max()
+            .orElse(0);
     this.drains = FinishedDrains.of(exchanges);
+  }
+
+  private static Pattern command(String names) {
+    return Pattern.compile("(?:-\\S+ +(?:[^-\\s]\\S* +)??)*(?:" + names + ") ");
   }
 
   private boolean isFirstFormat() {
@@ -131,20 +138,6 @@ final class KubeReplay {
         || isTool(recorded);
   }
 
-  private static boolean isTool(Exchange recorded) {
-    return recorded.isControl()
-        && ScenarioCatalogue.isTool(recorded.call().request().path().replaceFirst("^/", ""));
-  }
-
-  /** The journal has only a hash of etcdctl's output, which is compared with that of each error. */
-  private static boolean hadError(Exchange recorded, Function<String, List<String>> errors) {
-    HttpRequest request = recorded.call().request();
-    return request.path().equals("/etcdctl")
-        && errors.apply(request.body().strip().replaceFirst("^etcdctl ", "")).stream()
-            .anyMatch(
-                error -> isRecorded(recorded, CommandResponse.of(new Stage.Printed(1, "", error))));
-  }
-
   /** Translates the names in a step for the control port. */
   HttpRequest renamed(HttpRequest step) {
     return withBody(step, translator.translate(step.body()));
@@ -154,8 +147,10 @@ final class KubeReplay {
   boolean begin(Exchange recorded) {
     if (recorded.call().endpoint().equals(ReplayDisks.ENDPOINT)) {
       // An earlier resume has sent it, and this one decides for itself.
-      finish();
       return true;
+    }
+    if (!disks.haveFaults()) {
+      finish();
     }
     if (isTool(recorded) || (recorded.isControl() && !takes(recorded))) {
       // A fault, a snapshot or a forced cluster can leave only the data of one member.
@@ -167,7 +162,7 @@ final class KubeReplay {
     return takes(recorded);
   }
 
-  /** Called at the end of the journal, which can lie between the two switches of the disks. */
+  /** Lets the faults of disks act again. Call it at the end of the journal too. */
   void finish() {
     if (unsettled.isEmpty()) {
       disks.resumeDelays();
@@ -200,7 +195,10 @@ final class KubeReplay {
       // A fault may have begun since the request.
       prepareDisks(recorded);
       settle(recorded, pending);
-      finish();
+      // Until then the controllers must work too, because later writes can need their results.
+      if (recorded.call().number() >= lastWrite) {
+        finish();
+      }
     }
   }
 
@@ -248,7 +246,8 @@ final class KubeReplay {
       hasNotedDisks = true;
       comparison.noted(
           recorded,
-          "slow and stalled disks work normally while this request and later writes are repeated",
+          "slow and stalled disks work normally from here to the last write, or the end of their"
+              + " fault",
           stage);
     }
     return suspended;
@@ -260,6 +259,12 @@ final class KubeReplay {
           recorded,
           recorded.call().request().path().substring(1)
               + " fails, and its output was another: "
+              + text(response),
+          stage);
+    } else if (!isRecorded(recorded, response) && shouldRepeatItsOutput(recorded)) {
+      comparison.noted(
+          recorded,
+          "kubectl succeeds, but its output was another, so it may have failed then: "
               + text(response),
           stage);
     }
@@ -280,6 +285,16 @@ final class KubeReplay {
     }
   }
 
+  /** Returns whether it is a write of the built-in kubectl that names nothing generated. */
+  private boolean shouldRepeatItsOutput(Exchange recorded) {
+    if (!recorded.isControl() || isTool(recorded)) {
+      return false;
+    }
+    String line = KubectlRequest.of(recorded.call().request()).line();
+    return (WRITES.matcher(line).lookingAt() || OTHER_WRITES.matcher(line).lookingAt())
+        && translator.translate(line).equals(line);
+  }
+
   /**
    * Returns the API server of a request; for the built-in kubectl, that beside the leader of etcd.
    */
@@ -287,60 +302,6 @@ final class KubeReplay {
     return recorded.isControl()
         ? "kube-apiserver " + translator.leader()
         : recorded.call().endpoint();
-  }
-
-  private static Optional<ResponseDigest> digest(Exchange recorded) {
-    return recorded.response().map(SessionLine.Response::digest);
-  }
-
-  private static boolean reads(Exchange recorded) {
-    HttpRequest request = recorded.call().request();
-    return request.method().matches("GET|HEAD") && request.header("upgrade").isEmpty();
-  }
-
-  /**
-   * An error of the server leaves the outcome open only if it is a timeout, which takes seconds.
-   */
-  private static boolean wasRejected(Exchange recorded) {
-    return hadError(recorded, ToolClient::rejections)
-        || recorded
-            .response()
-            .filter(response -> response.digest().status() >= 400)
-            .filter(
-                response ->
-                    response.digest().status() < 500
-                        || (response.digest().status() != 504
-                            && recorded.tookLessThan(RETRY_NANOS)))
-            .isPresent();
-  }
-
-  private static boolean fails(Exchange recorded, HttpResponse response) {
-    if (isTool(recorded)) {
-      return failsOtherwise(recorded, response)
-          && ETCD_WRITES.matcher(recorded.call().request().body()).find()
-          && ETCD_NOT_YET.matcher(text(response)).find()
-          && !hadError(recorded, ToolClient::timeouts);
-    }
-    return recorded.isControl()
-        ? failsOtherwise(recorded, response) && UNAVAILABLE.matcher(text(response)).find()
-        : !Exchange.isSuccess(ResponseDigest.of(response).status());
-  }
-
-  /** Returns whether a typed command fails, and not as it did in the recording. */
-  private static boolean failsOtherwise(Exchange recorded, HttpResponse response) {
-    return !succeeds(response) && !isRecorded(recorded, response);
-  }
-
-  private static boolean succeeds(HttpResponse response) {
-    return text(response).startsWith("{\"exit\":0,");
-  }
-
-  private static boolean isRecorded(Exchange recorded, HttpResponse response) {
-    return digest(recorded).equals(Optional.of(ResponseDigest.of(response)));
-  }
-
-  private static String text(HttpResponse response) {
-    return response instanceof HttpResponse.Complete whole ? whole.body().strip() : "";
   }
 
   private CompletableFuture<HttpResponse> send(Exchange recorded) {
@@ -367,8 +328,12 @@ final class KubeReplay {
           endpoint.handle(command(request, forced + Replayed.REHEARSED.flag()));
       // A command that took long may have had no quorum, so it waits for an election at most.
       long limitNanos = wasInTime ? PATIENCE_NANOS : disksChanged ? MIN_TIMEOUT_NANOS : RETRY_NANOS;
-      if (await(dry, limitNanos) && succeeds(dry.join()) && isRecorded(recorded, dry.join())) {
-        flags = forced;
+      if (await(dry, limitNanos) && succeeds(dry.join())) {
+        Optional<HttpResponse> skipped = KubeOutcomes.skippedRollback(recorded, dry.join());
+        if (skipped.isPresent()) {
+          return CompletableFuture.completedFuture(skipped.get());
+        }
+        flags = isRecorded(recorded, dry.join()) ? forced : flags;
       }
     }
     return endpoint.handle(recorded.succeeded() ? command(request, flags) : request);

@@ -79,6 +79,11 @@ public final class DiskFaultState {
     notifyIfRecovered();
   }
 
+  /** Returns whether a fault slows or stalls it, even if that is suspended. */
+  public boolean hasDelays() {
+    return stalled || machineSlowness * ownSlowness > 1 || latency.isPresent();
+  }
+
   /** Returns the last argument of {@link #suspendDelays}. */
   public boolean areDelaysSuspended() {
     return delaysSuspended;
