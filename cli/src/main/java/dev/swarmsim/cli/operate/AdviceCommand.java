@@ -217,12 +217,17 @@ abstract class AdviceCommand extends CliCommand {
     R rehearsal = openWithSpare(advisor, scenario, assumptions);
     ClusterWords words = scenario.orchestrator().words();
     require(
-        !rehearsal.state().nodes().isEmpty(),
+        !rehearsal.state().nodes().isEmpty() || (findsData() && advisor.hasStartedEmpty(rehearsal)),
         "\"%s\" has no %s with a %s that is up".formatted(file, words.cluster(), words.manager()));
     rehearsal
         .failedSetup()
         .ifPresent(error -> notes.add("A step of " + file + " failed, in " + error));
     return rehearsal;
+  }
+
+  /** Returns whether the command has advice for a store that was started without its data. */
+  boolean findsData() {
+    return false;
   }
 
   /** Opens a rehearsal. A large copy takes seconds to start, so a second one starts beside it. */

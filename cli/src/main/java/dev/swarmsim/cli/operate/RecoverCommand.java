@@ -63,6 +63,11 @@ public final class RecoverCommand extends AdviceCommand {
   }
 
   @Override
+  boolean findsData() {
+    return true;
+  }
+
+  @Override
   int advise() throws ScenarioException {
     ScenarioSpec cluster = swarm(swarm);
     Advice advice = ask(Advisors.of(cluster.orchestrator()), cluster);

@@ -76,6 +76,11 @@ public interface Advisor<R extends SteppedRun<R>, N> {
   /** Returns the rules of {@code survive}. */
   LossStudy<N> losses(R opened);
 
+  /** Returns whether the store has been started on empty data, so that it may show no node. */
+  default boolean hasStartedEmpty(R opened) {
+    return false;
+  }
+
   /**
    * Tries the ways back to a quorum, for {@code recover}.
    *

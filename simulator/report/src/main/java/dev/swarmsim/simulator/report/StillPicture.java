@@ -224,15 +224,24 @@ public final class StillPicture {
     };
   }
 
+  private String role(String name, Map<?, ?> raft) {
+    if (of("stale").contains(name)) {
+      return "stale leader";
+    }
+    boolean counts = name.equals(quorum.get("leader")) || name.equals(quorum.get("rival"));
+    return raft.get("role").equals("leader") && !counts
+        ? "other cluster"
+        : (String) raft.get("role");
+  }
+
   private void card(String name, double x) {
     Map<?, ?> raft = state.all("member").containsKey(name) ? state.object("raft", name) : Map.of();
-    String role =
-        raft.isEmpty()
-            ? ""
-            : of("stale").contains(name) ? "stale leader" : (String) raft.get("role");
+    String role = raft.isEmpty() ? "" : role(name, raft);
     String status = trouble(name).isEmpty() ? role : trouble(name);
     String look =
-        trouble(name).isEmpty() ? role.replace(" leader", "").replace("pre-", "") : "down";
+        trouble(name).isEmpty()
+            ? role.replace(" leader", "").replace("pre-", "").replace("other cluster", "down")
+            : "down";
     svg.raw(
         "<g class=\"box %s\" transform=\"translate(%s %s)\">".formatted(look, Svg.number(x), y));
     svg.tag("title").holding(name + (status.isEmpty() ? "" : ": " + status));

@@ -381,7 +381,7 @@ public final class KubeDrawing implements ObjectDrawing {
     }
   }
 
-  private static Program process(KubeNode node, String program) {
+  private Program process(KubeNode node, String program) {
     Optional<SimProcess> process = node.host().machine().process(program);
     boolean etcd = program.equals(KubeNode.ETCD);
     String state =
@@ -391,6 +391,7 @@ public final class KubeDrawing implements ObjectDrawing {
     boolean leads =
         etcd
             ? node.etcd().filter(member -> member.raft().role() == Effect.Role.LEADER).isPresent()
+                && !cluster.etcd().isOutsider(node.host().name())
             : node.leading().contains(program);
     return new Program(program, state, leads && state.equals("up"));
   }

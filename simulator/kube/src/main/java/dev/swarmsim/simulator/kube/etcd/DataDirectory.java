@@ -55,6 +55,10 @@ final class DataDirectory {
     return !group.history().beganEmpty() && (appliedIndex > 0 || !first.equals(DurableState.EMPTY));
   }
 
+  EtcdPod.Copy asCopy(String name) {
+    return new EtcdPod.Copy(name, group.history().number(), appliedIndex);
+  }
+
   /** Returns the member as it was when the directory was created. Its ids never change. */
   EtcdPeer self() {
     return self;

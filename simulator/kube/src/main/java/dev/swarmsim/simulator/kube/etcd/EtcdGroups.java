@@ -211,9 +211,16 @@ public final class EtcdGroups {
     return Collections.unmodifiableCollection(pods.values());
   }
 
-  /** Names the directories of all machines that have objects of the cluster. */
+  /** Names the directories of all machines that have objects of the cluster, the latest first. */
   public List<String> copiesOfCluster() {
-    return pods.values().stream().flatMap(EtcdPod::copiesOfCluster).toList();
+    return pods.values().stream()
+        .flatMap(EtcdPod::copiesOfCluster)
+        .sorted(
+            Comparator.comparingInt(EtcdPod.Copy::history)
+                .thenComparingLong(EtcdPod.Copy::appliedIndex)
+                .reversed())
+        .map(EtcdPod.Copy::name)
+        .toList();
   }
 
   /** Notifies the links and the checks that machines, processes or links have changed. */

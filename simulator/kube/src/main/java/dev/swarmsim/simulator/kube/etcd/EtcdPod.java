@@ -103,11 +103,13 @@ public final class EtcdPod {
     return directories.containsKey(SnapshotFiles.normal(path));
   }
 
-  /** Names its directories with objects of the cluster, as in {@code cp1:/var/lib/etcd}. */
-  public Stream<String> copiesOfCluster() {
-    return directories.keySet().stream()
-        .filter(path -> directories.get(path).hasClusterObjects())
-        .map(path -> machine + ":" + path);
+  /** A directory with objects of the cluster, named as in {@code cp1:/var/lib/etcd}. */
+  public record Copy(String name, int history, long appliedIndex) {}
+
+  public Stream<Copy> copiesOfCluster() {
+    return directories.entrySet().stream()
+        .filter(entry -> entry.getValue().hasClusterObjects())
+        .map(entry -> entry.getValue().asCopy(machine + ":" + entry.getKey()));
   }
 
   /**

@@ -168,7 +168,7 @@ final class PeerChannel {
       world
           .infrastructure()
           .addFinding(
-              "etcd on %s and on %s have the same cluster ID, but different data. Real members would mix it, which swarmsim does not simulate: it keeps them apart. Restore one snapshot on all members, with a new token"
+              "etcd on %s and on %s have the same cluster ID, but different data. Real members would mix it, which swarmsim does not simulate: it keeps them apart. Restore one snapshot on all members, with a new token, unless one only has a wrong --data-dir: then correct that"
                   .formatted(member.machine(), machine));
     }
   }

@@ -30,7 +30,9 @@ public record EmptyStart(List<String> machines, List<String> copies) {
         "etcd reads only the directory in --data-dir, and takes an empty one for a first start",
         copies.isEmpty()
             ? "restore a snapshot"
-            : "reset no machine, and delete nothing: the data is in %s; start etcd with its former --data-dir, or restore from one of these"
-                .formatted(Quantities.names(copies)));
+            : "reset no machine, and delete nothing: the data is in %s%s; start etcd with its former --data-dir, or restore from one of these"
+                .formatted(
+                    Quantities.names(copies),
+                    copies.size() > 1 ? ", and the latest in " + copies.getFirst() : ""));
   }
 }

@@ -13,6 +13,7 @@ import dev.swarmsim.simulator.drift.DriftReport;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.kube.audit.KubeAuditRule;
 import dev.swarmsim.simulator.kube.audit.KubeCopy;
+import dev.swarmsim.simulator.kube.explain.EmptyStart;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kube.maintenance.KubeUpkeep;
 import dev.swarmsim.simulator.kube.plan.ClusterDrift;
@@ -85,6 +86,11 @@ public final class KubeAdvisor implements Advisor<KubeRehearsal, Tree> {
   @Override
   public KubeLosses losses(KubeRehearsal opened) {
     return new KubeLosses(opened);
+  }
+
+  @Override
+  public boolean hasStartedEmpty(KubeRehearsal opened) {
+    return EmptyStart.of(opened.software()).isPresent();
   }
 
   @Override

@@ -78,8 +78,15 @@ public final class EtcdRecovery {
 
   private KubeRehearsal crash(KubeRehearsal run) {
     KubeState now = run.state();
+    // An etcd that was started without data has no object for any node.
     List<String> names =
-        lost.stream().map(now::node).filter(now::isUp).map(now::name).distinct().toList();
+        lost.stream()
+            .map(
+                name ->
+                    run.software().controlPlanes().contains(name) ? name : now.name(now.node(name)))
+            .filter(name -> run.software().infrastructure().machine(name).up())
+            .distinct()
+            .toList();
     if (!names.isEmpty()) {
       run.crash(names);
       run.settle();
@@ -122,6 +129,7 @@ public final class EtcdRecovery {
             Tone.PLAIN,
             "No quorum: %s%s. Running containers continue, but nothing can be read or changed. Do not restart the nodes that are up: without the API, a kubelet starts no pod."
                 .formatted(count, down.isEmpty() ? "" : "; down: " + Prose.list(down))));
+    emptyStart.ifPresent(found -> blocks.add(new Block.Paragraph(Tone.WARNING, describe(found))));
     blocks.add(new Block.Paragraph(Tone.WARNING, LAYOUT));
     if (up.isEmpty()) {
       blocks.add(
@@ -158,6 +166,7 @@ public final class EtcdRecovery {
     KubeSoftware software = rehearsal.software();
     return !hasQuorum()
         && (up.isEmpty()
+            || software.etcd().shown().history().beganEmpty()
             || start.machines().stream()
                 .anyMatch(name -> software.node(name).inaccessible().isEmpty()));
   }

@@ -122,6 +122,29 @@ class EtcdRecoveryTest {
     assertEquals(true, ofWays(advice, "works").get(1));
   }
 
+  @Test
+  void emptyClusterIsNeverRestoredAlthoughItsMachineIsLost() {
+    Advice advice =
+        recover(
+            TestSwarms.read(
+                """
+                scenario: 1
+                name: typo
+                cluster: {orchestrator: kubernetes, control-planes: 3, workers: 1}
+                steps:
+                  - {at: 10s, crash: cp1}
+                  - {at: 15s, on: cp3, kubectl: create configmap late}
+                  - {at: 20s, replace: cp2}
+                  - {at: 21s, on: cp3, etcd: "--data-dir /typo --initial-cluster-state new --initial-cluster cp3=https://cp3:2380"}
+                  - {at: 30s, restart: cp1}
+                  - {at: 60s, explain: etcd}
+                """),
+            "cp3");
+
+    assertEquals(List.of(), ofWays(advice, "name"));
+    assertSays("the latest in cp3:/var/lib/etcd", advice);
+  }
+
   private static ScenarioSpec withWrongDirectory(int size, String machine) {
     return TestSwarms.read(
         """
