@@ -41,6 +41,10 @@ public final class ImageProgram {
       Pattern.compile(
           "([-.0-9v]|latest|stable|mainline|lts|alpine|slim|bullseye|bookworm|trixie|jammy|noble)*+");
 
+  /** An argument or a variable that may set a port, but not one of Kubernetes for a service. */
+  private static final Pattern PORT_SETTING =
+      Pattern.compile("(-[^=]*=[^:]*:?)?\\d{2,5}|(?!.*_(SERVICE|TCP|UDP)_PORT)\\w*PORT\\w*=\\d+");
+
   /** Mount points that hold no configuration which a server reads by default. */
   private static final Pattern WITHOUT_CONFIGURATION =
       Pattern.compile(
@@ -253,15 +257,30 @@ public final class ImageProgram {
    * assumes a server on any other port. Internal: not a supported API.
    */
   public boolean rulesOut(int port) {
+    return !mayListenOn(port)
+        && !UNEXPOSED_PORTS.matcher(repository() + ":" + port).matches()
+        && runsPlainServer();
+  }
+
+  /**
+   * Returns whether it is known to listen on a port: it runs the server of a well-known image that
+   * exposes the port, and nothing may have moved that. Internal: not a supported API.
+   */
+  public boolean surelyListensOn(int port) {
+    return image.config().ports().contains(port + "/tcp")
+        && runsPlainServer()
+        && Stream.concat(CommandModel.words(given).stream(), given.getEnvList().stream())
+            .noneMatch(PORT_SETTING.asMatchPredicate());
+  }
+
+  private boolean runsPlainServer() {
     // Manifests often name the server as the command, which bypasses the image's entrypoint.
     boolean namesServer =
         given.getCommandCount() > 0
             && image.config().process().getArgsList().indexOf(given.getCommand(0)) == 0;
-    return !mayListenOn(port)
-        && image.isPublic()
+    return image.isPublic()
         && PLAIN_TAG.matcher(ImageName.of(given.getImage()).tag()).matches()
         && (runsWellKnownServer() || namesServer)
-        && !UNEXPOSED_PORTS.matcher(repository() + ":" + port).matches()
         && !mayReadConfiguration();
   }
 

@@ -4,7 +4,6 @@ import dev.swarmsim.simulator.container.shell.NetworkAccess;
 import dev.swarmsim.simulator.container.tool.ContainerNetwork;
 import dev.swarmsim.simulator.container.tool.NetworkTool;
 import dev.swarmsim.simulator.container.tool.ToolStep;
-import dev.swarmsim.simulator.engine.Container;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -43,8 +42,7 @@ final class NetworkLog {
   }
 
   private NetworkAccess.Result perform(NetworkTool tool) {
-    Container container = processes.container();
-    ContainerNetwork network = host.network().inside(container, ProcessContexts.hosts(container));
+    ContainerNetwork network = host.network().inside(processes.container(), processes.hostsFile());
     if (network.isExternal(tool.host())) {
       return new NetworkAccess.NotSimulated();
     }

@@ -404,6 +404,15 @@ final class Processes {
     List.copyOf(attached).forEach(Attachment::begin);
   }
 
+  /** Returns {@code /etc/hosts}: the daemon's, unless a file is mounted over it, as in a pod. */
+  String hostsFile() {
+    String generated = ProcessContexts.hosts(container());
+    boolean mounted =
+        container().task().getSpec().getContainer().getMountsList().stream()
+            .anyMatch(mount -> mount.getTarget().equals("/etc/hosts"));
+    return mounted ? files.getOrDefault("/etc/hosts", generated) : generated;
+  }
+
   private void mount() {
     MountTable mounts = mounts();
     Map<String, String> mounted = mounts.mountOver(files, host.files());

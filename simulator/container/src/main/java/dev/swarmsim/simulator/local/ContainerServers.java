@@ -35,6 +35,16 @@ public final class ContainerServers {
     return route.container().runsServer() && route.container().program().mayListenOn(route.port());
   }
 
+  /** Returns whether the server on an open port is known, and not only assumed. */
+  public static boolean isCertain(Route.Open route) {
+    return route.container().program().surelyListensOn(route.port()) || isModelled(route);
+  }
+
+  /** Returns whether it is nginx or httpd. */
+  public static boolean isWebServer(Route.Open route) {
+    return DOCUMENT_ROOTS.containsKey(route.container().program().repository());
+  }
+
   /** Returns whether a health check or a probe finds or assumes a server on a port. */
   public static boolean mayListen(ContainerLifecycle container, int port) {
     return container.runsServer() && !container.program().rulesOut(port);

@@ -75,6 +75,51 @@ final class KubeCausesTest {
             .replace("PROBE", probe));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "image: redis, args: [--port, '6380'], readinessProbe: {tcpSocket: {port: 6379}}",
+        "image: redis, args: [--requirepass, x], readinessProbe: {exec: {command: [redis-cli,"
+            + " ping]}}",
+        "image: nginx, ports: [{containerPort: 8080}], readinessProbe: {httpGet: {port: 8080}}",
+        "image: nginx, readinessProbe: {httpGet: {port: 80, scheme: HTTPS}}",
+        "image: nginx, readinessProbe: {exec: {command: [curl, -f, localhost/health]}}"
+      })
+  void probeThatPassesOnlyByAGuessIsNamed(String container) throws ScenarioException {
+    run(
+        "managers: 1, workers: 1",
+        """
+        files:
+          pod.yaml: |
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: guessed}
+            spec: {containers: [{name: c, %s}]}
+        steps:
+          - {at: 5s, kubectl: apply -f pod.yaml}
+          - {at: 30s, explain: guessed, shows: probe is assumed to pass}
+        """
+            .formatted(container));
+  }
+
+  @Test
+  void podResolvesItsOwnNameAndItsAliases() throws ScenarioException {
+    run(
+        "managers: 1, workers: 1",
+        """
+        files:
+          pod.yaml: |
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: own}
+            spec: {hostAliases: [{ip: 127.0.0.1, hostnames: [alias]}], containers: [{name: c, image: nginx}]}
+        steps:
+          - {at: 5s, kubectl: apply -f pod.yaml}
+          - {at: 20s, kubectl: exec own -- curl -f own}
+          - {at: 21s, kubectl: exec own -- curl -f alias}
+        """);
+  }
+
   @Test
   void drainOfUnreadyPodsNamesTheBudgetAndItsPolicy() throws ScenarioException {
     run(

@@ -180,7 +180,9 @@ record ContainerProbes(PodHost host, Timers timers) {
             PodRuntime.Health.FAILED, url + "dial tcp " + target + ": connect: connection refused");
       }
     } else if (handler.has("tcpSocket")) {
-      done.accept(PodRuntime.Health.PASSED, "");
+      done.accept(
+          ContainerServers.isCertain(open) ? PodRuntime.Health.PASSED : PodRuntime.Health.ASSUMED,
+          "swarmsim assumes a server on port " + port);
     } else {
       int status =
           ContainerServers.respond(open, new HttpCall("GET", path, Map.of(), ByteString.EMPTY))
@@ -191,8 +193,9 @@ record ContainerProbes(PodHost host, Timers timers) {
             PodRuntime.Health.FAILED,
             status == 0 ? url + "EOF" : "HTTP probe failed with statuscode: " + status);
       } else {
+        boolean known = url.matches("Get \"http://[^/]*/\": ") && ContainerServers.isCertain(open);
         done.accept(
-            path.equals("/") ? PodRuntime.Health.PASSED : PodRuntime.Health.ASSUMED,
+            known ? PodRuntime.Health.PASSED : PodRuntime.Health.ASSUMED,
             "swarmsim does not simulate the responses of the server on port " + port);
       }
     }

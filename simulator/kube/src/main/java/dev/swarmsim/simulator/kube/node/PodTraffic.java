@@ -4,7 +4,10 @@ import dev.swarmsim.kubernetes.object.Addresses;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.container.Route;
 import dev.swarmsim.simulator.container.tool.ContainerNetwork;
+import dev.swarmsim.simulator.container.tool.HttpCall;
+import dev.swarmsim.simulator.container.tool.HttpReply;
 import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.local.ContainerServers;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -98,6 +101,14 @@ record PodTraffic(
         .findFirst();
   }
 
+  private Optional<HttpReply> exchange(String address, Route.Open open, HttpCall call) {
+    Optional<HttpReply> reply = host.network().exchange(host, target(address), open, call);
+    if (!call.target().equals("/") && reply.filter(one -> one.status() == 200).isPresent()) {
+      assumed.ifPresent(receiver -> receiver.accept("the response to " + call.target()));
+    }
+    return reply;
+  }
+
   @Override
   public ContainerNetwork assuming(Consumer<String> receiver) {
     return new PodTraffic(host, container, hostsFile, Optional.of(receiver));
@@ -106,10 +117,15 @@ record PodTraffic(
   @Override
   public ContainerNetwork.Attempt connect(String address, int port) {
     return switch (host.network().route(host, ownAddress(), target(address), port)) {
-      case Route.Open open ->
-          new ContainerNetwork.Accepted(
-              host.network().roundTripNanos(host.name(), open.node()),
-              call -> host.network().exchange(host, target(address), open, call));
+      case Route.Open open -> {
+        // The status codes of a plain web server are simulated, but no other server's responses.
+        if (!(ContainerServers.isCertain(open) && ContainerServers.isWebServer(open))) {
+          assumed.ifPresent(receiver -> receiver.accept("a server on port " + port));
+        }
+        yield new ContainerNetwork.Accepted(
+            host.network().roundTripNanos(host.name(), open.node()),
+            call -> exchange(address, open, call));
+      }
       case Route.Closed closed -> {
         Optional<PodHost.Sandbox> pod =
             target(address).equals(ownAddress()) ? sandbox() : host.network().pod(address);
