@@ -9,8 +9,10 @@ import dev.swarmsim.simulator.archive.FileTrees;
 import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.container.RegistryProcess;
 import dev.swarmsim.simulator.container.Route;
+import dev.swarmsim.simulator.container.tool.ContainerNetwork;
 import dev.swarmsim.simulator.container.tool.HttpCall;
 import dev.swarmsim.simulator.container.tool.HttpReply;
+import dev.swarmsim.simulator.container.tool.KnownServer;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.registry.RegistryRequest;
 import dev.swarmsim.simulator.wording.Phrase;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Function;
 
 /** Decides on which ports a container listens, and what it responds. No real server runs. */
 public final class ContainerServers {
@@ -38,6 +41,14 @@ public final class ContainerServers {
   /** Returns whether the server on an open port is known, and not only assumed. */
   public static boolean isCertain(Route.Open route) {
     return route.container().program().surelyListensOn(route.port()) || isModelled(route);
+  }
+
+  /** Returns a connection to the server on an open port. */
+  public static ContainerNetwork.Accepted accept(
+      Route.Open route, long roundTripNanos, Function<HttpCall, Optional<HttpReply>> http) {
+    return new ContainerNetwork.Accepted(
+        roundTripNanos,
+        isCertain(route) ? new KnownServer(route.container().program().repository(), http) : http);
   }
 
   /** Returns whether it is nginx or httpd. */

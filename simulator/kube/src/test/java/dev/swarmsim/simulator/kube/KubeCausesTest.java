@@ -103,6 +103,27 @@ final class KubeCausesTest {
   }
 
   @Test
+  void redisPingFailsOnAServerThatIsNotRedis() throws ScenarioException {
+    run(
+        "managers: 1, workers: 1",
+        """
+        files:
+          pod.yaml: |
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: both}
+            spec:
+              containers:
+                - {name: web, image: nginx, readinessProbe: {exec: {command: [redis-cli, -p, '80', ping]}}}
+                - {name: cache, image: redis, readinessProbe: {exec: {command: [redis-cli, ping]}}}
+        steps:
+          - {at: 5s, kubectl: apply -f pod.yaml}
+          - {at: 30s, kubectl: get pod both, shows: 1/2}
+          - {at: 30s, kubectl: describe pod both, shows: "the server is nginx, not Redis"}
+        """);
+  }
+
+  @Test
   void podResolvesItsOwnNameAndItsAliases() throws ScenarioException {
     run(
         "managers: 1, workers: 1",

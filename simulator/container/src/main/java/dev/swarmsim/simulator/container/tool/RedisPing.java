@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.container.tool;
 
 import java.util.List;
 
-/** {@code redis-cli ping}. Any server that accepts the connection responds with PONG. */
+/** {@code redis-cli ping}. A server responds with PONG, unless it is known not to be Redis. */
 final class RedisPing implements NetworkTool {
   private final String host;
   private final int port;
@@ -26,12 +26,18 @@ final class RedisPing implements NetworkTool {
       return failure("Name or service not known");
     }
     return switch (network.connect(found.getFirst(), port)) {
-      case ContainerNetwork.Accepted open ->
-          ToolStep.exit(0, "PONG\n", "").after(open.roundTripNanos());
+      case ContainerNetwork.Accepted open -> response(open).after(open.roundTripNanos());
       case ContainerNetwork.Reset reset -> failure(ToolStep.RESET);
       case ContainerNetwork.Dropped dropped ->
           failure("Connection timed out").after(ToolStep.CONNECT_TIMEOUT_NANOS);
     };
+  }
+
+  private static ToolStep response(ContainerNetwork.Accepted open) {
+    if (open.server() instanceof KnownServer known && !known.repository().equals("redis")) {
+      return ToolStep.exit(1, "", "Error: the server is " + known.repository() + ", not Redis\n");
+    }
+    return ToolStep.exit(0, "PONG\n", "");
   }
 
   private ToolStep failure(String why) {

@@ -122,7 +122,8 @@ record PodTraffic(
         if (!(ContainerServers.isCertain(open) && ContainerServers.isWebServer(open))) {
           assumed.ifPresent(receiver -> receiver.accept("a server on port " + port));
         }
-        yield new ContainerNetwork.Accepted(
+        yield ContainerServers.accept(
+            open,
             host.network().roundTripNanos(host.name(), open.node()),
             call -> exchange(address, open, call));
       }

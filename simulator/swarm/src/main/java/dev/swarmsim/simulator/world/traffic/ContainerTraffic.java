@@ -154,8 +154,8 @@ record ContainerTraffic(MachineTraffic traffic, Neighbours neighbours, String ho
     return switch (route) {
       case Route.Open open ->
           ContainerServers.listens(open)
-              ? new ContainerNetwork.Accepted(
-                  traffic.roundTripNanos(open.node()), call -> exchange(address, open, call))
+              ? ContainerServers.accept(
+                  open, traffic.roundTripNanos(open.node()), call -> exchange(address, open, call))
               : new ContainerNetwork.Reset();
       case Route.Closed closed -> new ContainerNetwork.Reset();
       case Route.Silent silent -> new ContainerNetwork.Dropped();

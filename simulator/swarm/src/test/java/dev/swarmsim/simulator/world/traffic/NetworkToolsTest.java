@@ -64,6 +64,14 @@ class NetworkToolsTest extends SingleEngineFixture {
   }
 
   @Test
+  void redisPingFailsOnAServerThatIsNotRedis() {
+    docker("run -d --name cache --network front redis");
+    docker("run -d --name site --network front nginx");
+    assertEquals("PONG\n", inBox("redis-cli -h cache ping"));
+    reports("exec box redis-cli -h site -p 80 ping", 1, "the server is nginx, not Redis");
+  }
+
+  @Test
   void sleepingContainerListensOnNoPort() {
     reports("exec box nc -zv box 80", 1, "Connection refused");
     reports("run --rm busybox curl localhost", 7, "Couldn't connect to server");
