@@ -51,9 +51,9 @@ public final class ContainerServers {
         isCertain(route) ? new KnownServer(route.container().program().repository(), http) : http);
   }
 
-  /** Returns whether it is nginx or httpd. */
-  public static boolean isWebServer(Route.Open route) {
-    return DOCUMENT_ROOTS.containsKey(route.container().program().repository());
+  /** Returns whether the status of {@code GET /} is known: in a plain nginx or httpd. */
+  public static boolean hasKnownFrontPage(Route.Open route) {
+    return isCertain(route) && DOCUMENT_ROOTS.containsKey(route.container().program().repository());
   }
 
   /** Returns whether a health check or a probe finds or assumes a server on a port. */

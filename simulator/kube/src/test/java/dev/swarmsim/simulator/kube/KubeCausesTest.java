@@ -83,6 +83,7 @@ final class KubeCausesTest {
             + " ping]}}",
         "image: nginx, ports: [{containerPort: 8080}], readinessProbe: {httpGet: {port: 8080}}",
         "image: nginx, readinessProbe: {httpGet: {port: 80, scheme: HTTPS}}",
+        "image: rabbitmq, readinessProbe: {httpGet: {port: 5672}}",
         "image: nginx, readinessProbe: {exec: {command: [curl, -f, localhost/health]}}"
       })
   void probeThatPassesOnlyByAGuessIsNamed(String container) throws ScenarioException {

@@ -193,7 +193,10 @@ record ContainerProbes(PodHost host, Timers timers) {
             PodRuntime.Health.FAILED,
             status == 0 ? url + "EOF" : "HTTP probe failed with statuscode: " + status);
       } else {
-        boolean known = url.matches("Get \"http://[^/]*/\": ") && ContainerServers.isCertain(open);
+        boolean known =
+            handler.text("httpGet.scheme").equals("HTTP")
+                && path.equals("/")
+                && ContainerServers.hasKnownFrontPage(open);
         done.accept(
             known ? PodRuntime.Health.PASSED : PodRuntime.Health.ASSUMED,
             "swarmsim does not simulate the responses of the server on port " + port);

@@ -118,8 +118,7 @@ record PodTraffic(
   public ContainerNetwork.Attempt connect(String address, int port) {
     return switch (host.network().route(host, ownAddress(), target(address), port)) {
       case Route.Open open -> {
-        // The status codes of a plain web server are simulated, but no other server's responses.
-        if (!(ContainerServers.isCertain(open) && ContainerServers.isWebServer(open))) {
+        if (!ContainerServers.hasKnownFrontPage(open)) {
           assumed.ifPresent(receiver -> receiver.accept("a server on port " + port));
         }
         yield ContainerServers.accept(
